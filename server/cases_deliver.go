@@ -17,6 +17,9 @@ import (
 // sendBudget is how long a request waits for the engine. After it the answer is 202: the stored command will be repeated.
 const sendBudget = 5 * time.Second
 
+// followBudget is how long the server goes on waiting after that. By then the relay has taken over.
+const followBudget = time.Minute
+
 // repeated answers a request whose key is already stored, before the state of the case is looked at: the first request has
 // changed it.
 func (s *Server) repeated(ctx context.Context) (*rest.StatusReply[ActionResult], error) {
@@ -102,7 +105,21 @@ func (s *Server) send(ctx context.Context, c record.Command) (procedure.Receipt,
 	}
 	budget, cancel := context.WithTimeout(ctx, sendBudget)
 	defer cancel()
-	return s.Engine.Send(budget, c)
+	receipt, err := s.Engine.Send(budget, c)
+	if err != nil && budget.Err() != nil {
+		s.follow(ctx, c)
+	}
+	return receipt, err
+}
+
+// follow waits for a command that its request has stopped waiting for. Only a sender records what comes of a command: without one, an
+// answer that is a second late would show a minute later. A refusal is left to the relay.
+func (s *Server) follow(ctx context.Context, c record.Command) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), followBudget)
+	go func() {
+		defer cancel()
+		_, _ = s.Engine.Send(ctx, c) // whatever fails, the command stays pending
+	}()
 }
 
 // refuse answers a command that its case refuses, and settles it with that answer: a repeat is answered the same.

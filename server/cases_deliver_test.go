@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -114,4 +115,25 @@ func TestCopyOfAClosedCase(t *testing.T) {
 	require.Equal(t, 200, open.as("street").do(http.MethodPost, path, nil).Code)
 	require.Equal(t, procedure.ActRead, open.sent[0].Action)
 	require.Nil(t, open.copies[0].ReadAt)
+}
+
+// TestLateAnswerIsRecorded: the engine answers when the request has given up. Nobody has to wait for the relay.
+func TestLateAnswerIsRecorded(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	request, giveUp := context.WithCancel(t.Context())
+	defer giveUp()
+	w.engine = func(record.Command) (procedure.Receipt, error) {
+		w.engine = nil
+		giveUp()
+		return procedure.Receipt{}, context.Canceled
+	}
+	late := command("c1", "member")
+	late.State = record.CommandPending
+	_, err := w.s.send(request, late)
+	require.ErrorIs(t, err, context.Canceled)
+	require.Eventually(t, func() bool {
+		c, err := w.Command(t.Context(), "c1")
+		return err == nil && c.State == record.CommandDone
+	}, time.Minute, time.Millisecond)
 }

@@ -225,9 +225,9 @@ func (c *Client) settled(ctx context.Context, id, state string) error {
 	})
 }
 
-// until repeats a question until it is answered with yes; it gives up after half a minute.
+// until repeats a question until it is answered with yes. It gives up after a minute and a half: what is pending is sent again every minute.
 func until(ctx context.Context, what string, ask func() (bool, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, 90*time.Second)
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()

@@ -1,6 +1,7 @@
 // Plays the part of a story that a test is not about, through the API, as the people of the demonstration would.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { setTimeout as pause } from "node:timers/promises";
 import { cookieOf } from "./sessions.mjs";
 
 /** The hearing asks these; their streets are asked too. */
@@ -49,7 +50,22 @@ export class Play {
     const answer = await fetch(`${this.#base}/api/v1${path}`, { method, headers, body: body && JSON.stringify(body) });
     const text = await answer.text();
     assert.ok(answer.ok, `${login} ${method} ${path}: ${answer.status} ${text}`);
-    return text ? JSON.parse(text) : undefined;
+    const said = text ? JSON.parse(text) : undefined;
+    if (answer.status === 202 && said?.command) {
+      await this.#settled(login, said.command);
+    }
+    return said;
+  }
+
+  /** On a busy machine the engine answers after the request has been answered. */
+  async #settled(login, command) {
+    for (const end = Date.now() + 90_000; Date.now() < end; await pause(200)) {
+      const { state, reason } = await this.ask(login, "GET", `/commands/${command}`);
+      if (state !== "pending") {
+        return assert.equal(state, "done", reason);
+      }
+    }
+    assert.fail(`the command ${command} stays pending`);
   }
 
   /** Sends a form with files in somebody's name. */
@@ -90,7 +106,7 @@ export class Play {
         if (tasks.some((t) => t.stage === stage && t.state === "open")) {
           return;
         }
-        await new Promise((resolve) => setTimeout(resolve, 100));
+        await pause(100);
       }
       const { now } = await this.ask("ops.bai", "GET", "/clock");
       await this.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(now) + day).toISOString() });

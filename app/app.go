@@ -278,12 +278,12 @@ func (a *App) serve(
 	if err != nil {
 		return err
 	}
-	a.clear(safe)
+	a.clear(safe, v)
 	judges := judging(cfg, s.Reader())
 	judges.offers = &safe
 	o := server.Options{
 		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
-		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Terms: s, Contracts: s, Notifying: letters,
+		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Contracts: s, Notifying: letters,
 		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: time.Now, Clock: k.Mapping, Bidding: safe,
 		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),

@@ -32,6 +32,8 @@ type Config struct {
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
 
 	RecordDays string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
+	PhoneDays  string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
+	RollDays   string // GONGZHI_ROLL_DAYS: how long the names on it are; 0: for ever
 
 	SMTPAddress  string // GONGZHI_SMTP_ADDRESS: host:port; empty: no mail
 	SMTPUser     string // GONGZHI_SMTP_USER
@@ -70,6 +72,8 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_PUBLIC_URL", &c.PublicURL, ""},
 		{"GONGZHI_NOTICE_NUMBERS", &c.NoticeNumbers, ""},
 		{"GONGZHI_RECORD_DAYS", &c.RecordDays, "1095"},
+		{"GONGZHI_PHONE_DAYS", &c.PhoneDays, "365"},
+		{"GONGZHI_ROLL_DAYS", &c.RollDays, "2190"},
 		{"GONGZHI_SMTP_ADDRESS", &c.SMTPAddress, ""},
 		{"GONGZHI_SMTP_USER", &c.SMTPUser, ""},
 		{"GONGZHI_SMTP_PASSWORD", &c.SMTPPassword, ""},
@@ -161,6 +165,9 @@ func (c Config) Check(server, worker bool) error {
 	}
 	if days := c.keepDeeds() / (24 * time.Hour); c.RecordDays != "" && days < leastRecordDays {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", leastRecordDays))
+	}
+	if _, err := c.periods(); err != nil {
+		errs = append(errs, err)
 	}
 	if _, err := c.consoleBase(); err != nil {
 		errs = append(errs, err)

@@ -8,17 +8,19 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/ballot"
 	"gongzhi/internal/bidding"
+	"gongzhi/internal/personal"
 	"gongzhi/server/polls"
 	"gongzhi/store"
 )
 
 // votes is what votes stand on in this program.
 type votes struct {
-	store  *store.Store
-	secret ballot.Secret
-	clock  *clock
-	keeper *ballot.Keeper
-	box    *ballot.Box
+	periods personal.Periods
+	store   *store.Store
+	secret  ballot.Secret
+	clock   *clock
+	keeper  *ballot.Keeper
+	box     *ballot.Box
 }
 
 func (a *App) votes(ctx context.Context, cfg Config, s *store.Store, k *clock) (*votes, error) {
@@ -27,6 +29,9 @@ func (a *App) votes(ctx context.Context, cfg Config, s *store.Store, k *clock) (
 		return nil, err
 	}
 	v := &votes{store: s, secret: secret, clock: k}
+	if v.periods, err = cfg.periods(); err != nil {
+		return nil, err
+	}
 	v.box = &ballot.Box{Store: s, Clock: v.caseTime}
 	a.onClose("ballots", func(context.Context) error { v.box.Wait(); return nil })
 	v.keeper = &ballot.Keeper{Store: s, Secret: secret, Now: k.Now, Failed: func(number string, err error) {
@@ -47,34 +52,6 @@ func (v *votes) safe(files bidding.Blobs) (bidding.Safe, error) {
 	return bidding.Safe{Store: v.store, Blobs: files, Key: bidding.NewKey(v.secret), Clock: v.caseTime, Keep: keep}, err
 }
 
-// clearEvery is how often the files of former offers are looked through.
-const clearEvery = 10 * time.Minute
-
-// clear deletes the files of former offers when their time has come, until the program ends. It is done where the files are.
-func (a *App) clear(safe bidding.Safe) {
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		tick := time.NewTicker(clearEvery)
-		defer tick.Stop()
-		for ctx.Err() == nil {
-			if _, err := safe.Clear(ctx); err != nil && ctx.Err() == nil {
-				a.log.Error("files of former offers are not deleted", "error", err)
-			}
-			select {
-			case <-ctx.Done():
-			case <-tick.C:
-			}
-		}
-	}()
-	a.onClose("former offers", func(context.Context) error {
-		cancel()
-		<-done
-		return nil
-	})
-}
-
 // conductor does what workflows ask for.
 func (v *votes) conductor() *ballot.Conductor {
 	return &ballot.Conductor{
@@ -89,7 +66,7 @@ func (v *votes) conductor() *ballot.Conductor {
 
 // polling is what the routes of votes stand on.
 func (v *votes) polling(publicURL string, tell teller) polls.Options {
-	return polls.Options{Store: v.store, Box: v.box, Keeper: v.keeper, Secret: v.secret, PublicURL: publicURL, Signal: tell}
+	return polls.Options{Store: v.store, Box: v.box, Keeper: v.keeper, Secret: v.secret, Periods: v.periods, PublicURL: publicURL, Signal: tell}
 }
 
 // sign signs checkpoints until the program ends.

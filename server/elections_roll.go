@@ -126,7 +126,7 @@ func (s *Server) getElectorate(ctx context.Context, in *CasePath) (*rest.Reply[E
 			return nil, err
 		}
 	}
-	if !f.may.People {
+	if v.May.People = f.may.People && !v.Anonymous; !v.May.People {
 		return rest.Answer(v), nil // objections and doubles name people
 	}
 	if v.Readings, err = s.polls.Readings.Of(ctx, in.Number); err != nil {

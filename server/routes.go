@@ -104,6 +104,8 @@ func (s *Server) routes() []route {
 		{get, "/suppliers/{id}/mandates/{mandate}", "mandateFile", trusts, "下载供应商的授权委托书", rest.Bind(s.mandateFile), 0},
 		{post, "/suppliers/{id}/reset", "giveResetCode", trusts, "给供应商重设码", rest.Bind(s.giveResetCode), keyExempt},
 		{get, "/cases/{number}/verify", "verifyCase", visible, "校验记录链", rest.Bind(s.verifyCase), 0},
+		{get, "/cases/{number}/retention", "retention", visible, "名单的保存期限", rest.Bind(s.retention), 0},
+		{put, "/cases/{number}/retention", "holdRoll", audit, "暂缓删除名单", rest.Once(s.holdRoll), 0},
 		{get, "/cases/{number}/list", "caseList", visible, "办件将怎样改清单", rest.Bind(s.caseList), 0},
 		{get, "/cases/{number}/alike", "alikeCases", visible, "相同的在办申请", rest.Bind(s.alikeCases), 0},
 		{post, "/cases/{number}/actions", "actOnCase", perform, "对办件的操作", rest.Bind(s.actOnCase), 0},

@@ -16,6 +16,7 @@ import (
 
 	"gongzhi/internal/bidding"
 	"gongzhi/internal/contracts"
+	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/server/polls"
 	"gongzhi/server/rest"
@@ -39,6 +40,7 @@ type Options struct {
 	Counting Counting
 
 	Electorates Electorates
+	Retention   personal.Store
 	Terms       Terms
 	Contracts   contracts.Store
 	Bidding     bidding.Safe
@@ -81,7 +83,8 @@ func (o Options) missing() error {
 		"Reader": o.Reader == nil, "Commands": o.Commands == nil, "Drafts": o.Drafts == nil, "Files": o.Files == nil,
 		"People": o.People == nil, "Deeds": o.Deeds == nil, "Idempotency": o.Idempotency == nil, "Logins": o.Logins == nil, "Sessions": o.Sessions == nil,
 		"Engine": o.Engine == nil, "Blobs": o.Blobs == nil, "Catalog": o.Catalog == nil, "Now": o.Now == nil,
-		"Clock": o.Clock == nil, "Counting": o.Counting == nil, "Electorates": o.Electorates == nil, "Terms": o.Terms == nil, "Contracts": o.Contracts == nil, "Bidding": o.Bidding.Store == nil, "Logger": o.Logger == nil,
+		"Clock": o.Clock == nil, "Counting": o.Counting == nil, "Electorates": o.Electorates == nil, "Retention": o.Retention == nil,
+		"Terms": o.Terms == nil, "Contracts": o.Contracts == nil, "Bidding": o.Bidding.Store == nil, "Logger": o.Logger == nil,
 	} {
 		if absent {
 			errs = append(errs, fmt.Errorf("server: option %s is missing", name))

@@ -87,6 +87,8 @@ type Poll struct {
 	Gaps     int        `json:"-"`
 	Result   *Result    `json:"result,omitempty"`
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
+	// Anonymous: its period is over, and who was on the roll is erased.
+	Anonymous bool `json:"anonymous,omitempty"`
 }
 
 // Finished is when the result was found: the cool-off of a vote that failed runs from there.

@@ -74,6 +74,8 @@ type Roll struct {
 	Version int  `json:"version"` // 0: none was brought
 	Voters  int  `json:"voters"`
 	Settled bool `json:"settled"` // it counts, and nobody changes it any more
+	// Anonymous: its period is over, and who was on it is erased.
+	Anonymous bool `json:"anonymous,omitempty"`
 }
 
 // Edition is a state of the roll. A correction makes a new one; none is ever changed.

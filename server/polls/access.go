@@ -96,11 +96,19 @@ func (h *Handlers) entering(ctx context.Context, number string) (matter, error) 
 // persons reads a poll for whoever may know who is on its roll.
 func (h *Handlers) persons(ctx context.Context, number string) (matter, error) {
 	m, err := h.matter(ctx, number)
-	if err == nil && !m.knows() {
-		err = procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
+	switch {
+	case err != nil:
+		return m, err
+	case m.poll.Anonymous:
+		return m, errErased
+	case !m.knows():
+		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
 	}
-	return m, err
+	return m, nil
 }
+
+// errErased is what everybody hears who asks for the people on a roll whose period is over.
+var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
 // knows tells whether the person may know who is on the roll.
 func (m matter) knows() bool { return m.enter || slices.Contains(readers, m.who.Role) }
@@ -132,7 +140,7 @@ func (m matter) rights() PollRights {
 	p := m.poll
 	open := p.State == ballot.Open
 	return PollRights{
-		People: m.knows(),
+		People: m.knows() && !p.Anonymous,
 		Import: m.mine && p.State == ballot.Preparing && !p.Frozen, Letters: m.mine && printable(p),
 		Enter: m.enter && open, Remind: m.mine && open,
 		Resume:     p.Held && m.who.Role == procedure.Admin,

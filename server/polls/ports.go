@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/ballot"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -17,6 +18,8 @@ type Options struct {
 	Box    *ballot.Box    // takes the ballots that come in on the web
 	Keeper *ballot.Keeper // proves receipts
 	Secret ballot.Secret
+	// Periods are how long the people on rolls are kept; the zero value: for ever.
+	Periods personal.Periods
 	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address under
 	// which the request came in.
 	PublicURL string

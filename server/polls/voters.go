@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"gongzhi/internal/ballot"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -175,7 +174,7 @@ func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error
 	return PollHead{
 		Number: p.Number, Title: p.Title, Question: p.Question, Effect: p.Effect, Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
 		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicLink(ctx, p.Number),
-		ReadBy: readBy(p), Personal: personal.Newest(personal.Resident),
+		ReadBy: readBy(p), Personal: h.Periods.Notice(),
 		Follows: follows(p),
 	}, err
 }

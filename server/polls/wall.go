@@ -53,6 +53,10 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 		h.noticeFailed(g, err)
 		return
 	}
+	if poll.Anonymous {
+		g.Data(http.StatusGone, "text/html; charset=utf-8", []byte(plainPage("清册已经删除", "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。")))
+		return
+	}
 	shown, err := h.rollShown(ctx, number)
 	if err != nil {
 		h.noticeFailed(g, err)

@@ -33,6 +33,7 @@ type rollRow struct {
 	Voters     int
 	LastNo     int
 	Settled    bool
+	Anonymous  bool
 }
 
 func (rollRow) TableName() string { return "electorates" }
@@ -63,7 +64,7 @@ type voterRow struct {
 	Number     string
 	Shown      string
 	Traits     string // JSON; empty on rolls that were brought before there were any
-	Body       string // sealed
+	Body       string // sealed; empty: erased
 }
 
 func (voterRow) TableName() string { return "electorate_voters" }
@@ -71,6 +72,9 @@ func (voterRow) TableName() string { return "electorate_voters" }
 func (r voterRow) whose() string { return fmt.Sprintf("voter %s %d", r.No, r.Since) }
 
 func (r voterRow) voter(people rolls.Roll) (electorate.Elector, error) {
+	if r.Body == "" {
+		return electorate.Elector{No: r.No, Name: rolls.Erased, Group: r.Residents}, nil
+	}
 	return rolls.Open[electorate.Elector](people, r.whose(), r.Body)
 }
 
@@ -113,7 +117,7 @@ func roll(tx *gorm.DB, number string) (rollRow, error) {
 // Electorate implements electorate.Reader.
 func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll, error) {
 	row, err := roll(r.db.Read(ctx), number)
-	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled}, err
+	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled, Anonymous: row.Anonymous}, err
 }
 
 // HasElectorates tells whether there is any roll.
@@ -172,7 +176,7 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 // FormerRoll implements electorate.Reader.
 func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
-	err := r.db.Read(ctx).Where("district = ? AND community = ? AND case_number <> ? AND settled AND day < ?", p.District, p.Community, number, p.Day).
+	err := r.db.Read(ctx).Where("district = ? AND community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.District, p.Community, number, p.Day).
 		Order("day DESC, case_number DESC").Limit(1).Find(&last).Error
 	if err != nil {
 		return electorate.Former{}, fmt.Errorf("look for the last roll of a community: %w", err)

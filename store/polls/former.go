@@ -16,23 +16,9 @@ func (w *Writer) SealFormer(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	var last pollLineRow
-	for {
-		var rows []pollLineRow
-		err := tx.Where("poll = ? AND (version, code) > (?, ?)", number, last.Version, last.Code).Order("version, code").Limit(rollBatch).Find(&rows).Error
-		if err != nil {
-			return fmt.Errorf("read the roll: %w", err)
-		}
-		if len(rows) == 0 {
-			break
-		}
-		for i, row := range rows {
-			rows[i].Body = people.SealText(row.whose(), row.Body)
-		}
-		if err := db.Replace(tx, "poll", "version", "code").Create(&rows).Error; err != nil {
-			return fmt.Errorf("seal the roll: %w", err)
-		}
-		last = rows[len(rows)-1]
+	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) { return people.SealText(row.whose(), row.Body), nil })
+	if err != nil {
+		return err
 	}
 	if err := sealPersons(tx, people, number); err != nil {
 		return err
@@ -50,14 +36,7 @@ func (w *Writer) SealFormer(tx *gorm.DB, number string) error {
 	if err := db.Replace(tx, "poll", "voter").CreateInBatches(&sheets, rollBatch).Error; err != nil {
 		return fmt.Errorf("seal the sheets: %w", err)
 	}
-	var objections []objectionRow
-	if err := tx.Where("poll = ?", number).Find(&objections).Error; err != nil {
-		return fmt.Errorf("read the objections: %w", err)
-	}
-	for i, row := range objections {
-		objections[i].Body = people.SealText(objectionOf(row.ID), row.Body)
-	}
-	return db.Replace(tx, "poll", "id").CreateInBatches(&objections, rollBatch).Error
+	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionOf(row.ID), row.Body), nil })
 }
 
 // sealAgents seals who has voted for others. The text of a leaf, which the ledger proves, does not say it.
@@ -77,14 +56,7 @@ func sealAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 }
 
 func sealPersons(tx *gorm.DB, people rolls.Roll, number string) error {
-	for after := ""; ; {
-		var rows []personRow
-		if err := tx.Where("poll = ? AND no > ?", number, after).Order("no").Limit(rollBatch).Find(&rows).Error; err != nil {
-			return fmt.Errorf("read the persons: %w", err)
-		}
-		if len(rows) == 0 {
-			return nil
-		}
+	return rewritePersons(tx, number, func(rows []personRow) error {
 		texts := make([]rolls.Text, len(rows))
 		for i, row := range rows {
 			v, err := db.Decode[ballot.Voter](row.Body)
@@ -93,12 +65,6 @@ func sealPersons(tx *gorm.DB, people rolls.Roll, number string) error {
 			}
 			texts[i], rows[i].Body = searched(v), people.SealText(personOf(row.No), row.Body)
 		}
-		if err := db.Replace(tx, "poll", "no").Create(&rows).Error; err != nil {
-			return fmt.Errorf("seal the persons: %w", err)
-		}
-		if err := people.AddTexts(tx, texts); err != nil {
-			return err
-		}
-		after = rows[len(rows)-1].No
-	}
+		return people.AddTexts(tx, texts)
+	})
 }

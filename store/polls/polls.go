@@ -77,6 +77,7 @@ type pollRow struct {
 	Certified string
 	Held      bool
 	Gaps      int
+	Anonymous bool
 }
 
 func (pollRow) TableName() string { return "polls" }
@@ -89,7 +90,7 @@ func (r pollRow) poll() (ballot.Poll, error) {
 	p := ballot.Poll{
 		Terms: terms, State: ballot.PollState(r.State), Roll: r.Roll, Frozen: r.Frozen,
 		Opens: db.MomentPtr(r.Opens), Closes: db.MomentPtr(r.Closes), Extended: r.Extended,
-		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps,
+		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps, Anonymous: r.Anonymous,
 	}
 	if r.Result != "" {
 		if p.Result, err = db.Decode[*ballot.Result](r.Result); err != nil {

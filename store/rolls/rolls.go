@@ -62,6 +62,18 @@ func Open[V any](r Roll, whose, sealed string) (V, error) {
 	return db.Decode[V](text)
 }
 
+// Reseal seals what a change makes of a sealed value.
+func Reseal[V any](r Roll, whose, sealed string, change func(V) V) (string, error) {
+	v, err := Open[V](r, whose, sealed)
+	if err != nil {
+		return "", err
+	}
+	return r.Seal(whose, change(v))
+}
+
+// Erased stands where somebody's words were.
+const Erased = "（保存期满，已删除）"
+
 // Agent seals who votes for somebody: the same name is the same in each row, by which those are counted whom one person represents. Nobody
 // is nobody.
 func (r Roll) Agent(name string) string {

@@ -127,6 +127,8 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Electorate/Former":       testFormerRoll,
 		"SecretBallot":            testSecretBallot,
 		"Rolls/Sealed":            testRollsSealed,
+		"Rolls/Erased":            testErasure,
+		"Rolls/Held":              testErasureWaits,
 		"Terms":                   testTerms,
 		"Contracts":               testContracts,
 		"Suppliers":               testSuppliers,

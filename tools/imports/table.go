@@ -44,6 +44,8 @@ var Table = []Rule{
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/count", "internal/notify"}), Never: []string{gin, gorm, server}},
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count", "internal/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
+	// A forecast plays a workflow that it is handed, and knows what activities are asked; it can reach none of them.
+	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count"}), Never: []string{gin, gorm, server}},
 	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
 
 	// What a program says about itself is handed to it: it reads neither cases nor the database.
@@ -55,7 +57,7 @@ var Table = []Rule{
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure"}, Never: []string{temporal, gin}},
 	// What is kept about whom is one list, which the store is held against; what people are told of it stands beside.
-	{Folder: "internal/personal", Never: join(frameworks, effects)},
+	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Who is on a roll is sealed and found in one way, whatever the roll is for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
 	// Votes stand beside cases in the store as they do outside of it. What they need of files is handed in.
@@ -65,7 +67,7 @@ var Table = []Rule{
 	{Folder: "store/electorates", Ours: join(pure, []string{"internal/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
 	{Folder: "store/contracts", Ours: join(pure, []string{"internal/contracts", "store/db"}), Never: []string{temporal, gin}},
 	{Folder: "store/bidding", Ours: join(pure, []string{"internal/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/notify", "internal/ops", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/notify", "internal/ops", "internal/personal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/identity", "internal/table"}), Never: join(frameworks, effects)},

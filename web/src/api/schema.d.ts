@@ -626,6 +626,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cases/{number}/retention": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 名单的保存期限 */
+        get: operations["retention"];
+        /** 暂缓删除名单 */
+        put: operations["holdRoll"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cases/{number}/verify": {
         parameters: {
             query?: never;
@@ -4738,7 +4756,7 @@ export interface components {
             /** @description it covers this line and all before it */
             hash: string;
             /** @enum {string} */
-            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "record";
+            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
             /** @description of that, as it was called then */
             name?: string;
             /** @description unit and post of whoever did it, as they were called then */
@@ -5067,6 +5085,7 @@ export interface components {
             people: boolean;
         };
         ElectorateView: {
+            anonymous?: boolean;
             /** @description the last roll of the community, which a by-election can take over */
             former?: components["schemas"]["Former"];
             groups: components["schemas"]["ResidentGroup"][];
@@ -5380,6 +5399,16 @@ export interface components {
             queues: components["schemas"]["QueueView"][];
             troubles: components["schemas"]["Trouble"][];
             verdict: components["schemas"]["HealthVerdict"];
+        };
+        Hold: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            why: string;
+        };
+        HoldInput: {
+            held: boolean;
+            why: string;
         };
         IncidentAssignment: {
             text?: string;
@@ -6351,6 +6380,7 @@ export interface components {
         Poll: {
             all: components["schemas"]["Weight"];
             animal: string;
+            anonymous?: boolean;
             /** Format: date-time */
             closes: string | null;
             /** Format: int64 */
@@ -7014,6 +7044,20 @@ export interface components {
         ResumeInput: {
             /** @description everybody reads it on the public page */
             reason: string;
+        };
+        RetainedPart: {
+            erased: boolean;
+            /** @enum {string} */
+            part: "phones" | "names";
+            sentence: string;
+            title: string;
+        };
+        RetentionView: {
+            /** @description nothing is erased while there is one */
+            hold?: components["schemas"]["Hold"];
+            may_hold: boolean;
+            /** @description empty: the case has no roll */
+            parts: components["schemas"]["RetainedPart"][];
         };
         RobotTrial: {
             /** @description why it did not, with the vendor's own words */
@@ -8970,6 +9014,75 @@ export interface operations {
             };
         };
     };
+    retention: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetentionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    holdRoll: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HoldInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetentionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     verifyCase: {
         parameters: {
             query?: never;
@@ -9540,7 +9653,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -9582,7 +9695,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */

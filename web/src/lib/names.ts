@@ -55,6 +55,7 @@ export const deedKinds: Record<Deed["kind"], string> = {
   operation: "运行监控",
   supplier: "供应商",
   roll: "查阅名单",
+  retention: "保存期限",
   record: "管理记录",
 };
 

@@ -2,6 +2,7 @@ import { useState } from "react";
 import type { Board, RollVersion } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
+import { Retention } from "../../components/Retention";
 import { moment } from "../../lib/dates";
 import { grouped, squareMetres } from "../../lib/votes";
 import { useRoll, useRollLines } from "./api";
@@ -30,7 +31,7 @@ export function RollTab({ board }: { board: Board }) {
             versions.length === 0 ? (
               <EmptyState
                 title="还没有清册"
-                hint="导入并核对清册后，每一版的核对码、人数和面积列在这里，旧版一直保留。"
+                hint="导入并核对清册后，每一版的核对码、人数和面积列在这里，旧版也保留。"
               />
             ) : (
               <ul className="versions">
@@ -52,6 +53,7 @@ export function RollTab({ board }: { board: Board }) {
         </Loaded>
       </section>
       <Objections board={board} about="roll" />
+      <Retention number={poll.number} />
     </div>
   );
 }

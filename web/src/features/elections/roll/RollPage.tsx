@@ -5,6 +5,7 @@ import type { Electorate, ElectionBoard } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ObjectionList } from "../../../components/ObjectionList";
 import { Readings } from "../../../components/Readings";
+import { Retention } from "../../../components/Retention";
 import { moment, shortDay } from "../../../lib/dates";
 import { grouped } from "../../../lib/votes";
 import { useElection } from "../api";
@@ -71,6 +72,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
       {change && version > 0 && <ElectorateImport number={number} first={false} />}
       <Versions roll={roll} />
       {version > 0 && may.people && <Readings of={roll.readings} />}
+      {version > 0 && <Retention number={number} />}
     </>
   );
 }

@@ -1,0 +1,63 @@
+package server
+
+import (
+	"context"
+	"strings"
+
+	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// RetentionView says how long the people on the roll of a case are kept (保存期限).
+type RetentionView struct {
+	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll"`
+	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
+	MayHold bool           `json:"may_hold"`
+}
+
+// RetainedPart is what is erased of a roll at one time.
+type RetainedPart struct {
+	Part     personal.Part `json:"part" enum:"phones,names"`
+	Title    string        `json:"title"`
+	Sentence string        `json:"sentence"`
+	Erased   bool          `json:"erased"`
+}
+
+// HoldInput holds a roll beyond its periods, or lets it go.
+type HoldInput struct {
+	Held bool   `json:"held"`
+	Why  string `json:"why" maxLength:"500"`
+}
+
+type holdInput struct {
+	CasePath
+	Body HoldInput
+}
+
+func (s *Server) retention(ctx context.Context, in *CasePath) (*rest.Reply[RetentionView], error) {
+	if _, err := s.visibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
+	v := RetentionView{Hold: hold}
+	for _, e := range parts {
+		v.Parts = append(v.Parts, RetainedPart{e.Part, e.Part.Title(), s.Polling.Periods.Sentence(e, hold != nil, s.now()), !e.Erased.IsZero()})
+		v.MayHold = e.Erased.IsZero() && whoIs(ctx).Active.Role == procedure.Auditor // the names come last
+	}
+	return rest.Answer(v), err
+}
+
+func (s *Server) holdRoll(ctx context.Context, in *holdInput) (*rest.Reply[RetentionView], error) {
+	if _, err := s.visibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	why := strings.TrimSpace(in.Body.Why)
+	if why == "" {
+		return nil, rest.Invalid("hold.why", "请写明原因。")
+	}
+	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: whoIs(ctx).User.Name, Why: why, At: s.now()}); err != nil {
+		return nil, err
+	}
+	return s.retention(ctx, &in.CasePath)
+}

@@ -1,0 +1,132 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// erasureRow is a part of a roll whose period is over.
+type erasureRow struct {
+	Roll      string        `gorm:"primaryKey"`
+	Part      personal.Part `gorm:"primaryKey"`
+	Announced int64
+	Erased    int64
+}
+
+func (erasureRow) TableName() string { return "roll_erasures" }
+
+type holdRow struct {
+	Roll   string `gorm:"primaryKey"`
+	ByName string
+	Why    string
+	At     int64
+}
+
+func (holdRow) TableName() string { return "roll_holds" }
+
+var rollParts = []personal.Part{personal.Phones, personal.Names}
+
+// rollPart is a part of the roll of a case, as far as it has come.
+type rollPart struct {
+	Number                       string
+	Open                         bool
+	ChangedAt, Announced, Erased int64
+}
+
+// withPart chooses the cases whose rolls have a part, as rollPart.
+func withPart(tx *gorm.DB, part personal.Part) *gorm.DB {
+	q := tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
+		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part)
+	if part == personal.Phones {
+		return q.Where("number IN (SELECT number FROM polls)")
+	}
+	return q.Where("number IN (SELECT number FROM polls UNION SELECT case_number FROM electorates)")
+}
+
+// Erasures implements personal.Store.
+func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasure, *personal.Hold, error) {
+	var all []personal.Erasure
+	for _, part := range rollParts {
+		var rows []rollPart
+		if err := withPart(r.db.Read(ctx), part).Where("number = ?", number).Scan(&rows).Error; err != nil {
+			return nil, nil, fmt.Errorf("read the periods of a roll: %w", err)
+		}
+		for _, row := range rows {
+			e := personal.Erasure{Part: part}
+			if !row.Open {
+				e.Ended = db.Moment(row.ChangedAt)
+			}
+			if row.Announced != 0 {
+				e.Announced = db.Moment(row.Announced)
+			}
+			if row.Erased != 0 {
+				e.Erased = db.Moment(row.Erased)
+			}
+			all = append(all, e)
+		}
+	}
+	var holds []holdRow
+	if err := r.db.Read(ctx).Where("roll = ?", number).Find(&holds).Error; err != nil {
+		return nil, nil, fmt.Errorf("read who holds a roll: %w", err)
+	}
+	if len(holds) == 0 {
+		return all, nil, nil
+	}
+	return all, &personal.Hold{By: holds[0].ByName, Why: holds[0].Why, At: db.Moment(holds[0].At)}, nil
+}
+
+// HoldRoll implements personal.Store.
+func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h personal.Hold) error {
+	if err := db.CheckText(h.By, h.Why); err != nil {
+		return err
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		deed, err := lockRoll(tx, number)
+		if err != nil {
+			return err
+		}
+		var kept int64
+		if err := withPart(tx, personal.Names).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&kept).Error; err != nil {
+			return fmt.Errorf("look for the roll: %w", err)
+		}
+		if kept == 0 {
+			return db.Conflict("roll.erased", "这个办件没有名单，或者名单上的个人信息已经删除")
+		}
+		row := holdRow{Roll: number, ByName: h.By, Why: h.Why, At: db.Micros(h.At)}
+		var done *gorm.DB
+		if held {
+			deed.What, done = "暂缓删除名单", db.Replace(tx, "roll").Create(&row)
+		} else {
+			deed.What, done = "不再暂缓删除名单", tx.Delete(&row)
+		}
+		if done.Error != nil || done.RowsAffected == 0 {
+			return done.Error
+		}
+		if err := tx.Where("roll = ? AND erased = 0", number).Delete(&erasureRow{}).Error; err != nil {
+			return fmt.Errorf("take an announcement back: %w", err)
+		}
+		deed.Changes = differing(nil, "原因", "", h.Why)
+		return note(tx, deed)
+	})
+}
+
+// lockRoll lines up those who hold a roll and those who erase it, and begins the line that the record will have of it.
+func lockRoll(tx *gorm.DB, number string) (record.Deed, error) {
+	var row caseRow
+	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number = ?", number).Take(&row).Error; err != nil {
+		return record.Deed{}, fmt.Errorf("lock the case of a roll: %w", err)
+	}
+	kase, err := db.Decode[record.Case](row.Body)
+	if err != nil {
+		return record.Deed{}, err
+	}
+	area, err := areaOf(tx, row.Unit)
+	return record.Deed{Kind: record.DeedRetention, Thing: number, Name: kase.Title, Area: area}, err
+}

@@ -1,0 +1,108 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// EraseExpired announces the parts of rolls whose periods are over, and erases those whose grace is over too: each whole or not at all, with
+// its line in the record of deeds. Now is case time. Several programs may do it at once.
+func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
+	today := calendar.DateOf(now)
+	var errs []error
+	for _, part := range rollParts {
+		var ended int64 // the period of a case that ended before is over
+		if days := periods.Days(part); days > 0 {
+			ended = db.Micros(today.AddDays(-days).Start())
+		}
+		// The period was made longer, or the clock was wrong.
+		err := s.db.Write(ctx).Exec(`DELETE FROM roll_erasures WHERE part = ? AND erased = 0
+			AND (announced >= ? OR EXISTS (SELECT 1 FROM cases WHERE number = roll AND changed_at >= ?))`, part, db.Micros(today.AddDays(2).Start()), ended).Error
+		if err != nil {
+			return fmt.Errorf("take announcements back: %w", err)
+		}
+		due := func(tx *gorm.DB) *gorm.DB {
+			return withPart(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
+				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?", db.Micros(today.AddDays(-personal.Grace).Start()))
+		}
+		var rolls []rollPart
+		if err := due(s.db.Read(ctx)).Order("number").Scan(&rolls).Error; err != nil {
+			return fmt.Errorf("look for rolls whose period is over: %w", err)
+		}
+		for _, roll := range rolls {
+			err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.expire(tx, due, roll.Number, part, now) })
+			if err != nil { // one that cannot be opened keeps no other
+				errs = append(errs, fmt.Errorf("%s of %s: %w", part, roll.Number, err))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// expire takes the next step of one part, if it is still due once its roll is locked.
+func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
+	deed, err := lockRoll(tx, number)
+	if err != nil {
+		return err
+	}
+	var still []rollPart
+	if err := due(tx).Where("number = ?", number).Scan(&still).Error; err != nil || len(still) == 0 {
+		return err
+	}
+	row := erasureRow{Roll: number, Part: part, Announced: still[0].Announced}
+	if row.Announced == 0 {
+		row.Announced, deed.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除", part.Title(), personal.Grace)
+	} else {
+		row.Erased, deed.What = db.Micros(now), "删除期满的"+part.Title()
+		if err := s.erase(tx, number, part); err != nil {
+			return err
+		}
+	}
+	if err := db.Replace(tx, "roll", "part").Create(&row).Error; err != nil {
+		return err
+	}
+	deed.At, deed.By = now, procedure.SystemSchedule
+	return chainDeed(tx, deed)
+}
+
+func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {
+	if part == personal.Phones {
+		return s.pollWriter.ErasePhones(tx, number)
+	}
+	return errors.Join(
+		s.pollWriter.EraseNames(tx, number),
+		s.rollWriter.EraseNames(tx, number),
+		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND ballot ON CONFLICT DO NOTHING", number).Error,
+		tx.Exec("DELETE FROM attachments WHERE case_number = ? AND ballot", number).Error,
+	)
+}
+
+// RemoveErasedFiles has the contents of erased attachments removed. Equal contents are stored once: one that another attachment has stays.
+func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.Context, sha256 string) error) error {
+	var keys []string
+	err := errors.Join(
+		s.db.Write(ctx).Exec("DELETE FROM erased_files WHERE EXISTS (SELECT 1 FROM erased_files) AND sha256 IN (SELECT sha256 FROM attachments)").Error,
+		s.db.Read(ctx).Raw("SELECT sha256 FROM erased_files WHERE sha256 NOT IN (SELECT sha256 FROM attachments)").Scan(&keys).Error,
+	)
+	if err != nil {
+		return fmt.Errorf("look for erased files: %w", err)
+	}
+	for _, key := range keys {
+		if err := remove(ctx, key); err != nil {
+			return fmt.Errorf("remove an erased file: %w", err)
+		}
+		if err := s.db.Write(ctx).Exec("DELETE FROM erased_files WHERE sha256 = ?", key).Error; err != nil {
+			return fmt.Errorf("forget an erased file: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Button } from "antd";
+import { useState } from "react";
+import { api, data, once } from "../api/client";
+import { keys } from "../api/keys";
+import { moment } from "../lib/dates";
+import { ReasonForm } from "./ReasonForm";
+
+/** Until when the people on the roll of a case are kept. The auditor can hold it beyond that. */
+export function Retention({ number }: { number: string }) {
+  const client = useQueryClient();
+  const queryKey = keys.case(number, "retention");
+  const path = { number };
+  const { data: kept } = useQuery({
+    queryKey,
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/retention", { params: { path } })),
+  });
+  const [why, setWhy] = useState<string>();
+  const save = useMutation({
+    mutationFn: (body: { held: boolean; why: string }) =>
+      data(api.PUT("/api/v1/cases/{number}/retention", { params: { path, header: once() }, body })),
+    onSuccess: (now) => {
+      client.setQueryData(queryKey, now);
+      setWhy(undefined);
+    },
+  });
+  if (!kept?.parts.length) {
+    return null;
+  }
+  const deed = kept.hold ? "不再暂缓" : "暂缓删除";
+  return (
+    <section className="panel panel-pad stack" aria-labelledby="retention-title">
+      <h2 id="retention-title">保存期限</h2>
+      {kept.parts.map((p) => (
+        <p key={p.part}>
+          <strong>{p.title}</strong>：{p.sentence}。
+        </p>
+      ))}
+      {kept.hold && (
+        <p>
+          <span className="tag tag-accent">暂缓删除</span> {kept.hold.why}{" "}
+          <span className="muted">
+            {kept.hold.by} · {moment(kept.hold.at)}
+          </span>
+        </p>
+      )}
+      {why !== undefined ? (
+        <ReasonForm
+          id="retention-why"
+          className="stack"
+          label="原因"
+          value={why}
+          onChange={setWhy}
+          missing={why.trim() ? [] : ["请写明原因"]}
+          error={save.error}
+          pending={save.isPending}
+          submit={deed}
+          onSend={() => save.mutateAsync({ held: !kept.hold, why })}
+          onCancel={() => setWhy(undefined)}
+        />
+      ) : (
+        kept.may_hold && (
+          <div>
+            <Button onClick={() => setWhy("")}>{deed}…</Button>
+          </div>
+        )
+      )}
+    </section>
+  );
+}

@@ -52,6 +52,8 @@ type court struct {
 	street string    // the only one concerned; empty: both
 	kin    kinship   // other cases
 
+	commands []procedure.Command // all that were sent
+
 	unanswered int      // commands without a reply
 	planned    int      // what has been scheduled and has not happened
 	broken     []string // what the store would have refused
@@ -275,6 +277,7 @@ func (c *court) deliver(cmd procedure.Command, then func(*reply)) {
 		cmd.Head = c.head()
 	}
 	c.unanswered++
+	c.commands = append(c.commands, cmd)
 	c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprintf("update-%d", c.n), &reply{then: func(r *reply) {
 		c.unanswered--
 		c.carry(r.events)

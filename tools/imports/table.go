@@ -41,6 +41,7 @@ var Table = []Rule{
 
 	// The table of a list is read alike by page and by command.
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
+	{Folder: "internal/staff", Ours: join(pure, []string{"internal/identity", "internal/table"}), Never: join(frameworks, effects)},
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/count", "internal/notify"}), Never: []string{gin, gorm, server}},
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count", "internal/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
@@ -91,7 +92,7 @@ var Table = []Rule{
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "server", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
+	{Folder: "server", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
 	// Votes go beside the engine: their routes know the server by an interface.
 	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
 	// The craft of HTTP does not know what the API is about.

@@ -1,0 +1,178 @@
+package forecast
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// diary reads from events what is open, and what has taken from when to when.
+type diary struct {
+	seq         int64
+	spans       []*span // in the order in which they began
+	tasks       map[string]*task
+	waits       map[string]*span
+	rounds      map[string]int // how often a unit was asked in a stage, and how often something was waited for
+	counts      int            // of ballots
+	provisional bool
+	outcome     *procedure.Outcome
+	ended       calendar.Date
+	err         error
+}
+
+// span is a task or a wait.
+type span struct {
+	step, title string
+	from, to    time.Time
+	endless     bool
+	of          *task
+}
+
+type task struct {
+	span
+	procedure.Opened
+	seat                    procedure.Holder // who was asked at first
+	blocked, helper, unused bool
+	late, silent            bool
+}
+
+// key names a task alike in the record and in a play. Their ids differ: a play has no reminders.
+func (t *task) key() string { return t.step + " " + t.seat.Unit }
+
+func newDiary() *diary {
+	return &diary{tasks: map[string]*task{}, waits: map[string]*span{}, rounds: map[string]int{}}
+}
+
+func payload[P any](d *diary, e procedure.Event) (p P) {
+	d.err = cmp.Or(d.err, json.Unmarshal(e.Data, &p))
+	return p
+}
+
+func (d *diary) round(what, unit string) string {
+	d.rounds[what+" "+unit]++
+	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
+}
+
+// write passes over what it knows already.
+func (d *diary) write(events ...procedure.Event) {
+	for _, e := range events {
+		if e.Seq <= d.seq {
+			continue
+		}
+		switch d.seq = e.Seq; e.Type {
+		case procedure.TaskOpened:
+			o := payload[procedure.Opened](d, e)
+			t := &task{Opened: o, seat: o.Holder}
+			t.span = span{step: d.round(o.Stage+o.Added, o.Holder.Unit), title: o.Title, from: e.At, of: t}
+			d.tasks[o.Task], d.spans = t, append(d.spans, &t.span)
+		case procedure.WaitOpened:
+			w := payload[procedure.Waiting](d, e)
+			d.waits[w.Wait] = &span{step: d.round("wait:"+w.What, ""), title: w.For, from: e.At, endless: w.Until == nil}
+			d.spans = append(d.spans, d.waits[w.Wait])
+		case procedure.WaitClosed:
+			if s := d.waits[payload[procedure.Waiting](d, e).Wait]; s != nil {
+				s.to = e.At
+			}
+		case procedure.ClockStarted:
+			d.provisional = d.provisional || payload[procedure.Clocked](d, e).Deadline.Provisional
+		case procedure.BallotCounted:
+			d.counts++
+		case procedure.CaseClosed:
+			d.outcome, d.ended = new(payload[procedure.Closed](d, e).Outcome), calendar.DateOf(e.At)
+		default:
+			if t := d.tasks[payload[struct{ Task string }](d, e).Task]; t != nil {
+				d.change(t, e)
+			}
+		}
+	}
+}
+
+func (d *diary) change(t *task, e procedure.Event) {
+	switch e.Type {
+	case procedure.TaskMoved:
+		m := payload[procedure.Moved](d, e)
+		t.Holder, t.to = m.Holder, time.Time{}
+		t.helper = m.How == procedure.ActDelegate || t.helper && m.How == procedure.ActTransfer
+	case procedure.TaskBlocked, procedure.TaskUnblocked:
+		t.blocked = e.Type == procedure.TaskBlocked
+	case procedure.TaskRedated:
+		r := payload[procedure.Redated](d, e)
+		t.Due, t.Day = r.Due, r.Day
+	case procedure.TaskAnswered:
+		t.to, t.late = e.At, payload[procedure.Answered](d, e).Late
+	case procedure.TaskClosed:
+		t.to, t.silent = e.At, payload[procedure.Dropped](d, e).Why == procedure.WhySilent
+		t.unused = !t.silent
+	case procedure.TaskReopened:
+		t.to = time.Time{}
+	}
+}
+
+func (d *diary) open() (tasks []*task) {
+	for _, s := range d.spans {
+		if s.of != nil && s.to.IsZero() {
+			tasks = append(tasks, s.of)
+		}
+	}
+	return tasks
+}
+
+// standing are the last days of the open tasks.
+func (d *diary) standing() map[string]string {
+	days := map[string]string{}
+	for _, t := range d.open() {
+		days[t.key()] = t.Day
+	}
+	return days
+}
+
+// same is the id that a task of another diary has here.
+func (d *diary) same(other *diary, id string) string {
+	if there := other.tasks[id]; there != nil {
+		for _, s := range d.spans {
+			if s.of != nil && s.step == there.step && s.of.seat.Unit == there.seat.Unit {
+				return s.of.Task
+			}
+		}
+	}
+	return ""
+}
+
+func (d *diary) forgetEnded() {
+	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
+}
+
+// steps puts together those who are asked the same.
+func (d *diary) steps() []procedure.ForecastStep {
+	var steps []procedure.ForecastStep
+	for _, s := range d.spans {
+		to := s.to
+		if s.of == nil || s.of.silent {
+			to = to.Add(-time.Second) // what ends at midnight has not taken the next day
+		}
+		if s.of != nil && s.of.unused || !s.to.IsZero() && to.Before(s.from) {
+			continue
+		}
+		i := slices.IndexFunc(steps, func(o procedure.ForecastStep) bool { return o.Step == s.step })
+		if i < 0 {
+			i, steps = len(steps), append(steps, procedure.ForecastStep{Step: s.step, Title: s.title, From: calendar.DateOf(s.from).String()})
+		}
+		step := &steps[i]
+		if !s.to.IsZero() {
+			step.To = max(step.To, calendar.DateOf(to).String())
+		}
+		if t := s.of; t != nil {
+			step.Bodies = append(step.Bodies, procedure.ForecastBody{Unit: t.seat.Unit, Name: cmp.Or(t.Holder.Title(), t.seat.Unit)})
+			step.Late, step.Silent = step.Late || t.late, step.Silent || t.silent
+			if t.Due != nil {
+				step.Due = calendar.DateOf(procedure.LastMoment(*t.Due)).String()
+			}
+		}
+	}
+	return steps
+}

@@ -1,0 +1,144 @@
+// Package forecast answers "if this body answers on the 20th, when does it end?" (试算) with the code that runs the case. Its workflow is
+// played in memory, in the time-skipping environment of Temporal's SDK: first what has happened, from the record, then what is assumed. No
+// activity is registered there, so that nothing can be written or sent.
+package forecast
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"go.temporal.io/sdk/interceptor"
+	sdklog "go.temporal.io/sdk/log"
+	"go.temporal.io/sdk/testsuite"
+	"go.temporal.io/sdk/worker"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/ballot"
+	"gongzhi/procedure"
+)
+
+// Case is what is played.
+type Case struct {
+	Procedure procedure.Procedure
+	Workflow  func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
+	Supposer  procedure.Supposer // optional
+	Filing    procedure.Filing
+	Form      json.RawMessage
+
+	// Of a case that runs: its record, the commands that it names, and the count of its vote if there is one.
+	Events  []procedure.Event
+	Command func(ctx context.Context, id string) (procedure.Command, error)
+	Tally   *ballot.Tally
+
+	Calendar *calendar.Calendar
+	Plan     func(context.Context, activities.PlanRequest) (activities.Plan, error)
+}
+
+// patience is how long the environment lets a workflow think. The context ends a play earlier.
+const patience = 5 * time.Minute
+
+// play is one run of a case.
+type play struct {
+	Case
+	request context.Context
+	now     time.Time
+	assumed []procedure.Assumption
+
+	act      func(workflow.Context, procedure.Command) (procedure.Reply, error) // as the case has registered it
+	signals  map[string]workflow.Channel
+	clock    procedure.Clock
+	facts    json.RawMessage
+	attempts map[string]int // to open other cases
+	diary    *diary
+	over     bool
+	failed   error
+
+	supposed []string
+	hangs    string // on what the rest depends
+}
+
+// Of plays a case from now on.
+func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (procedure.Forecast, error) {
+	c.Filing.Clock = procedure.RealClock()
+	p := &play{Case: c, request: ctx, now: now, assumed: assumed, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
+		clock: c.Filing.Clock, facts: c.Filing.Facts, diary: newDiary()}
+	var suite testsuite.WorkflowTestSuite
+	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
+	env := suite.NewTestWorkflowEnvironment()
+	env.SetTestTimeout(patience)
+	env.SetWorkflowRunTimeout(100 * 365 * 24 * time.Hour)
+	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
+	began := now
+	if len(c.Events) > 0 {
+		began = c.Events[0].At
+	}
+	env.SetStartTime(began)
+	var f procedure.Forecast
+	var err error
+	env.ExecuteWorkflow(func(ctx workflow.Context) error { f, err = p.run(ctx); return nil })
+	if broken := env.GetWorkflowError(); broken != nil {
+		return f, fmt.Errorf("forecast of %s: %w", c.Filing.Case, broken)
+	}
+	return f, err
+}
+
+func (p *play) run(ctx workflow.Context) (procedure.Forecast, error) {
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		_, p.failed = p.Workflow(ctx, p.Filing)
+		p.over = true
+	})
+	p.sleep(ctx, 0)
+	if err := p.past(ctx); err != nil {
+		return procedure.Forecast{}, err
+	}
+	p.diary.forgetEnded()
+	if err := p.future(ctx); err != nil {
+		return procedure.Forecast{}, err
+	}
+	if p.failed != nil && !workflow.IsContinueAsNewError(p.failed) {
+		return procedure.Forecast{}, fmt.Errorf("forecast of %s: %w", p.Filing.Case, p.failed)
+	}
+	return p.result(), p.diary.err
+}
+
+func (p *play) result() procedure.Forecast {
+	f := procedure.Forecast{Steps: p.diary.steps(), Supposed: p.supposed, Provisional: p.diary.provisional}
+	switch o := p.diary.outcome; {
+	case o == nil && p.hangs != "":
+		f.Sentence = "哪天办结，现在还算不出：要看「" + p.hangs + "」。"
+	case o == nil:
+		f.Sentence = "以后的步骤太多，只算到这里。"
+	case o.State != procedure.Lapsed: // how it is decided is supposed, and no news
+		f.End, f.Sentence = p.diary.ended.String(), p.diary.ended.Seen(p.now)+"办结。"
+	default:
+		f.End, f.Sentence = p.diary.ended.String(), p.diary.ended.Seen(p.now)+"结束："+procedure.FullStop(o.Result)
+	}
+	return f
+}
+
+// time is that of the case.
+func (p *play) time(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
+
+// sleep lets time pass, and at least the case come to rest.
+func (p *play) sleep(ctx workflow.Context, d time.Duration) {
+	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a play
+}
+
+// send gives the case a command.
+func (p *play) send(ctx workflow.Context, c procedure.Command) error {
+	if p.over {
+		return procedure.CaseOver()
+	}
+	c.Head, c.At = p.diary.seq, p.time(ctx)
+	reply, err := p.act(ctx, c)
+	if err == nil && c.Amended != nil {
+		p.facts = c.Amended.Facts
+	}
+	p.diary.write(reply.Events...)
+	return err
+}

@@ -1,0 +1,147 @@
+package forecast
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// How far a play goes: in answers, in years, and in days beside a wait that has no end.
+const (
+	mostAnswers = 2000
+	mostYears   = 12
+	openEnded   = 62
+)
+
+// future answers task after task, until the case ends or the rest cannot be known.
+func (p *play) future(ctx workflow.Context) error {
+	p.wake(ctx)
+	given := map[string][]procedure.Answer{}
+	for n := 0; n < mostAnswers && !p.over && p.hangs == ""; {
+		if err := p.request.Err(); err != nil {
+			return err
+		}
+		at, waits := p.horizon()
+		var next *task
+		for _, t := range p.diary.open() {
+			if when := p.when(t); !t.blocked && !t.unused && when.Before(at) {
+				at, next = when, t
+			}
+		}
+		if left, seq := at.Sub(p.time(ctx)), p.diary.seq; left > 0 {
+			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.diary.seq != seq }) // nobody cancels a play
+			p.sleep(ctx, 0)
+			continue
+		}
+		if next == nil {
+			p.hangs = waits
+			return nil
+		}
+		n++
+		if err := p.answer(ctx, next, given); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wake sets going what stands still by somebody's order. A case that does not stand refuses.
+func (p *play) wake(ctx workflow.Context) {
+	if p.send(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
+		p.suppose("今天解除挂起")
+	}
+	if p.send(ctx, procedure.Command{ID: "resume", Action: procedure.ActResume, Actor: procedure.Actor{User: "forecast", Role: p.Procedure.Pauses}}) == nil {
+		p.suppose("今天恢复计时")
+	}
+}
+
+// horizon is when the play stops, and what the case waits for then.
+func (p *play) horizon() (time.Time, string) {
+	for _, s := range p.diary.spans {
+		if s.endless && s.to.IsZero() {
+			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEnded), s.title
+		}
+	}
+	return p.now.AddDate(mostYears, 0, 0), ""
+}
+
+// when is the moment at which a task is answered; one that has passed means at once.
+func (p *play) when(t *task) time.Time {
+	var day calendar.Date
+	for _, a := range p.assumed {
+		if a.Step == t.step && (a.Unit == t.seat.Unit || a.Unit == "" && day.IsZero()) {
+			day = a.Day
+		}
+	}
+	switch {
+	case !day.IsZero():
+		return day.Start().Add(10 * time.Hour)
+	case t.Due != nil:
+		return t.Due.Add(-time.Hour)
+	}
+	return t.from
+}
+
+// answer gives a task the first answer that leads on. When the same question comes again, it takes the next one.
+func (p *play) answer(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
+	stage, _ := p.Procedure.Stage(t.Stage)
+	options, advises := t.Options, t.helper || t.Parent != ""
+	if t.helper {
+		options = procedure.HelperOptions()
+	}
+	var s procedure.Supposed
+	if p.Supposer != nil && !advises {
+		var err error
+		s, err = p.Supposer.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.time(ctx)), Form: p.Form, Facts: p.facts,
+			District: p.Filing.District, Figures: p.Filing.Figures, Calendar: p.Calendar})
+		if err != nil {
+			return err
+		}
+	}
+	if t.unused = stage.Optional || s.Unused; t.unused {
+		return nil
+	}
+	question := fmt.Sprint(t.Stage, t.Holder, t.Subject, t.Parent)
+	i := slices.IndexFunc(options, func(o procedure.Option) bool {
+		return o.Effect == procedure.Forward && !o.Danger && o.To == nil && !slices.Contains(o.Then, t.Stage) && !slices.Contains(given[question], o.Answer)
+	})
+	if i < 0 || s.Unknown {
+		p.hangs = t.Title
+		return nil
+	}
+	given[question] = append(given[question], options[i].Answer)
+	c := procedure.Command{ID: fmt.Sprint("forecast ", p.diary.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: options[i].Answer,
+		Actor: procedure.Actor{User: "forecast " + t.Task, For: t.Holder.User, Unit: t.Holder.Unit, Role: t.Holder.Role}}
+	if s.Facts != nil {
+		facts, err := changed(p.facts, s.Facts)
+		if err != nil {
+			return err
+		}
+		c.Amended = &procedure.Amended{Facts: facts}
+	}
+	p.suppose(s.Text)
+	if p.send(ctx, c) != nil {
+		p.hangs = t.Title
+	}
+	return nil
+}
+
+func changed(facts json.RawMessage, changes map[string]any) (json.RawMessage, error) {
+	var old map[string]json.RawMessage
+	if err := json.Unmarshal(facts, &old); err != nil {
+		return nil, err
+	}
+	all := map[string]any{}
+	for name, value := range old {
+		all[name] = value
+	}
+	maps.Copy(all, changes)
+	return json.Marshal(all)
+}

@@ -1,0 +1,159 @@
+package forecast
+
+import (
+	"encoding/json"
+	"slices"
+
+	"go.temporal.io/sdk/interceptor"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/count"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// enclosure puts a world between a workflow and all that it asks for.
+type enclosure struct {
+	interceptor.WorkerInterceptorBase
+	p *play
+}
+
+func (e *enclosure) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+	return &entrance{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
+}
+
+type entrance struct {
+	interceptor.WorkflowInboundInterceptorBase
+	p *play
+}
+
+func (e *entrance) Init(next interceptor.WorkflowOutboundInterceptor) error {
+	return e.Next.Init(&world{interceptor.WorkflowOutboundInterceptorBase{Next: next}, e.p})
+}
+
+type world struct {
+	interceptor.WorkflowOutboundInterceptorBase
+	p *play
+}
+
+func (w *world) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
+	w.p.act = handler.(func(workflow.Context, procedure.Command) (procedure.Reply, error))
+	return nil
+}
+
+func (w *world) GetSignalChannel(ctx workflow.Context, name string) workflow.ReceiveChannel {
+	return w.p.channel(ctx, name)
+}
+
+func (w *world) SignalExternalWorkflow(workflow.Context, string, string, string, any) workflow.Future {
+	return ready{}
+}
+
+func (w *world) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	return w.ExecuteActivity(ctx, name, args...)
+}
+
+func (w *world) ExecuteActivity(_ workflow.Context, name string, args ...any) workflow.Future {
+	result, err := w.p.activity(name, args)
+	return ready{result, err}
+}
+
+// ready is the result of an activity that took no time.
+type ready struct {
+	result any
+	err    error
+}
+
+func (ready) IsReady() bool { return true }
+
+func (r ready) Get(_ workflow.Context, into any) error {
+	if r.err != nil || r.result == nil || into == nil {
+		return r.err
+	}
+	raw, err := json.Marshal(r.result)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, into)
+}
+
+func (p *play) channel(ctx workflow.Context, name string) workflow.Channel {
+	if p.signals[name] == nil {
+		p.signals[name] = workflow.NewBufferedChannel(ctx, 1)
+	}
+	return p.signals[name]
+}
+
+// activity answers as the record says, and beyond it as when all goes well. What is not named here hinders nothing.
+func (p *play) activity(name string, args []any) (any, error) {
+	switch name {
+	case "Record":
+		p.diary.write(args[1].([]procedure.Event)...)
+	case "Plan":
+		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
+		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
+		return plan, err
+	case "DatePoll":
+		d := args[0].(ballot.Dating)
+		return d.Schedule.From(p.Calendar, d.Published)
+	case "QuoratePoll":
+		return recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
+	case "CountPoll":
+		if p.Tally != nil {
+			return p.Tally, nil
+		}
+		p.suppose("表决通过")
+		return ballot.Tally{Passed: true}, nil
+	case "CountBallot":
+		return p.count(args[0].(count.Opening)), nil
+	case "OpenCase":
+		return p.open(args[0].(procedure.Opening).Parent.Key), nil
+	}
+	return nil, nil
+}
+
+// open is what the record says of the next attempt to open a case. One that it does not know yet succeeds.
+func (p *play) open(key string) procedure.Child {
+	earlier := p.attempts[key]
+	p.attempts[key]++
+	for _, e := range p.Events {
+		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
+			continue
+		}
+		if child := payload[procedure.Child](p.diary, e); child.Key == key {
+			if earlier--; earlier < 0 {
+				return child
+			}
+		}
+	}
+	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
+}
+
+// count is the next count that the record has, or one that fills all seats.
+func (p *play) count(o count.Opening) count.Judged {
+	earlier := p.diary.counts
+	if c := recorded(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
+		return count.Judged{Counted: *c}
+	}
+	p.suppose("投票有效，一次得出结果")
+	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
+}
+
+func (p *play) suppose(text string) {
+	if text != "" && !slices.Contains(p.supposed, text) {
+		p.supposed = append(p.supposed, text)
+	}
+}
+
+// recorded is the first payload of a kind of event that is wanted; nil: there is none.
+func recorded[P any](events []procedure.Event, kind procedure.EventType, wanted func(P) bool) *P {
+	for _, e := range events {
+		var payload P
+		if e.Type == kind && json.Unmarshal(e.Data, &payload) == nil && wanted(payload) {
+			return &payload
+		}
+	}
+	return nil
+}

@@ -1,0 +1,11 @@
+package convention
+
+import "gongzhi/procedure"
+
+// Suppose implements procedure.Supposer.
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	if s.Stage == Assembly.Name {
+		return procedure.Adopting(), nil
+	}
+	return procedure.Supposed{}, nil
+}

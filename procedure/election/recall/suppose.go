@@ -1,0 +1,17 @@
+package recall
+
+import (
+	"encoding/json"
+
+	"gongzhi/procedure"
+)
+
+// Suppose implements procedure.Supposer.
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	if s.Stage != Call.Name && s.Stage != ByStreet().Name {
+		return procedure.Supposed{Unknown: s.Stage == Again.Name}, nil
+	}
+	var f Facts
+	err := json.Unmarshal(s.Facts, &f)
+	return procedure.Supposed{Facts: map[string]any{"day": f.Latest}, Text: "在允许的最后一天投票"}, err
+}

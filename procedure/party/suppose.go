@@ -1,0 +1,14 @@
+package party
+
+import "gongzhi/procedure"
+
+// Suppose implements procedure.Supposer.
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	switch s.Stage {
+	case Reply.Name:
+		return procedure.Supposed{Facts: map[string]any{"departments": []string{s.District}}}, nil // it stands for all: they are asked side by side
+	case Assembly.Name:
+		return procedure.Supposed{Facts: map[string]any{"valid": true}, Text: "党员大会人数够，一次选出"}, nil
+	}
+	return procedure.Supposed{}, nil
+}

@@ -1,0 +1,46 @@
+package purchase
+
+import (
+	"encoding/json"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Suppose implements procedure.Supposer.
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	switch s.Stage {
+	case Invitation.Name:
+		return supposeOpening(s)
+	case Opening.Name:
+		return procedure.Supposed{Facts: map[string]any{"enough": true}, Text: "合格的供应商够数"}, nil
+	case Evaluation.Name:
+		return procedure.Supposed{Facts: map[string]any{"ranked": 1}, Text: "第一名成交，没有新的质疑和投诉"}, nil
+	case Signature.Name:
+		f, err := Parse(s.Form)
+		return procedure.Supposed{Facts: map[string]any{"parts": []calendar.Date{f.Until}}, Text: "服务期满一次验收"}, err
+	case Acceptance.Name:
+		return procedure.Supposed{Facts: map[string]any{"refused": 0}, Text: "验收合格"}, nil
+	}
+	return procedure.Supposed{Unused: s.Stage == Change.Name}, nil
+}
+
+// supposeOpening has the offers opened on the day that the plan proposes.
+func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
+	var f Facts
+	if err := json.Unmarshal(s.Facts, &f); err != nil {
+		return procedure.Supposed{}, err
+	}
+	pack, err := rules.Load(PackID)
+	if err != nil {
+		return procedure.Supposed{}, err
+	}
+	plan, err := Make(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack.WithValues(s.Figures))
+	for _, step := range plan.Steps {
+		if step.Key == Open {
+			return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err
+		}
+	}
+	return procedure.Supposed{Unknown: true}, err
+}

@@ -1,0 +1,108 @@
+package workflows
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/activities"
+	"gongzhi/internal/forecast"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+)
+
+// foresee asks how a case goes on of which the court's first lines are on record.
+func (c *court) foresee(ctx context.Context, f procedure.Filing, lines int, now time.Time, assumed ...procedure.Assumption) (procedure.Forecast, error) {
+	all := catalog.All()
+	supposer, _ := catalog.Intakes(nil)[f.Kind].(procedure.Supposer)
+	return forecast.Of(ctx, forecast.Case{
+		Procedure: all[slices.IndexFunc(all, func(p procedure.Procedure) bool { return p.Kind == f.Kind })],
+		Workflow:  Catalog()[f.Kind], Supposer: supposer, Filing: f, Form: []byte(`{"until":"2027-11-30"}`), Events: c.events[:lines],
+		Command: func(_ context.Context, id string) (procedure.Command, error) {
+			return c.commands[slices.IndexFunc(c.commands, func(cmd procedure.Command) bool { return cmd.ID == id })], nil
+		},
+		Calendar: c.cal, Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan,
+	}, now, assumed)
+}
+
+func forecastText(f procedure.Forecast) string {
+	var b strings.Builder
+	for _, s := range f.Steps {
+		fmt.Fprintf(&b, "%s 至 %-10s %s", s.From, s.To, s.Title)
+		if s.Late || s.Silent {
+			b.WriteString("（超期）")
+		}
+		b.WriteString("\n")
+	}
+	return b.String() + f.Sentence + strings.Join(f.Supposed, "；") + "\n"
+}
+
+// TestForecast_OfEveryDiary: wherever a diary rests, the forecast comes to the same place and goes on from there. What it says of a case
+// that is just filed is a diary itself.
+func TestForecast_OfEveryDiary(t *testing.T) {
+	t.Parallel()
+	for _, s := range scripts() {
+		if Catalog()[s.filing.Kind] == nil {
+			continue
+		}
+		t.Run(s.name, func(t *testing.T) {
+			t.Parallel()
+			c := perform(t, s)
+			if s.name == strings.ReplaceAll(string(s.filing.Kind), "_", "-") {
+				f, err := c.foresee(t.Context(), s.filing, 0, c.events[0].At)
+				require.NoError(t, err)
+				golden(t, "forecast-"+s.name, forecastText(f))
+			}
+			var rests []int
+			for n := 1; n < len(c.events); n++ {
+				if c.events[n].At.Sub(c.events[n-1].At) > time.Hour {
+					rests = append(rests, n)
+				}
+			}
+			for some := range slices.Chunk(rests, len(rests)/4+1) {
+				n := some[len(some)-1]
+				f, err := c.foresee(t.Context(), s.filing, n, c.events[n-1].At.Add(time.Minute))
+				require.NoError(t, err, "after line %d, %s", n, c.events[n-1].At)
+				require.True(t, f.End != "" || strings.Contains(f.Sentence, "要看"), "after line %d:\n%s", n, forecastText(f))
+			}
+		})
+	}
+}
+
+// TestForecast_Assumed: the days are those of the worked example, whose bodies answer when they do.
+func TestForecast_Assumed(t *testing.T) {
+	t.Parallel()
+	c := newCourt(t, "2026-09-07 09:00")
+	text := func(assumed ...procedure.Assumption) string {
+		f, err := c.foresee(t.Context(), e6(), 0, c.Now(), assumed...)
+		require.NoError(t, err)
+		return forecastText(f)
+	}
+	accepted := procedure.Assumption{Step: "formal-review#1", Day: date("2026-09-07")}
+	require.Contains(t, text(accepted), "2026-09-28 至 2026-10-10 公布")
+	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: date("2026-10-20")},
+		procedure.Assumption{Step: "joint-review#1", Day: date("2026-09-18")})
+	require.Contains(t, late, "至 2026-10-20 评估会审（超期）")
+	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")
+}
+
+// TestForecast_NoGuess: who is asked has changed since, so that the record cannot be repeated.
+func TestForecast_NoGuess(t *testing.T) {
+	t.Parallel()
+	all := scripts()
+	s := all[slices.IndexFunc(all, func(s script) bool { return s.name == "admission-exit" })]
+	c := perform(t, s)
+	n := slices.IndexFunc(c.events, func(e procedure.Event) bool {
+		return e.Type == procedure.TaskAnswered && payload[procedure.Answered](e).Stage == "decision"
+	})
+	_, err := c.foresee(t.Context(), s.filing, n, c.events[n].At)
+	require.NoError(t, err)
+	c.street = "XW-09"
+	_, err = c.foresee(t.Context(), s.filing, n, c.events[n].At)
+	require.ErrorIs(t, err, forecast.ErrDiffers)
+}

@@ -12,9 +12,10 @@ const (
 
 // Finding is one thing that the running check of a form found.
 type Finding struct {
-	Level   Weight `json:"level" enum:"block,warn,ok"`
-	Code    string `json:"code"`
-	Field   string `json:"field,omitempty" doc:"path in the form, such as start"`
-	Message string `json:"message"` // 中文
-	Stops   bool   `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
+	Level    Weight `json:"level" enum:"block,warn,ok"`
+	Code     string `json:"code"`
+	Field    string `json:"field,omitempty" doc:"path in the form, such as start"`
+	Message  string `json:"message"` // 中文
+	Stops    bool   `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
+	Earliest string `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
 }

@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,6 +38,7 @@ func Check(f Form, c Context) []procedure.Finding {
 	var k checker
 	k.texts(f)
 	k.dates(f, c)
+	k.offerStart(f, c)
 	k.money(f)
 	k.communities(f, c)
 	k.demands(f)
@@ -114,11 +116,7 @@ func (k *checker) dates(f Form, c Context) {
 		return
 	}
 	lead := int(c.Figures[FilingLead])
-	filed := c.Today
-	if !c.Filed.IsZero() {
-		filed = c.Filed
-	}
-	earliest, provisional := c.Calendar.AddWorkdays(filed, lead)
+	earliest, provisional := c.earliest()
 	switch {
 	case f.Start.Before(earliest):
 		k.block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始", lead, earliest.Long())
@@ -126,6 +124,24 @@ func (k *checker) dates(f Form, c Context) {
 		k.warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
 		k.ok("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
+	}
+}
+
+// earliest is the first day on which a matter may begin that is not urgent.
+func (c Context) earliest() (day calendar.Date, provisional bool) {
+	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
+}
+
+// offerStart adds the first possible day to whatever is said of the beginning.
+func (k *checker) offerStart(f Form, c Context) {
+	first, _ := c.earliest()
+	if f.Urgent || first.Before(c.Today) {
+		first = c.Today
+	}
+	for i, found := range k.findings {
+		if found.Field == "start" {
+			k.findings[i].Earliest = first.String()
+		}
 	}
 }
 

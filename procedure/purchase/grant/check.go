@@ -140,7 +140,9 @@ func (k *checker) notice() {
 		k.block("grant.window", "last", "申报至少 %d 日：最早%s截止（本平台设定）", k.figure("window"), first.Long())
 	default:
 		k.before(last)
+		return
 	}
+	k.findings[len(k.findings)-1].Earliest = first.String()
 }
 
 // before keeps the end of the call ahead of the projects.

@@ -62,6 +62,7 @@ type Command struct {
 	Target   *Holder    `json:"target,omitempty"`  // transfer, delegate, add signer, copy, and an answer that names somebody
 	Level    Level      `json:"level,omitempty"`   // of the unit that an answer names
 	Removed  string     `json:"removed,omitempty"` // task id of the signer to remove
+	Leaver   string     `json:"leaver,omitempty"`  // who has left, and whose task an administrator transfers (交接)
 	Days     int        `json:"days,omitempty"`    // of an extension, in the unit of the clock's period
 	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
 	Notice   *Posted    `json:"notice,omitempty"`  // to be published again; what it says is public

@@ -67,12 +67,13 @@ func (d Docket) Holds(task string, by Actor) *Error {
 	return d.holds(*t, c)
 }
 
-// holds: the holder acts, or whoever acts for him. An operator gives away what others hold (改派), and who lent a task to a helper still
-// reads it.
+// holds: the holder acts, or whoever acts for him. An operator gives away what others hold (改派), an administrator what somebody held by
+// name who leaves (交接), and who lent a task to a helper still reads it.
 func (d Docket) holds(t Turn, c Command) *Error {
 	switch {
 	case t.Holder.Competent(c.Actor),
 		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
+		c.Action == ActTransfer && c.Actor.Role == Admin && c.Leaver != "" && c.Leaver == t.Holder.User,
 		c.Action == ActRead && t.Owner != nil && t.Owner.Competent(c.Actor):
 		return nil
 	}

@@ -63,3 +63,23 @@ func TestMayTakeBack(t *testing.T) {
 		})
 	}
 }
+
+func TestHandover(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		by             Role
+		action         Action
+		holder, leaver string
+		may            bool
+	}{
+		"what the leaver held":   {Admin, ActTransfer, "gu", "gu", true},
+		"what another holds":     {Admin, ActTransfer, "qian", "gu", false},
+		"what a post holds":      {Admin, ActTransfer, "", "", false},
+		"by a colleague":         {AdmissionMember, ActTransfer, "gu", "gu", false},
+		"anything but giving it": {Admin, ActRead, "gu", "gu", false},
+	} {
+		turn := Turn{Holder: Holder{Unit: "XW-CZ", Role: AdmissionMember, User: c.holder}}
+		refusal := Docket{}.holds(turn, Command{Action: c.action, Actor: Actor{User: "shui", Role: c.by}, Leaver: c.leaver})
+		require.Equal(t, c.may, refusal == nil, name)
+	}
+}

@@ -120,6 +120,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if len(f.Kinds) > 0 {
 		q = q.Where("kind IN ?", f.Kinds)
 	}
+	if f.Segment != "" {
+		q = q.Where("? = ?", r.segment(), f.Segment)
+	}
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}

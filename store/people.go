@@ -80,12 +80,16 @@ func (r postRow) post() (record.Post, error) {
 }
 
 // SaveUnit adds or changes a unit of the tree.
-func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error { return s.putUnit(ctx, u, false) }
+func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, false) })
+}
 
 // AddUnit adds a unit to the tree; CodeUnitExists when its code is taken, also by somebody who was faster by a moment.
-func (s *Store) AddUnit(ctx context.Context, u record.Unit) error { return s.putUnit(ctx, u, true) }
+func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, true) })
+}
 
-func (s *Store) putUnit(ctx context.Context, u record.Unit, once bool) error {
+func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !validPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
 	}
@@ -93,34 +97,32 @@ func (s *Store) putUnit(ctx context.Context, u record.Unit, once bool) error {
 		Code: u.Code, Name: u.Name, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
 		Disabled: u.Disabled,
 	}
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var old unitRow
-		if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
-			return fmt.Errorf("read the unit: %w", err)
+	var old unitRow
+	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
+		return fmt.Errorf("read the unit: %w", err)
+	}
+	if old.Path != u.Path { // an append that reads the old path must not slip in between
+		if err := s.stopAppends(tx); err != nil {
+			return err
 		}
-		if old.Path != u.Path { // an append that reads the old path must not slip in between
-			if err := s.stopAppends(tx); err != nil {
-				return err
-			}
+	}
+	put := db.Replace
+	if once {
+		put = db.Once
+	}
+	result := put(tx, "code").Create(&row)
+	switch {
+	case result.Error != nil:
+		return fmt.Errorf("save the unit: %w", result.Error)
+	case result.RowsAffected == 0:
+		return db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
+	}
+	if old.Path != u.Path {
+		if err := moveAreas(tx, u.Code); err != nil {
+			return err
 		}
-		put := db.Replace
-		if once {
-			put = db.Once
-		}
-		result := put(tx, "code").Create(&row)
-		switch {
-		case result.Error != nil:
-			return fmt.Errorf("save the unit: %w", result.Error)
-		case result.RowsAffected == 0:
-			return db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
-		}
-		if old.Path != u.Path {
-			if err := moveAreas(tx, u.Code); err != nil {
-				return err
-			}
-		}
-		return noteUnit(tx, old, row)
-	})
+	}
+	return noteUnit(tx, old, row)
 }
 
 // Units returns the whole tree, parents before children.

@@ -92,35 +92,37 @@ func checkTerm(from, to string) error {
 
 // EndPost makes day the last day of a post.
 func (s *Store) EndPost(ctx context.Context, id, day string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
+}
+
+func endPost(tx *gorm.DB, id, day string) error {
 	last, err := calendar.ParseDate(day)
 	if err != nil {
 		return db.Invalid(CodeTerm, "终止日期 %.40q 无效", day)
 	}
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := lockAdmins(tx); err != nil {
+	if err := lockAdmins(tx); err != nil {
+		return err
+	}
+	var old postRow
+	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&old).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return db.NotFound(CodePost, "岗位不存在")
+	}
+	if err != nil {
+		return fmt.Errorf("read the post: %w", err)
+	}
+	now := old
+	now.ToDay = day
+	if err := tx.Model(&postRow{}).Where("id = ?", id).Update("to_day", day).Error; err != nil {
+		return fmt.Errorf("end the post: %w", err)
+	}
+	next := last.AddDays(1).String()
+	if old.Role == string(procedure.Admin) && old.UserID != nil && (old.ToDay == "" || old.ToDay >= next) {
+		if err := administered(tx, old.Unit, next); err != nil {
 			return err
 		}
-		var old postRow
-		err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&old).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) {
-			return db.NotFound(CodePost, "岗位不存在")
-		}
-		if err != nil {
-			return fmt.Errorf("read the post: %w", err)
-		}
-		now := old
-		now.ToDay = day
-		if err := tx.Model(&postRow{}).Where("id = ?", id).Update("to_day", day).Error; err != nil {
-			return fmt.Errorf("end the post: %w", err)
-		}
-		next := last.AddDays(1).String()
-		if old.Role == string(procedure.Admin) && old.UserID != nil && (old.ToDay == "" || old.ToDay >= next) {
-			if err := administered(tx, old.Unit, next); err != nil {
-				return err
-			}
-		}
-		return notePost(tx, old, now)
-	})
+	}
+	return notePost(tx, old, now)
 }
 
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {

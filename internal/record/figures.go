@@ -65,3 +65,11 @@ type SpellSum struct {
 	Yellow   int // had a yellow card at worst
 	Red      int
 }
+
+// Standing is how many open cases are in one part of the stage bar.
+type Standing struct {
+	Segment string `json:"segment"`
+	Cases   int    `json:"cases"`
+	Yellow  int    `json:"yellow"`
+	Red     int    `json:"red"`
+}

@@ -23,17 +23,18 @@ type Grant struct {
 
 // CaseFilter chooses cases. Zero values do not filter.
 type CaseFilter struct {
-	Kind  procedure.Kind
-	Kinds []procedure.Kind // one of these; none: all
-	State procedure.CaseState
-	Open  *bool
-	Card  string // yellow, red
-	Unit  string // subtree of this unit code
-	Mine  bool   // started by one of the scope's people
-	Text  string // number, title, unit, person
-	Sort  string // due (default), started, changed
-	After string // cursor
-	Limit int    // 1..200; 0 means 50
+	Kind    procedure.Kind
+	Kinds   []procedure.Kind // one of these; none: all
+	Segment string           // of the stage bar
+	State   procedure.CaseState
+	Open    *bool
+	Card    string // yellow, red
+	Unit    string // subtree of this unit code
+	Mine    bool   // started by one of the scope's people
+	Text    string // number, title, unit, person
+	Sort    string // due (default), started, changed
+	After   string // cursor
+	Limit   int    // 1..200; 0 means 50
 }
 
 // TaskBox is one box of the 工作台.

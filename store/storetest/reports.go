@@ -280,3 +280,22 @@ func testBoard(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	require.Empty(t, cells)
 }
+
+// testStandings: open cases are counted, and found, by the part of the stage bar in which they are.
+func testStandings(t *testing.T, b Bundle) {
+	for number, segment := range map[string]string{"A": "审查", "B": "审查", "C": "公布"} {
+		s := NewScript(number).Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Segment: segment, Round: 1})
+		if number == "A" {
+			s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: s.Task(Office, 0), Rung: procedure.RungRed})
+		}
+		_, err := b.Append(t.Context(), number, s.Events)
+		require.NoError(t, err)
+	}
+	all := record.Scope{{Everything: true}}
+	counted, err := b.Standings(t.Context(), all, Kind)
+	require.NoError(t, err)
+	require.ElementsMatch(t, []record.Standing{{Segment: "审查", Cases: 2, Red: 1}, {Segment: "公布", Cases: 1}}, counted)
+	page, err := b.Cases(t.Context(), all, record.CaseFilter{Segment: "审查"})
+	require.NoError(t, err)
+	require.Len(t, page.Items, 2)
+}

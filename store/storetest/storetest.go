@@ -129,6 +129,8 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Rolls/Sealed":            testRollsSealed,
 		"Rolls/Erased":            testErasure,
 		"Rolls/Held":              testErasureWaits,
+		"People/Staffing":         testStaffing,
+		"Page/Standings":          testStandings,
 		"Terms":                   testTerms,
 		"Contracts":               testContracts,
 		"Suppliers":               testSuppliers,

@@ -1,0 +1,32 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// segment is the part of the stage bar in which a row of cases is.
+func (r *Reader) segment() clause.Expr {
+	if r.db.Postgres() {
+		return gorm.Expr("(CAST(body AS json) ->> 'segment')")
+	}
+	return gorm.Expr("(body ->> 'segment')")
+}
+
+// Standings counts the open cases of a procedure that the scope sees, in no order.
+func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.Kind) ([]record.Standing, error) {
+	var all []record.Standing
+	err := within(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
+		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red", r.segment()).
+		Group("segment").Scan(&all).Error
+	if err != nil {
+		return nil, fmt.Errorf("count where cases stand: %w", err)
+	}
+	return all, nil
+}

@@ -51,6 +51,7 @@ type Demo struct {
 	Speed    int64
 	Password string
 	Tries    map[string]string // whom the login page offers first, and what to try
+	Busy     func() bool       // its past is still being played; nil: it has none
 	// Seed fills an empty database.
 	Seed func(ctx context.Context, s *store.Store) error
 }
@@ -285,7 +286,7 @@ func (a *App) serve(
 		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
 		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Contracts: s, Notifying: letters,
 		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: time.Now, Clock: k.Mapping, Bidding: safe,
-		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
+		Forecaster: a.forecaster(s, k), Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if cfg.TrustedProxies != "" {
@@ -294,7 +295,7 @@ func (a *App) serve(
 	if p.Demo != nil {
 		o.Demo = true
 		o.DemoClock = k
-		o.DemoPassword, o.DemoTries = p.Demo.Password, p.Demo.Tries
+		o.DemoPassword, o.DemoTries, o.DemoBusy = p.Demo.Password, p.Demo.Tries, p.Demo.Busy
 		o.DemoFaults = a.faults
 	}
 	api, err := server.New(o)

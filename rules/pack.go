@@ -99,6 +99,11 @@ func Load(id string) (Pack, error) {
 	if err != nil {
 		return Pack{}, fmt.Errorf("rules: pack %s: %w", id, err)
 	}
+	return Parse(raw)
+}
+
+// Parse reads a pack from its file. Its base is an embedded one.
+func Parse(raw []byte) (Pack, error) {
 	p, err := parsePack(raw)
 	if err != nil || p.Base == "" {
 		return p, err

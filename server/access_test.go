@@ -77,17 +77,19 @@ func TestAccess(t *testing.T) {
 	common.enter(t, "clerk").do(http.MethodDelete, "/drafts/d1", nil)
 	require.NotEqual(t, common.before, common.kept(), "control")
 	require.Len(t, samples, len(table), "a sample without a route")
-	text := accessText(table, found)
 	if *update {
-		require.NoError(t, os.WriteFile(accessFile, []byte(text), 0o600))
+		require.NoError(t, os.WriteFile(accessFile, []byte(accessText(table, found)), 0o600))
 		return
 	}
 	for id, row := range found {
 		require.Equal(t, known[id], row, "%s lets in others than %s says; if that is meant, run: go test ./server -run 'TestAccess$' -update", id, accessFile)
 	}
+	if len(found) < len(table) { // some routes were chosen with -run
+		return
+	}
 	committed, err := os.ReadFile(accessFile)
 	require.NoError(t, err)
-	require.Equal(t, string(committed), text)
+	require.Equal(t, string(committed), accessText(table, found))
 }
 
 // tryEverybody gives a verdict for each of the callers. Whoever only reads, or is not let in by what the file says, comes to the world that all

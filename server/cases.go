@@ -15,7 +15,7 @@ import (
 func (s *Server) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[CaseRow]], error) {
 	f := record.CaseFilter{
 		Kind: procedure.Kind(in.Kind), State: procedure.CaseState(in.State), Card: in.Card, Unit: in.Unit, Mine: in.Mine,
-		Text: in.Text, Sort: in.Sort, After: in.After, Limit: in.Limit,
+		Segment: in.Segment, Text: in.Text, Sort: in.Sort, After: in.After, Limit: in.Limit,
 	}
 	if in.Open != "" {
 		open := in.Open == "true"

@@ -92,14 +92,15 @@ type CaseInput struct {
 
 type casesInput struct {
 	rest.Paging
-	Kind  string `query:"kind" maxLength:"64"`
-	State string `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
-	Open  string `query:"open" enum:"true,false"`
-	Card  string `query:"card" enum:"yellow,red"`
-	Unit  string `query:"unit" maxLength:"32" doc:"subtree of this unit"`
-	Mine  bool   `query:"mine"`
-	Text  string `query:"text" maxLength:"100"`
-	Sort  string `query:"sort" enum:"due,started,changed" default:"due"`
+	Segment string `query:"segment" maxLength:"32" doc:"part of the stage bar"`
+	Kind    string `query:"kind" maxLength:"64"`
+	State   string `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
+	Open    string `query:"open" enum:"true,false"`
+	Card    string `query:"card" enum:"yellow,red"`
+	Unit    string `query:"unit" maxLength:"32" doc:"subtree of this unit"`
+	Mine    bool   `query:"mine"`
+	Text    string `query:"text" maxLength:"100"`
+	Sort    string `query:"sort" enum:"due,started,changed" default:"due"`
 }
 
 type eventsInput struct {

@@ -150,6 +150,7 @@ type People interface {
 	SawNotice(ctx context.Context, user string, version int) error
 	SavePost(ctx context.Context, p record.Post) error
 	EndPost(ctx context.Context, id, lastDay string) error
+	Staff(ctx context.Context, c record.Staffing) error
 	AddUnit(ctx context.Context, u record.Unit) error
 	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
 	SaveDelegation(ctx context.Context, d record.Delegation) error

@@ -20,6 +20,7 @@ import (
 type ReportReader interface {
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)
+	Standings(ctx context.Context, scope record.Scope, kind procedure.Kind) ([]record.Standing, error)
 	// SpellSums counts working days by the calendar given.
 	SpellSums(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]record.SpellSum, error)
 	// SpellCases counts the cases in which something was answered, by procedure.

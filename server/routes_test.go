@@ -29,6 +29,7 @@ func (w *world) samples() map[string]sample {
 		"procedures":     {path: "/procedures", by: "clerk"},
 		"procedure":      {path: "/procedures/admission", by: "clerk"},
 		"check":          {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
+		"standing":       {path: "/procedures/admission/standing", by: "clerk"},
 		"drafts":         {path: "/drafts", by: "clerk"},
 		"createDraft":    {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
 		"draft":          {path: "/drafts/d1", by: "clerk"},
@@ -102,6 +103,8 @@ func (w *world) samples() map[string]sample {
 		"signInNotice":     {path: "/session/notice"},
 	}
 	maps.Copy(all, pollSamples())
+	maps.Copy(all, staffSamples())
+	maps.Copy(all, forecastSamples())
 	maps.Copy(all, electionSamples())
 	maps.Copy(all, opsSamples())
 	maps.Copy(all, faultSamples())

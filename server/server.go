@@ -48,7 +48,8 @@ type Options struct {
 
 	Operations Operations
 
-	Lists ListKeeper // optional: without it nobody imports a list
+	Lists      ListKeeper // optional: without it nobody imports a list
+	Forecaster Forecaster // optional: without it nothing is played ahead
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
@@ -66,6 +67,8 @@ type Options struct {
 	DemoPassword string
 	// DemoTries are the people whom the login page offers first, with what to try as each of them.
 	DemoTries map[string]string
+	// DemoBusy tells whether the past of the demonstration is still being played; nil: it has none.
+	DemoBusy func() bool
 	// PlainHTTP allows sessions over HTTP without TLS from other machines than this one.
 	PlainHTTP bool
 	// TrustedProxies are the addresses or networks whose X-Forwarded headers are believed. Empty: none.

@@ -98,6 +98,7 @@ func (s *Server) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 		}
 		post := u.Posts[0]
 		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Role.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
+		a.Busy = s.DemoBusy != nil && s.DemoBusy()
 		if a.Try != "" {
 			if a.Waiting, err = s.waitingFor(ctx, u.ID, post); err != nil {
 				return nil, err

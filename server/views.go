@@ -94,6 +94,7 @@ type DemoAccount struct {
 	Password string `json:"password,omitempty"`
 	Try      string `json:"try,omitempty" doc:"what a visitor can try first as this person"`
 	Waiting  int    `json:"waiting,omitempty" doc:"open tasks of whoever is to be tried"`
+	Busy     bool   `json:"busy,omitempty" doc:"the past of the demonstration is still being played in this person's name"`
 }
 
 // ProcedureCard is one procedure of the catalogue (发起).

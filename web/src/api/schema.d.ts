@@ -518,6 +518,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cases/{number}/forecast": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 试算哪天办结 */
+        post: operations["caseForecast"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cases/{number}/inside": {
         parameters: {
             query?: never;
@@ -2585,6 +2602,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/procedures/{kind}/forecast": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 申请前试算 */
+        post: operations["formForecast"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/procedures/{kind}/standing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 在办的办件各到哪一步 */
+        get: operations["standing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{number}": {
         parameters: {
             query?: never;
@@ -2750,6 +2801,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/rules/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 新版规则包会改变什么 */
+        post: operations["previewRules"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/session": {
         parameters: {
             query?: never;
@@ -2848,6 +2916,57 @@ export interface paths {
         get: operations["signInRules"];
         /** 修改登录规则 */
         put: operations["saveSignInRules"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 导入单位、人员和岗位 */
+        post: operations["importStaff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 单位、人员和岗位导入前核对 */
+        post: operations["checkStaff"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/staff/table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 单位、人员和岗位的导入模板 */
+        get: operations["staffTable"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -3166,6 +3285,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/{id}/handover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一个人要交接的岗位和待办 */
+        get: operations["openWork"];
+        put?: never;
+        /** 交接工作 */
+        post: operations["handOver"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/views": {
         parameters: {
             query?: never;
@@ -3321,6 +3458,9 @@ export interface components {
             /** @description 前加签, or the answer that led here */
             how: string;
             text: string;
+        };
+        Assumptions: {
+            assumed?: components["schemas"]["ProcedureAssumption"][];
         };
         Attachment: {
             /** Format: date-time */
@@ -4830,6 +4970,8 @@ export interface components {
             user: string;
         };
         DemoAccount: {
+            /** @description the past of the demonstration is still being played in this person's name */
+            busy?: boolean;
             login: string;
             name: string;
             password?: string;
@@ -5212,6 +5354,13 @@ export interface components {
             field: string;
             means: string;
         };
+        FigureChange: {
+            /** @description set by law */
+            fixed?: boolean;
+            is: string;
+            title: string;
+            was: string;
+        };
         Figures: {
             /** Format: int64 */
             count: number;
@@ -5256,6 +5405,8 @@ export interface components {
         };
         Finding: {
             code: string;
+            /** @description the first civil day that its field may have */
+            earliest?: string;
             /** @description path in the form, such as start */
             field?: string;
             /** @enum {string} */
@@ -5275,6 +5426,10 @@ export interface components {
             prospect: string;
             rule: string;
             text: string;
+        };
+        FormAssumptions: {
+            assumed?: components["schemas"]["ProcedureAssumption"][];
+            form: unknown;
         };
         FormFile: {
             ContentType: string;
@@ -5362,6 +5517,18 @@ export interface components {
             how: string;
             text: string;
         };
+        HandedTask: {
+            case: string;
+            day?: string;
+            /** @description he holds it by name; otherwise it goes with its post */
+            named?: boolean;
+            /** @description it is transferred when the engine answers */
+            pending?: boolean;
+            /** @description why it has stayed with him */
+            refused?: string;
+            task: string;
+            title: string;
+        };
         Handout: {
             /** Format: date-time */
             at: string;
@@ -5374,6 +5541,10 @@ export interface components {
         };
         HandoutInput: {
             station: string;
+        };
+        Handover: {
+            reason: string;
+            to: string;
         };
         Head: {
             hash: string;
@@ -6033,6 +6204,12 @@ export interface components {
             /** @description what to mend, and what one office alone gives up */
             notes: string[];
         };
+        OpenWork: {
+            posts: components["schemas"]["Post"][];
+            /** @description posts that are not handed over: those of the three officers, and those of other areas */
+            stays: components["schemas"]["Post"][];
+            tasks: components["schemas"]["HandedTask"][];
+        };
         OpenedFile: {
             name: string;
             /** Format: int64 */
@@ -6220,6 +6397,21 @@ export interface components {
             /** Format: int64 */
             num?: number;
         };
+        PackChanges: {
+            /** @description running cases that would go on with other figures than the pack has */
+            cases: components["schemas"]["PinnedCase"][];
+            /** @description against the pack in force: they hold for cases that are filed afterwards */
+            figures: components["schemas"]["FigureChange"][];
+            /** @description only the newest 200 running cases were compared */
+            more?: boolean;
+            name: string;
+            version: string;
+            /** @description the version in force */
+            was: string;
+        };
+        PackText: {
+            text: string;
+        };
         PageAffected: {
             items: components["schemas"]["OpsAffected"][];
             next?: string;
@@ -6365,6 +6557,11 @@ export interface components {
         Phrase: {
             strong?: boolean;
             text: string;
+        };
+        PinnedCase: {
+            figures: components["schemas"]["FigureChange"][];
+            number: string;
+            title: string;
         };
         PlanStep: {
             basis: components["schemas"]["ProcedureBasis"];
@@ -6601,6 +6798,12 @@ export interface components {
             levels?: ("city" | "district" | "department" | "street" | "community")[];
             role: string;
         };
+        ProcedureAssumption: {
+            day: string;
+            step: string;
+            /** @description absent: all of its bodies */
+            unit?: string;
+        };
         ProcedureBasis: {
             tag: string;
             text: string;
@@ -6634,6 +6837,36 @@ export interface components {
             before: string[];
             title: string;
             what: string;
+        };
+        ProcedureForecast: {
+            /** @description civil day; absent: it cannot be known yet */
+            end?: string;
+            provisional?: boolean;
+            sentence: string;
+            /** @description what is open or still to come, in the order in which it begins */
+            steps: components["schemas"]["ProcedureForecastStep"][];
+            /** @description what was taken for granted beside the days */
+            supposed: string[];
+        };
+        ProcedureForecastBody: {
+            name: string;
+            unit: string;
+        };
+        ProcedureForecastStep: {
+            /** @description who answers; nobody where time passes */
+            bodies: components["schemas"]["ProcedureForecastBody"][];
+            /** @description its last lawful day */
+            due?: string;
+            /** @description civil day */
+            from: string;
+            late?: boolean;
+            /** @description it ends with its period although somebody has not answered */
+            silent?: boolean;
+            /** @description the same in every forecast of the case */
+            step: string;
+            title: string;
+            /** @description civil day; absent: it cannot be known yet */
+            to?: string;
         };
         ProcedureHead: {
             /**
@@ -7250,6 +7483,40 @@ export interface components {
             tag: string;
             text: string;
         };
+        StaffFault: {
+            column: string;
+            /** Format: int64 */
+            row: number;
+            sheet?: string;
+            value?: string;
+            why: string;
+        };
+        StaffPerson: {
+            name: string;
+            new: boolean;
+            /** @description of a new account, in the answer to the import and never again; it is changed at the first sign-in */
+            password?: string;
+            posts: components["schemas"]["Post"][];
+            user: string;
+        };
+        StaffReport: {
+            /** @description what must be mended first, at most 500 */
+            bad: components["schemas"]["StaffFault"][];
+            /** @description of what would be added; the import names it */
+            fingerprint: string;
+            notes: components["schemas"]["Note"][];
+            /** @description who gets a post */
+            people: components["schemas"]["StaffPerson"][];
+            questions: components["schemas"]["Question"][];
+            /**
+             * Format: int64
+             * @description posts that are there already
+             */
+            same: number;
+            units: components["schemas"]["Unit"][];
+            /** @description headings of which nothing is taken */
+            unused: string[];
+        };
         Stage: {
             /** Format: date-time */
             entered: string;
@@ -7276,6 +7543,15 @@ export interface components {
         StageRef: {
             stage: string;
             title: string;
+        };
+        Standing: {
+            /** Format: int64 */
+            cases: number;
+            /** Format: int64 */
+            red: number;
+            segment: string;
+            /** Format: int64 */
+            yellow: number;
         };
         SupplierLetter: {
             /** Format: date-time */
@@ -8426,6 +8702,8 @@ export interface operations {
                 /** @description cursor of the previous page */
                 after?: string;
                 limit?: number;
+                /** @description part of the stage bar */
+                segment?: string;
                 kind?: string;
                 state?: "running" | "executing" | "completed" | "rejected" | "refused" | "withdrawn" | "cancelled" | "revoked" | "lapsed" | "terminated";
                 open?: "true" | "false";
@@ -8799,6 +9077,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EventView"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    caseForecast: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Assumptions"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProcedureForecast"];
                 };
             };
             /** @description 出错 */
@@ -13210,6 +13523,72 @@ export interface operations {
             };
         };
     };
+    formForecast: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FormAssumptions"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProcedureForecast"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    standing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Standing"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     publicPoll: {
         parameters: {
             query?: never;
@@ -13511,6 +13890,39 @@ export interface operations {
             };
         };
     };
+    previewRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PackText"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackChanges"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     me: {
         parameters: {
             query?: never;
@@ -13783,6 +14195,113 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["SignInRules"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    importStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** @description answers to the questions of the last report: a JSON object of their values by the questions' IDs */
+                    answers?: string;
+                    /** Format: binary */
+                    file: string;
+                    /** @description for the import: of the report that was read */
+                    fingerprint?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffReport"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    checkStaff: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** @description answers to the questions of the last report: a JSON object of their values by the questions' IDs */
+                    answers?: string;
+                    /** Format: binary */
+                    file: string;
+                    /** @description for the import: of the report that was read */
+                    fingerprint?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffReport"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    staffTable: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {
@@ -14506,6 +15025,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Person"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    openWork: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenWork"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    handOver: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Handover"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenWork"];
                 };
             };
             /** @description 出错 */

@@ -169,3 +169,8 @@ export interface Page<T> {
   items: T[];
   next?: string;
 }
+export type Assumption = S["ProcedureAssumption"];
+export type Forecast = S["ProcedureForecast"];
+export type ForecastStep = S["ProcedureForecastStep"];
+export type OpenWork = S["OpenWork"];
+export type StaffReport = S["StaffReport"];

@@ -1,0 +1,61 @@
+package app
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+
+	"gongzhi/activities"
+	"gongzhi/internal/forecast"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/workflows"
+)
+
+// forecaster plays cases ahead with the workflows of the program, and with the half of the store that cannot write.
+type forecaster struct {
+	store *store.Reader
+	clock *clock
+	kinds kinds
+	turn  chan struct{} // one at a time: a play keeps a processor busy
+}
+
+func (a *App) forecaster(s *store.Store, k *clock) forecaster {
+	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
+}
+
+// Forecast implements server.Forecaster.
+func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
+	select {
+	case f.turn <- struct{}{}:
+		defer func() { <-f.turn }()
+	case <-ctx.Done():
+		return out, ctx.Err()
+	}
+	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: workflows.Catalog()[filing.Kind], Filing: filing, Form: form,
+		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store}).Plan,
+		Command: func(ctx context.Context, id string) (procedure.Command, error) {
+			stored, err := f.store.Command(ctx, id)
+			return stored.Command, err
+		}}
+	for _, own := range f.kinds {
+		if own.Kind == filing.Kind {
+			c.Workflow = own.Carry
+		}
+	}
+	c.Supposer, _ = f.kinds.intakes(nil)[filing.Kind].(procedure.Supposer)
+	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
+		return out, err
+	}
+	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
+		return out, err
+	}
+	poll, err := f.store.Poll(ctx, filing.Case)
+	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {
+		return out, err
+	}
+	if poll.Result != nil {
+		c.Tally = new(poll.Result.Tally())
+	}
+	return forecast.Of(ctx, c, f.clock.Now(), assumed)
+}

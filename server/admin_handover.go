@@ -1,0 +1,137 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// OpenWork is what somebody who leaves hands over (交接).
+type OpenWork struct {
+	Posts []record.Post `json:"posts"`
+	Stays []record.Post `json:"stays" doc:"posts that are not handed over: those of the three officers, and those of other areas"`
+	Tasks []HandedTask  `json:"tasks"`
+}
+
+// HandedTask is an open task of somebody who leaves.
+type HandedTask struct {
+	Task    string `json:"task"`
+	Case    string `json:"case"`
+	Title   string `json:"title"`
+	Day     string `json:"day,omitempty"`
+	Named   bool   `json:"named,omitempty" doc:"he holds it by name; otherwise it goes with its post"`
+	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
+	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
+}
+
+// Handover names who takes over.
+type Handover struct {
+	To     string `json:"to" minLength:"1" maxLength:"64"`
+	Reason string `json:"reason" maxLength:"500"`
+}
+
+type handoverInput struct {
+	rest.IDPath
+	Body Handover
+}
+
+func (s *Server) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
+	w, err := s.workOf(ctx, in.ID)
+	return rest.Answer(w), err
+}
+
+func (s *Server) workOf(ctx context.Context, login string) (w OpenWork, err error) {
+	u, err := s.governed(ctx, login)
+	if err != nil {
+		return w, err
+	}
+	units, err := s.unitsByCode(ctx)
+	if err != nil {
+		return w, err
+	}
+	court := record.Grant{Users: []string{u.ID}}
+	for _, p := range u.Posts {
+		switch {
+		case p.To != "" && p.To < s.today():
+		case slices.Contains(procedure.Separated(), p.Role) || !under(units[p.Unit], whoIs(ctx).Area):
+			w.Stays = append(w.Stays, p)
+		default:
+			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+		}
+	}
+	for f := (record.TaskFilter{Box: record.BoxTodo, Limit: 200}); ; {
+		page, err := s.Reader.Tasks(ctx, record.Scope{court}, f)
+		for _, t := range page.Items {
+			if under(units[t.Holder.Unit], whoIs(ctx).Area) {
+				w.Tasks = append(w.Tasks, HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != ""})
+			}
+		}
+		if f.After = page.Next; f.After == "" {
+			return w, err
+		}
+	}
+}
+
+// handOver gives the posts of somebody who leaves to another person, all or none, and then each task that he holds by name. What is left
+// can be handed over again.
+func (s *Server) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[OpenWork], error) {
+	w, err := s.workOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	to, err := s.governed(ctx, in.Body.To)
+	if err != nil {
+		return nil, err
+	}
+	today, reason := s.today(), strings.TrimSpace(in.Body.Reason)
+	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.To != "" && p.To < today })
+	switch {
+	case reason == "":
+		return nil, rest.Invalid("opinion.required", "请写明交接的原因。")
+	case to.ID == in.ID || to.ID == whoIs(ctx).User.ID:
+		return nil, rest.Invalid("target.self", "不能交给本人，也不能交给您自己。")
+	case to.Disabled || len(seats) == 0:
+		return nil, rest.Invalid("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Name)
+	}
+	change := record.Staffing{Ends: map[string]string{}}
+	for _, p := range w.Posts {
+		change.Ends[p.ID] = calendar.DateOf(s.now()).AddDays(-1).String()
+		p.ID, p.User, p.From = "", to.ID, max(p.From, today)
+		change.Posts = append(change.Posts, p)
+	}
+	defer s.directory.forget()
+	if err := s.People.Staff(ctx, change); err != nil {
+		return nil, err
+	}
+	waiting, cancel := context.WithTimeout(ctx, redateBudget)
+	defer cancel()
+	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.Name}
+	for i, t := range w.Tasks {
+		if !t.Named {
+			continue
+		}
+		c, _, err := s.Commands.SubmitCommand(ctx, record.Command{Opinion: "工作交接：" + reason, Request: call.Digest, State: record.CommandPending, Stored: s.Now(),
+			Command: procedure.Command{ID: subKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: whoIs(ctx).actor(),
+				Leaver: in.ID, Target: &target, At: s.now()}})
+		if err != nil {
+			return nil, err
+		}
+		var no *procedure.Error
+		if _, err = s.send(waiting, c); !errors.As(err, &no) {
+			w.Tasks[i].Pending = err != nil
+			continue
+		}
+		w.Tasks[i].Refused = no.Message
+		if err := s.Commands.SettleCommand(ctx, c.ID, record.Refused(no)); err != nil {
+			return nil, err
+		}
+	}
+	return rest.Answer(w), s.Deeds.NoteDeed(ctx, record.Deed{Kind: record.DeedPost, What: "交接工作", Thing: in.ID,
+		Changes: []record.DeedChange{{Name: "接手人", After: to.Name}, {Name: "原因", After: reason}}})
+}

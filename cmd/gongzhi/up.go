@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -24,7 +25,8 @@ import (
 type up struct {
 	data, listen string
 	metrics      string
-	demo         bool
+	demo, past   bool
+	playing      atomic.Bool // the past
 	now          string
 	speed        int64
 }
@@ -38,7 +40,8 @@ func upCommand() *cobra.Command {
 	f.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
 	f.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
 	f.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
-	f.StringVar(&u.now, "now", "2026-09-07T09:00:00+08:00", "演示的起始时间（仅 --demo）")
+	f.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的 40 件办件（仅 --demo）")
+	f.StringVar(&u.now, "now", demo.Present, "演示的起始时间（仅 --demo）")
 	f.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
 	return c
 }
@@ -48,6 +51,10 @@ func (u *up) run(c *cobra.Command) error {
 	started := time.Now()
 	if err := u.check(c); err != nil {
 		return err
+	}
+	if u.past {
+		u.now = demo.PastFrom
+		u.playing.Store(true)
 	}
 	log := slog.New(slog.NewTextHandler(c.ErrOrStderr(), &slog.HandlerOptions{Level: slog.LevelInfo}))
 	eng, err := embedded.Start(ctx, embedded.Options{Dir: u.data, Logger: log, Beside: map[string]time.Duration{
@@ -69,7 +76,27 @@ func (u *up) run(c *cobra.Command) error {
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
 	}
+	if u.past {
+		go u.playPast(ctx, out, a.Addr)
+	}
 	return errors.Join(a.Run(ctx), stopEngine())
+}
+
+// playPast fills the demonstration while it serves already.
+func (u *up) playPast(ctx context.Context, out io.Writer, addr string) {
+	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
+		addr = net.JoinHostPort("127.0.0.1", port)
+	}
+	began := time.Now()
+	err := demo.Past(ctx, "http://"+addr)
+	u.playing.Store(false)
+	switch {
+	case ctx.Err() != nil:
+	case err != nil:
+		fmt.Fprintf(out, "前几个月的办件不全：%v\n演示照常可用；要完整的，换一个数据目录。\n", err)
+	default:
+		fmt.Fprintf(out, "演示已就绪（%d 秒）\n", int(time.Since(began).Seconds()))
+	}
 }
 
 // check refuses what can be judged from the command line.
@@ -77,6 +104,9 @@ func (u *up) check(c *cobra.Command) error {
 	var errs []error
 	if !u.demo && (c.Flags().Changed("now") || c.Flags().Changed("speed")) {
 		errs = append(errs, errors.New("--now 和 --speed 是虚拟时间，只能与 --demo 一起使用"))
+	}
+	if u.past && (!u.demo || c.Flags().Changed("now") || c.Flags().Changed("speed")) {
+		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
 	}
 	if u.speed < 1 || u.speed > 1_000_000 {
 		errs = append(errs, errors.New("--speed 须在 1 至 1000000 之间"))
@@ -121,7 +151,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 		if cfg.SMSFile == "" { // a channel to choose, that reaches nobody
 			cfg.SMSFile = filepath.Join(dir, "sms.jsonl")
 		}
-		parts.Demo = &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(),
+		parts.Demo = &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load,
 			Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, server.HashPublished) }}
 	}
 	return cfg, parts, nil

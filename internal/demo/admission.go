@@ -22,6 +22,8 @@ type player struct {
 	clients map[string]*Client
 	number  string
 	wrong   []error
+	// meanwhile plays what other stories do before the time goes on to a moment; nil: there are none.
+	meanwhile func(to time.Time) error
 }
 
 // Admission plays the sample application from filing to exit and the counter-example that is refused. It returns an error for
@@ -56,6 +58,11 @@ func (p *player) at(moment string) error {
 	if err != nil {
 		return err
 	}
+	if p.meanwhile != nil {
+		if err := p.meanwhile(to); err != nil {
+			return err
+		}
+	}
 	var now struct{ Now time.Time }
 	if err := c.Get(p.ctx, "/clock", &now); err != nil {
 		return err
@@ -69,7 +76,28 @@ func (p *player) at(moment string) error {
 	return c.Do(p.ctx, "POST", "/clock/jump", map[string]any{"to": to.Format(time.RFC3339)}, nil)
 }
 
+func (p *player) now() (time.Time, error) {
+	c, err := p.as("ops.bai")
+	if err != nil {
+		return time.Time{}, err
+	}
+	var clock struct {
+		Now     time.Time
+		Virtual bool
+	}
+	if err := c.Get(p.ctx, "/clock", &clock); err != nil {
+		return time.Time{}, err
+	}
+	if !clock.Virtual {
+		return time.Time{}, errors.New("这不是演示（gongzhi up --demo），故障只能在演示里制造")
+	}
+	return clock.Now.In(calendar.Zone), nil
+}
+
 func (p *player) note(format string, args ...any) {
+	if p.out == io.Discard {
+		return
+	}
 	var clock struct{ Now time.Time }
 	if c, err := p.as("ops.bai"); err == nil && c.Get(p.ctx, "/clock", &clock) == nil {
 		fmt.Fprintf(p.out, "%s  ", clock.Now.In(calendar.Zone).Format("2006-01-02 15:04"))

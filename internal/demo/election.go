@@ -43,6 +43,9 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 		return errors.Join(append(all.wrong, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
 	}
 	races := elections(all)
+	if err := all.at("2026-09-23 09:00"); err != nil {
+		return err
+	}
 	if err := deploy(all, races); err != nil {
 		return err
 	}
@@ -141,9 +144,6 @@ func (r *race) board() (b electionBoard, err error) {
 
 // deploy has each street open the elections of its communities in one step.
 func deploy(p *player, races []*race) error {
-	if err := p.at("2026-09-23 09:00"); err != nil {
-		return err
-	}
 	of := map[string][]*race{}
 	for _, r := range races {
 		of[r.street] = append(of[r.street], r)

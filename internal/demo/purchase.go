@@ -44,12 +44,7 @@ func civil(s string) calendar.Date {
 // an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
 	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
-	b := &buyer{player: p, form: purchase.Form{
-		Title: "五个社区居家养老服务", Item: "居家养老服务", Nature: "service", Communities: []string{"0101", "0102", "0103", "0201", "0202"},
-		Need: "为 75 岁以上独居老人送餐、助浴，每周回访一次。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
-		Budget: 960_000_00, BudgetLine: "居家养老服务（2026 年度）", Channel: rules.Talks, Start: civil("2026-09-24"), Deposit: 10_000_00,
-		Reserve: purchase.KeptOpen, KeptWhy: "按政策优先由社会组织承接",
-	}}
+	b := homeCare(p)
 	if err := p.at("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
@@ -59,6 +54,15 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 		}
 	}
 	return errors.Join(p.wrong...)
+}
+
+func homeCare(p *player) *buyer {
+	return &buyer{player: p, form: purchase.Form{
+		Title: "五个社区居家养老服务", Item: "居家养老服务", Nature: "service", Communities: []string{"0101", "0102", "0103", "0201", "0202"},
+		Need: "为 75 岁以上独居老人送餐、助浴，每周回访一次。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
+		Budget: 960_000_00, BudgetLine: "居家养老服务（2026 年度）", Channel: rules.Talks, Start: civil("2026-09-24"), Deposit: 10_000_00,
+		Reserve: purchase.KeptOpen, KeptWhy: "按政策优先由社会组织承接",
+	}}
 }
 
 // fill answers a task with the form as the street has completed it, and with a file.

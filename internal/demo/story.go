@@ -3,6 +3,7 @@ package demo
 import (
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"gongzhi/internal/record"
@@ -124,6 +125,10 @@ func (p *player) published() error {
 	if err := p.at("2026-10-08 09:30"); err != nil {
 		return err
 	}
+	before, err := p.list()
+	if err != nil {
+		return err
+	}
 	if err := p.answer("office.qian", "publication", procedure.Publish, ""); err != nil {
 		return err
 	}
@@ -131,10 +136,16 @@ func (p *player) published() error {
 	if err != nil {
 		return err
 	}
-	p.expect("清单版本", v.Version, "2026.3")
+	p.expect("清单版本", v.Version, following(before))
 	p.expect("公布日期", v.Published.Format("2006-01-02"), "2026-10-08")
-	p.expect("清单项数", len(v.Items), 21)
+	p.expect("清单项数", len(v.Items), len(before.Items)+1)
 	return nil
+}
+
+// following is the version that comes after one of 2026. Other cases may have changed the list before.
+func following(v record.ListVersion) string {
+	n, _ := strconv.Atoi(strings.TrimPrefix(v.Version, "2026.")) // another year: the comparison fails
+	return fmt.Sprint("2026.", n+1)
 }
 
 func (p *player) list() (record.ListVersion, error) {
@@ -211,11 +222,15 @@ func (p *player) carriedOut() error {
 			}
 		}
 	}
+	before, err := p.list()
+	if err != nil {
+		return err
+	}
 	if err := p.at("2026-12-21 00:01"); err != nil {
 		return err
 	}
 	var d detail
-	err := until(p.ctx, "到期退出", func() (bool, error) {
+	err = until(p.ctx, "到期退出", func() (bool, error) {
 		var err error
 		d, err = p.look()
 		return err == nil && !d.Case.State.Open(), err
@@ -233,8 +248,8 @@ func (p *player) carriedOut() error {
 	if err != nil {
 		return err
 	}
-	p.expect("退出后的清单版本", v.Version, "2026.4")
-	p.expect("退出后的清单项数", len(v.Items), 20)
+	p.expect("退出后的清单版本", v.Version, following(before))
+	p.expect("退出后的清单项数", len(v.Items), len(before.Items)-1)
 	return p.verified()
 }
 

@@ -44,24 +44,6 @@ func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	return nil
 }
 
-func (s *stuck) now() (time.Time, error) {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return time.Time{}, err
-	}
-	var clock struct {
-		Now     time.Time
-		Virtual bool
-	}
-	if err := c.Get(s.ctx, "/clock", &clock); err != nil {
-		return time.Time{}, err
-	}
-	if !clock.Virtual {
-		return time.Time{}, errors.New("这不是演示（gongzhi up --demo），故障只能在演示里制造")
-	}
-	return clock.Now.In(calendar.Zone), nil
-}
-
 // jump moves the demonstration's time.
 func (s *stuck) jump(to time.Time) error {
 	c, err := s.as("ops.bai")

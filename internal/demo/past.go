@@ -1,0 +1,103 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// PastFrom is when a demonstration with a past begins, and Present where that past ends and all other stories begin.
+const (
+	PastFrom = "2026-04-14T09:00:00+08:00"
+	Present  = "2026-09-07T09:00:00+08:00"
+)
+
+// lastWeek is the one before the present.
+const lastWeek = 20
+
+// week is the Wednesday of a week of the past. People work on that day only: every jump of the clock wakes every open case.
+func week(n int) calendar.Date { return civil("2026-04-15").AddDays(7 * n) }
+
+// agenda is what the stories of the past have still to do.
+type agenda struct {
+	*player
+	entries []entry
+}
+
+type entry struct {
+	day calendar.Date
+	do  func() error
+}
+
+// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with forty cases in all
+// states. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
+func Past(ctx context.Context, base string) error {
+	a := &agenda{player: &player{ctx: ctx, base: base, out: io.Discard, clients: map[string]*Client{}}}
+	now, err := a.now()
+	if err != nil || now.Format(time.RFC3339) >= Present {
+		return err
+	}
+	if calendar.DateOf(now).Before(week(0)) {
+		err = a.play()
+	} else {
+		err = errors.New("上次没有补完就停下了")
+	}
+	if err := errors.Join(err, a.at("2026-09-07 09:00")); err != nil {
+		return err
+	}
+	c, err := a.as("ops.bai")
+	if err != nil {
+		return err
+	}
+	return c.Do(ctx, http.MethodPost, "/incidents/sweep", nil, nil)
+}
+
+func (a *agenda) play() error {
+	a.admissions()
+	a.refusals()
+	a.votes()
+	a.others()
+	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
+	b := homeCare(a.story()) // it has its own days
+	b.meanwhile = a.until
+	if err := inTurn(func() error { return b.at("2026-08-03 09:10") }, b.filed, b.reviewed); err != nil {
+		return err
+	}
+	return errors.Join(append(b.wrong, a.until(week(lastWeek+1).Start()))...)
+}
+
+// until does what is to be done on the days before a moment.
+func (a *agenda) until(to time.Time) error {
+	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
+		e := a.entries[0]
+		if err := inTurn(func() error { return a.at(e.day.String() + " 10:00") }, e.do); err != nil {
+			return fmt.Errorf("%s：%w", e.day, err)
+		}
+	}
+	return nil
+}
+
+// in plans something for a week. What would happen after the last one is left to the visitor.
+func (a *agenda) in(n int, acts ...func() error) {
+	if n <= lastWeek {
+		a.entries = append(a.entries, entry{week(n), func() error { return inTurn(acts...) }})
+	}
+}
+
+// story is a player for one more case.
+func (a *agenda) story() *player { return new(*a.player) }
+
+func inTurn(acts ...func() error) error {
+	for _, act := range acts {
+		if err := act(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

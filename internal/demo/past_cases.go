@@ -1,0 +1,237 @@
+package demo
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/convention"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/refusal"
+	"gongzhi/procedure/revision"
+	"gongzhi/rules"
+)
+
+// files is the act of filing a case.
+func (p *player) files(login string, kind procedure.Kind, form any) func() error {
+	return func() error {
+		c, err := p.as(login)
+		if err == nil {
+			p.number, err = c.File(p.ctx, kind, form)
+		}
+		if problem := (*Problem)(nil); errors.As(err, &problem) {
+			return fmt.Errorf("%s：%w %v", kind, err, problem.Errors)
+		}
+		return err
+	}
+}
+
+// says is the act of some people who give the same answer.
+func (p *player) says(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
+	return func() error {
+		for _, login := range logins {
+			if err := p.answer(login, stage, answer, opinion); err != nil {
+				return fmt.Errorf("%s：%w", p.number, err)
+			}
+		}
+		return nil
+	}
+}
+
+// fate is what happens to an application.
+type fate int
+
+const (
+	smooth     fate = iota
+	slow            // the office is a week late
+	returned        // it waits to be completed
+	completed       // it was, a week later
+	turnedDown      // by the office
+	opposed         // by a community, and then by the joint meeting
+	forgotten       // by one department
+	unread          // by the office
+	orphaned        // whoever has it has left
+)
+
+// application is an admission of the past, for the first few communities.
+type application struct {
+	week        int
+	by          string
+	title, work string
+	communities int
+	fate        fate
+}
+
+func (a *agenda) admissions() {
+	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
+	for _, m := range []application{
+		{0, statistics, "劳动力抽样调查入户引导", "为调查员带路，向住户说明来意", 2, smooth},
+		{1, trade, "商铺促销横幅悬挂", "挨家动员沿街商铺挂横幅", 5, turnedDown},
+		{3, health, "夏季灭蚊药具发放", "在服务站设点，供居民自取", 1, slow},
+		{5, trade, "夜市摊位每晚清点", "每晚清点摊位，拍照留存", 2, opposed},
+		{8, health, "老年人免费体检预约", "在活动室帮不会用手机的老人预约", 1, completed},
+		{10, statistics, "企业月报代填", "替辖区企业填写月报", 3, turnedDown},
+		{12, trade, "一刻钟便民生活圈需求座谈", "请十位居民座谈一次", 2, slow},
+		{16, statistics, "住户收支记账户换户", "介绍调查员认识新抽中的住户", 3, slow},
+		{16, health, "急救培训场地借用", "借出活动室两个半天", 2, forgotten},
+		{17, trade, "旧家电回收点选址", "陪同踏勘，提出可以设点的位置", 5, completed},
+		{18, health, "托育需求问卷", "把问卷转发到居民群", 5, opposed},
+		{19, statistics, "人口变动抽样住址核对", "核对楼栋图上的门牌", 5, smooth},
+		{19, trade, "早餐网点分布核实", "指认已经歇业的网点", 2, unread},
+		{20, statistics, "时间利用调查预约", "替调查员约定上门的时间", 3, returned},
+		{20, health, "家庭医生义诊日", "腾出场地，张贴海报", 5, smooth},
+		{20, trade, "社区菜场价格牌更换", "联系菜场管理方", 1, orphaned},
+		{20, health, "无偿献血车停靠", "协调一处停车的位置", 2, unread},
+		{20, statistics, "个体经营户名录复核", "辨认名录上找不到的门面", 4, unread},
+	} {
+		a.admit(m)
+	}
+}
+
+// admit plans an application week by week, as far as its fate and the present let it come.
+func (a *agenda) admit(m application) {
+	p, f, n := a.story(), Sample(), m.week
+	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
+	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
+	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
+	f.Contact = People()[slices.IndexFunc(People(), func(p Person) bool { return p.Login == m.by })].Name
+	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
+	a.in(n, p.files(m.by, admission.Kind, f))
+	switch m.fate {
+	case unread:
+		return
+	case orphaned:
+		a.in(n, p.orphan)
+		return
+	case turnedDown:
+		a.in(n, p.says("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
+		return
+	case returned, completed:
+		a.in(n, p.says("formal-review", procedure.Supplement, "请写明依据文件的文号。", "office.qian"))
+		n++
+		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
+		a.in(n, func() error {
+			return p.do(m.by, admission.Correction.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
+		})
+	case slow:
+		n++
+	}
+	a.in(n, p.says("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	last := p.says("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
+	if m.fate == opposed {
+		last = p.says("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。", asked[len(asked)-1])
+	}
+	a.in(n, last)
+	a.in(n+1, p.says("street-hearing", procedure.Agree, "", streets...), p.says("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
+		p.says("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"))
+	a.in(n+2, p.says("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
+	if m.fate == forgotten {
+		return
+	}
+	a.in(n+2, p.says("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
+	if m.fate == opposed {
+		a.in(n+3, p.says("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
+		return
+	}
+	a.in(n+3, p.says("decision", procedure.Agree, "", "lxh.zhao"), p.says("publication", procedure.Publish, "", "office.qian"))
+	a.in(n+4, func() error { return (&buyer{player: p}).signs(m.by, "funding", procedure.Paid, "") }, p.says("handover", procedure.Received, "", asked...))
+	a.in(m.week+9, p.says("progress", procedure.Report, "已经做完，没有加码。", asked...))
+}
+
+// orphan gives the formal review to a colleague whose account is shut then, without a handover.
+func (p *player) orphan() error {
+	const login = "office.gu"
+	task, err := p.task("office.qian", "formal-review")
+	if err != nil {
+		return err
+	}
+	does := func(who, method, path string, body map[string]any) func() error {
+		return func() error {
+			c, err := p.as(who)
+			if err != nil {
+				return err
+			}
+			return c.Do(p.ctx, method, path, body, nil)
+		}
+	}
+	return inTurn(
+		does("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
+		does("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
+		does("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
+			map[string]any{"action": procedure.ActTransfer, "opinion": "请顾远办理。", "target": map[string]string{"unit": "XW-SGB", "user": login}}),
+		does("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
+	)
+}
+
+func (a *agenda) refusals() {
+	for i, matter := range []string{
+		"每周上报商户扫码率", "代收展会门票款", "派人到会场凑人数", "替部门值夜班", "上门推销消费券", "为检查临时布置展板", "周末陪同招商考察", "代写部门工作总结", "每天转发公众号并截图",
+	} {
+		p, n := a.story(), 4+2*i
+		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
+		a.in(n, p.files(directors[i%len(directors)], refusal.Kind, form), p.says(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
+		a.in(n+1, p.says(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.says(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
+	}
+}
+
+// votes are one that has passed, one that is open, and one whose roll hangs.
+func (a *agenda) votes() {
+	for _, m := range []struct {
+		week          int
+		title, effect string
+	}{
+		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日；预算 45 万元，从住宅专项维修资金列支。"},
+		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日；预算 12 万元，从公共收益列支。"},
+		{19, "单元门禁更新", "更换各单元的门禁，工期 15 日；预算 6 万元，从公共收益列支。"},
+	} {
+		v := stories(a.story())[0]
+		v.form.Title, v.form.Question, v.form.Effect = m.title, "是否同意《听雨花园"+m.title+"方案》？", m.effect
+		if all := v.choices; m.week > 0 {
+			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
+		}
+		a.in(m.week, v.propose, v.showRoll)
+		a.in(m.week+3, v.announce)
+		a.in(m.week+6, v.cast)
+		a.in(m.week+11, v.count)
+		a.in(m.week+13, v.settle)
+	}
+}
+
+func (a *agenda) others() {
+	for i, n := range []int{16, 20} {
+		p := a.story()
+		a.in(n, p.files(directors[i], convention.Kind, convention.Form{Title: []string{"槐荫", "石榴巷"}[i] + "社区居民公约", Why: "补上养犬和充电的约定。",
+			Text: "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。", Meeting: convention.Meeting{Body: rules.Representatives}}))
+		a.in(n+1, p.says(convention.Study.Name, procedure.Agree, "", "sq0101.jing"))
+	}
+
+	p := a.story()
+	a.in(20, p.files("office.xu", revision.Kind, revision.Form{Title: "2026 年清单年中调整", Why: "社区多次反映的事项列入负面清单。", Changes: []procedure.ListChange{
+		{Op: "add", Item: procedure.ListItem{Title: "替部门值班、凑会", Kind: "negative", Basis: "本区减负清单（示例）", Keywords: []string{"值夜班", "凑人数"}}}}}),
+		p.says(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
+
+	r := &race{player: a.story(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
+		form: election.Form{Community: "0103", Term: 7, Day: civil("2026-10-25"), Chooser: election.Representatives}}
+	a.in(19, func() error { return deploy(r.player, []*race{r}) })
+	a.in(20, r.says(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.organise)
+
+	b := homeCare(a.story())
+	b.form.Title, b.form.Communities, b.form.Start = "望潮街道老年助餐服务", []string{"0201", "0202"}, civil("2026-10-26")
+	b.form.From, b.form.Until, b.form.Need = civil("2027-01-01"), civil("2027-12-31"), "工作日为老人供应午餐，行动不便的送到家。"
+	a.in(20, b.files("jd02.wei", purchase.Kind, b.form), b.says(purchase.Voices.Name, procedure.Agree, "", "sq0201.xie"))
+
+	for i, street := range []string{"jd01.jin", "jd02.wei"} {
+		g := a.story()
+		a.in(19+i, g.files(street, grant.Kind, grant.Form{Title: []string{"梧桐里", "望潮"}[i] + "街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金",
+			Needs: []grant.Need{{Community: fmt.Sprintf("0%d01", i+1), Field: "为老", Text: "独居老人白天没有人说话"}}, Ceiling: 60_000_00, Expected: 2,
+			Conditions: "依法登记，在本区开展过服务。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
+			Criteria: []purchase.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}))
+		a.in(20+i, g.says(grant.Approval.Name, procedure.Agree, "", deciding))
+	}
+}

@@ -34,15 +34,20 @@ describe("通知模板", () => {
       const save = page.getByRole("button", { name: "保存", exact: true });
       assert.ok(await save.isDisabled(), "there is nothing to keep yet");
       const before = await subject(page).inputValue();
+      assert.match(await text(page).inputValue(), /^【收信人】，[^{]*〖（代【代谁办理】）〗/);
+      await shot(page, `templates-chips-${size}`);
+      await subject(page).press("End");
+      await subject(page).press("Backspace");
+      assert.equal(await subject(page).inputValue(), `${title}：`, "a chip goes whole");
 
       // A field goes to where the caret is, and the server fills it in.
       await subject(page).fill("请办：");
       await page.getByRole("button", { name: "插入 办件标题" }).click();
-      assert.equal(await subject(page).inputValue(), "请办：{{.Title}}");
+      assert.equal(await subject(page).inputValue(), "请办：【办件标题】");
       await text(page).fill("，请看。");
       await text(page).press("Home");
       await page.getByRole("button", { name: "插入 收信人" }).click();
-      assert.equal(await text(page).inputValue(), "{{.Name}}，请看。");
+      assert.equal(await text(page).inputValue(), "【收信人】，请看。");
       assert.ok(await text(page).evaluate((e) => e === document.activeElement), "typing goes on where it was");
       await preview(page).getByText("示例-李四，请看。").first().waitFor();
       await preview(page).getByText("请办：协助秋季小微服务网点摸底登记").first().waitFor();
@@ -66,7 +71,7 @@ describe("通知模板", () => {
       await text(page).fill("");
       await problem.filter({ hasText: "请填写正文" }).waitFor();
 
-      await text(page).fill("{{.Name}}，请看。");
+      await text(page).fill("【收信人】，请看。");
       await preview(page).getByText("<img src=x onerror=alert(1)>，请看。").first().waitFor();
       await save.click();
       await told(page, "模板已保存");
@@ -75,7 +80,7 @@ describe("通知模板", () => {
       // It is kept, and the list says so.
       await page.reload();
       await open(page, size, title);
-      assert.equal(await subject(page).inputValue(), "请办：{{.Title}}");
+      assert.equal(await subject(page).inputValue(), "请办：【办件标题】");
       await page.getByRole("button", { name: "恢复默认" }).click();
       await page.locator(".ant-popconfirm").getByRole("button", { name: "恢复默认" }).click();
       await told(page, "已恢复默认");

@@ -1,7 +1,10 @@
+import { lazy, Suspense } from "react";
 import { createBrowserRouter, Navigate } from "react-router";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
-import { Shell } from "./Shell";
 import { SignedIn } from "./SignedIn";
+
+// Menu, search and bell are fetched once somebody is signed in: the login page must be light.
+const Shell = lazy(async () => ({ default: (await import("./Shell")).Shell }));
 
 export const router = createBrowserRouter([
   {
@@ -21,7 +24,11 @@ export const router = createBrowserRouter([
           { path: "/polls/:number/tally", lazy: () => import("../features/poll/print/TallyPage") },
           { path: "/polls/:number/visits", lazy: () => import("../features/poll/print/VisitsPage") },
           {
-            element: <Shell />,
+            element: (
+              <Suspense fallback={<Starting />}>
+                <Shell />
+              </Suspense>
+            ),
             errorElement: <CrashPage />,
             children: [
               { index: true, element: <Navigate to="/desk" replace /> },

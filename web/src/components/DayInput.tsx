@@ -1,24 +1,30 @@
 import { DatePicker } from "antd";
 import dayjs from "dayjs";
 import { useToday } from "../app/now";
+import { useDayCells } from "./useDayCells";
 
 interface Props {
   id?: string;
   /** Where no label stands beside it. */
   label?: string;
   value?: string;
+  /** The first day that can be chosen. */
+  min?: string;
   onChange?: (day: string) => void;
 }
 
 /** A civil day: 2026-09-28; empty: none. */
-export function DayInput({ id, label, value, onChange }: Props) {
+export function DayInput({ id, label, value, min, onChange }: Props) {
   const today = useToday();
+  const cells = useDayCells();
   return (
     <DatePicker
       id={id}
       aria-label={label}
       value={value ? dayjs(value) : null}
-      defaultPickerValue={dayjs(today)}
+      defaultPickerValue={dayjs(value || min || today)}
+      minDate={min ? dayjs(min) : undefined}
+      cellRender={cells}
       format={["YYYY-MM-DD", "YYYYMMDD", "YYYY.M.D"]}
       placeholder="年-月-日"
       showNow={false}

@@ -9,6 +9,7 @@ import {
   isAsked,
   linesOf,
   sectionsOf,
+  subjectOf,
   valueText,
   withDefaults,
 } from "./form";
@@ -157,5 +158,16 @@ describe("a copy of an application", () => {
   it("leaves out days, what is named, and what the form does not know", () => {
     const form = { title: "摸底", start: "2026-11-16", fen: 5, extra: "见附件", demands: { plaque: false }, gone: 1 };
     expect(copied(schema, form, ["extra"])).toEqual({ title: "摸底", fen: 5, demands: { plaque: false } });
+  });
+});
+
+describe("subjectOf", () => {
+  it.each([
+    [{ title: "２０２７ 年度劳动力抽样调查" }, "劳动力抽样调查"],
+    [{ estate: "听雨花园", title: "雨污分流管网改造" }, "听雨花园"],
+    [{ title: "调查" }, ""],
+    [{}, ""],
+  ])("finds %o by %s", (form, words) => {
+    expect(subjectOf(form)).toBe(words);
   });
 });

@@ -180,7 +180,7 @@ export function changesOf(
 /** The fields that tell the matter in five lines: those the procedure names, or the first that must be filled in. */
 export function briefFields(schema: FieldSchema, hints: FormHints): string[] {
   if (hints.brief?.length) {
-    return hints.brief.filter((f) => !hints.later?.includes(f)).slice(0, 5); // what is asked for later is not missing now
+    return hints.brief.filter((f) => !hints.later?.includes(f)).slice(0, 6); // what is asked for later is not missing now
   }
   const widget = (f: string) => hints.widgets?.[f] ?? "";
   const order = sectionsOf(schema, hints).flatMap((s) => s.fields);
@@ -225,11 +225,19 @@ export function copied(
   );
 }
 
+/** The words by which an earlier case of the same subject is found: the longest piece without a number, since years change. */
+export function subjectOf(form: Record<string, unknown>): string {
+  const subject = form.estate ?? form.title ?? form.matter;
+  const pieces = typeof subject === "string" ? subject.split(/[\s\d０-９]+(?:年度?)?/) : [];
+  const longest = pieces.reduce((a, b) => (b.length > a.length ? b : a), "");
+  return longest.length >= 4 ? longest.slice(0, 50) : "";
+}
+
 /** What is sent: without what is not asked for and without empty values. An empty list is none. */
 export function formToSend(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
   return Object.fromEntries(Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints)));
 }
 
-function isEmpty(v: unknown): boolean {
+export function isEmpty(v: unknown): boolean {
   return v === undefined || v === null || v === "" || (Array.isArray(v) && v.length === 0);
 }

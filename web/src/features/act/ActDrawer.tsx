@@ -12,6 +12,7 @@ import { VoteBrief } from "../poll/VoteBrief";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { DisputedSelect } from "./DisputedSelect";
+import { Papers, Question, Said } from "./Dossier";
 import { MatterBrief } from "./MatterBrief";
 import { goTo, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
@@ -34,13 +35,13 @@ interface Props {
 
 /** What do I say? One drawer for deciding and for every other action. */
 export function ActDrawer({ detail, offers, onClose }: Props) {
-  const wide = Grid.useBreakpoint().md;
   const first = offers?.[0];
+  const size = useDrawerSize(first?.action === "answer");
   return (
     <Drawer
       open={Boolean(offers)}
       onClose={onClose}
-      size={wide ? (offers?.some((o) => o.needs.form) ? 780 : 560) : "100%"}
+      size={size}
       title={first ? <ActTitle of={first} detail={detail} /> : ""}
       destroyOnHidden
       mask={{ closable: false }}
@@ -56,6 +57,15 @@ export function ActDrawer({ detail, offers, onClose }: Props) {
       )}
     </Drawer>
   );
+}
+
+/** Whoever decides has what he must know beside his answer, where the screen has room for it: see act.css. */
+export function useDrawerSize(decides: boolean) {
+  const { md, xl } = Grid.useBreakpoint();
+  if (!md) {
+    return "100%";
+  }
+  return decides ? (xl ? 1000 : 740) : 560;
 }
 
 /** What one is about to do, and in whose name. */
@@ -148,7 +158,7 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
   return (
     <form
-      className="act"
+      className={isAnswer && !corrects ? "act act-beside" : "act"}
       noValidate
       onKeyDown={(e) => {
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
@@ -161,59 +171,68 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
         void submit();
       }}
     >
-      {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
-      {corrects ? (
-        <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
-          <CorrectionForm
-            detail={detail}
-            disputed={task?.asked?.disputed ?? []}
-            form={correction.form}
-            onChange={correction.setForm}
-            findings={correction.findings}
-            refused={act.error instanceof ApiError ? act.error.fields : []}
-            tried={tried}
+      <div className="act-column">
+        {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
+        {isAnswer && task && !task.added && <Question detail={detail} task={task} />}
+        {corrects ? (
+          <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
+            <CorrectionForm
+              detail={detail}
+              disputed={task?.asked?.disputed ?? []}
+              form={correction.form}
+              onChange={correction.setForm}
+              findings={correction.findings}
+              refused={act.error instanceof ApiError ? act.error.fields : []}
+              tried={tried}
+            />
+          </Suspense>
+        ) : (
+          <MatterBrief detail={detail} />
+        )}
+        {isAnswer && !corrects && <Corrections filing={detail.filing} last />}
+        {detail.procedure.board === "polls" && isAnswer && (
+          <VoteBrief number={detail.case.number} stage={task?.stage} answer={chosen?.answer} />
+        )}
+        {isAnswer && !corrects && <Said detail={detail} />}
+        {isAnswer && !corrects && <Papers detail={detail} />}
+        <AlikeCases detail={detail} />
+        {isAnswer && detail.procedure.lists && <ListPreview number={detail.case.number} stage={stage} />}
+      </div>
+      <div className="act-column">
+        {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {needs && <Particulars needs={needs} value={input} onChange={setInput} />}
+        {needs?.disputed && (
+          <DisputedSelect
+            filing={detail.filing}
+            value={input.disputed}
+            onChange={(disputed) => setInput({ ...input, disputed })}
           />
-        </Suspense>
-      ) : (
-        <MatterBrief detail={detail} />
-      )}
-      {isAnswer && !corrects && <Corrections filing={detail.filing} last />}
-      {detail.procedure.board === "polls" && isAnswer && (
-        <VoteBrief number={detail.case.number} stage={task?.stage} answer={chosen?.answer} />
-      )}
-      <AlikeCases detail={detail} />
-      {isAnswer && detail.procedure.lists && <ListPreview number={detail.case.number} stage={stage} />}
-      {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
-      {needs && <Particulars needs={needs} value={input} onChange={setInput} />}
-      {needs?.disputed && (
-        <DisputedSelect
-          filing={detail.filing}
-          value={input.disputed}
-          onChange={(disputed) => setInput({ ...input, disputed })}
-        />
-      )}
-      {chosen && <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />}
-      {isAnswer && task && chosen?.answer && detail.procedure.board !== "polls" && (
-        <NoticePreviews
-          task={task.id}
-          answer={chosen.answer}
-          opinion={opinion}
-          form={corrects ? correction.sent : undefined}
-        />
-      )}
-      {(needs?.attachment || isAnswer || chosen?.action === "complain") && chosen && (
-        <div className="field">
-          <p className="field-label" id="act-files">
-            附件{needs?.attachment ? <span className="must">必须上传</span> : <span className="muted">可不上传</span>}
+        )}
+        {chosen && (
+          <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />
+        )}
+        {isAnswer && task && chosen?.answer && detail.procedure.board !== "polls" && (
+          <NoticePreviews
+            task={task.id}
+            answer={chosen.answer}
+            opinion={opinion}
+            form={corrects ? correction.sent : undefined}
+          />
+        )}
+        {(needs?.attachment || isAnswer || chosen?.action === "complain") && chosen && (
+          <div className="field">
+            <p className="field-label" id="act-files">
+              附件{needs?.attachment ? <span className="must">必须上传</span> : <span className="muted">可不上传</span>}
+            </p>
+            <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
+          </div>
+        )}
+        {chosen?.next && (
+          <p className="act-next" aria-live="polite">
+            {chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}
           </p>
-          <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
-        </div>
-      )}
-      {chosen?.next && (
-        <p className="act-next" aria-live="polite">
-          {chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}
-        </p>
-      )}
+        )}
+      </div>
       <div className="act-foot">
         <div role="alert">
           <Trouble missing={tried ? missing.map((m) => m.text) : []} error={act.error} kept={Boolean(opinion)} />

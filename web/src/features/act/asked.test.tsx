@@ -11,7 +11,7 @@ const asked = { by: "示例-张三", how: "前加签", text: "请看依据是否
 const detail = {
   case: { number: "XW-ZR-2026-014", title: "消费券宣传", kind: "admission" },
   procedure: { kind: "admission", stages: [] },
-  filing: { form: { title: "消费券宣传" }, schema: { properties: { title: { title: "事项" } } }, ui: {}, files: [] },
+  filing: { attachments: [], form: { title: "消费券宣传" }, schema: { properties: { title: { title: "事项" } } }, ui: {}, files: [] },
   tasks: [{ id: "t1", title: "形式审查", added: "before", asked }],
 };
 

@@ -4,7 +4,9 @@ import { useMe } from "../../app/session";
 import { TemplateSection } from "../templates/TemplateSection";
 import { CalendarSection } from "./CalendarSection";
 import { DeedSection } from "./DeedSection";
+import { RuleSection } from "./RuleSection";
 import { SignInSection } from "./SignInSection";
+import { StaffSection } from "./StaffSection";
 import { UnitSection } from "./UnitSection";
 import { UserSection } from "./UserSection";
 import "./admin.css";
@@ -12,8 +14,10 @@ import "./admin.css";
 const sections = [
   { key: "users", label: "账号与岗位", children: <UserSection /> },
   { key: "units", label: "单位", children: <UnitSection /> },
+  { key: "staff", label: "批量导入", children: <StaffSection /> },
   { key: "calendars", label: "工作日历", children: <CalendarSection /> },
   { key: "templates", label: "通知模板", children: <TemplateSection /> },
+  { key: "rules", label: "规则包", children: <RuleSection /> },
   { key: "sign-in", label: "登录规则", children: <SignInSection /> },
 ];
 

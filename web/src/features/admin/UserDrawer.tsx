@@ -5,6 +5,7 @@ import { sentenceOf } from "../../api/errors";
 import type { Person, Post } from "../../api/types";
 import { useToday } from "../../app/now";
 import { longDay } from "../../lib/dates";
+import { Handover } from "./Handover";
 import { PostForm } from "./PostForm";
 
 interface Change {
@@ -46,8 +47,7 @@ function Details({ person }: { person: Person }) {
   const resetFactor = useMutation({
     mutationFn: () =>
       data(api.DELETE("/api/v1/users/{id}/factor", { params: { header: once(), path: { id: person.user } } })),
-    onSuccess: ({ waits }) =>
-      waits ? message.info(waiting) : message.success("动态口令已清除，请告知本人重新设置"),
+    onSuccess: ({ waits }) => (waits ? message.info(waiting) : message.success("动态口令已清除，请告知本人重新设置")),
     onError: (error) => message.warning(sentenceOf(error)),
   });
   return (
@@ -68,6 +68,7 @@ function Details({ person }: { person: Person }) {
         </ul>
         <PostForm user={person.user} onDone={reload} />
       </section>
+      <Handover user={person.user} />
       <section className="stack">
         <h3>账号</h3>
         <Form layout="inline" initialValues={{ name: person.name }} onFinish={(v: Change) => change.mutate(v)}>
@@ -99,7 +100,7 @@ function Details({ person }: { person: Person }) {
         ) : (
           <Popconfirm
             title="停用这个账号"
-            description="停用后不能登录，名下的待办会显示无人可办，请及时改派。"
+            description="停用后不能登录，名下的待办会显示无人可办，请先交接工作。"
             okText="停用"
             cancelText="保留"
             okButtonProps={{ danger: true }}

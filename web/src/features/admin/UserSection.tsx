@@ -74,7 +74,7 @@ export function UserSection() {
   return (
     <>
       <div className="admin-bar">
-        <SearchField value={text} onSearch={(t) => set({ text: t })} placeholder="姓名或账号" label="查找账号" />
+        <SearchField value={text} onSearch={(t) => set({ text: t })} placeholder="姓名、账号或单位" label="查找账号" />
         <Button type="primary" onClick={() => setAdding(true)}>
           新建账号
         </Button>

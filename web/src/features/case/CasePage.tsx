@@ -1,6 +1,6 @@
 import { PrinterOutlined } from "@ant-design/icons";
 import { Button, Tabs } from "antd";
-import { useEffect, useState } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useMe } from "../../app/session";
@@ -32,7 +32,19 @@ import { VerifyBadge } from "./VerifyBadge";
 import { Waiting } from "./Waiting";
 import "./case.css";
 
-const tabs = ["events", "days", "deadlines", "materials", "notices", "opinions", "archive", "inside"] as const;
+const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
+
+const tabs = [
+  "events",
+  "days",
+  "deadlines",
+  "forecast",
+  "materials",
+  "notices",
+  "opinions",
+  "archive",
+  "inside",
+] as const;
 
 export function Component() {
   const { number = "" } = useParams();
@@ -67,6 +79,13 @@ function CaseView({ detail }: { detail: CaseDetail }) {
     }
   }, [wanted, detail.actions, set]);
 
+  const forecast = (
+    <div className="tab-pad">
+      <Suspense>
+        <CaseForecast number={c.number} />
+      </Suspense>
+    </div>
+  );
   return (
     <>
       <div className="page-head">
@@ -135,6 +154,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
                   label: `期限 ${detail.deadlines.length || ""}`,
                   children: <DeadlineTab detail={detail} />,
                 },
+                ...(c.closed_at ? [] : [{ key: "forecast", label: "试算", children: forecast }]),
                 {
                   key: "materials",
                   label: `材料 ${detail.filing.attachments.length || ""}`,

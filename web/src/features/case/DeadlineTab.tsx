@@ -7,6 +7,7 @@ import { moment, shortDay } from "../../lib/dates";
 import { clockStates, tags, units } from "../../lib/names";
 import { useLedger } from "./api";
 import { LedgerTable } from "./LedgerTable";
+import { TimeBars } from "./TimeBars";
 
 export function DeadlineTab({ detail }: { detail: CaseDetail }) {
   if (detail.deadlines.length === 0) {
@@ -18,11 +19,16 @@ export function DeadlineTab({ detail }: { detail: CaseDetail }) {
       (order[a.state] ?? 3) - (order[b.state] ?? 3) || (a.deadline.due ?? "").localeCompare(b.deadline.due ?? ""),
   );
   return (
-    <ul className="clocks">
-      {sorted.map((d, i) => (
-        <Clock key={d.clock} of={d} number={detail.case.number} first={i === 0} />
-      ))}
-    </ul>
+    <>
+      <div className="tab-pad">
+        <TimeBars of={detail.deadlines} />
+      </div>
+      <ul className="clocks">
+        {sorted.map((d, i) => (
+          <Clock key={d.clock} of={d} number={detail.case.number} first={i === 0} />
+        ))}
+      </ul>
+    </>
   );
 }
 

@@ -1,11 +1,22 @@
+import { Button } from "antd";
+import { useState } from "react";
 import type { CaseDetail } from "../../api/types";
 import { DueTag, HolderTag } from "../../components/Tags";
 import { lastDay, moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
+import { AnswerDots } from "./AnswerDots";
+import { hearings, isMany, isOpen } from "./answers";
+
+/** Of more tasks than this only the most pressing are listed at first. */
+const listed = 7;
 
 /** Everyone the case is waiting for, with what is left; the sentence above names only the nearest. */
 export function Waiting({ detail }: { detail: CaseDetail }) {
-  const open = detail.tasks.filter((t) => t.state === "open" || t.state === "blocked");
+  const [all, setAll] = useState(false);
+  const open = detail.tasks
+    .filter(isOpen)
+    .sort((a, b) => Number(b.card === "red") - Number(a.card === "red") || Number(b.my) - Number(a.my));
+  const many = open.length > listed;
   const waits = detail.waits.filter((w) => !w.closed);
   if (open.length + waits.length === 0) {
     return null;
@@ -13,8 +24,15 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
   return (
     <section className="panel" aria-labelledby="waiting-title">
       <h2 id="waiting-title">现在等谁</h2>
+      {hearings(detail.tasks)
+        .filter((h) => isMany(h) && h.tasks.some(isOpen))
+        .map((h) => (
+          <div key={h.stage} className="waiting-dots">
+            <AnswerDots of={h} />
+          </div>
+        ))}
       <ul className="waiting">
-        {open.map((t) => (
+        {(many && !all ? open.slice(0, 3) : open).map((t) => (
           <li key={t.id}>
             <div>
               <HolderTag holder={t.holder} mine={t.my} acting={t.for} />
@@ -47,6 +65,11 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
           </li>
         ))}
       </ul>
+      {many && (
+        <Button type="link" aria-expanded={all} onClick={() => setAll(!all)}>
+          {all ? "收起" : `列出全部 ${open.length} 家`}
+        </Button>
+      )}
     </section>
   );
 }

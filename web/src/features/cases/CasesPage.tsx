@@ -14,6 +14,7 @@ import { batchLink } from "../batch/batch";
 import { useOperates } from "../ops/api";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
+import { Standings } from "./Standings";
 import "./cases.css";
 
 const cards = ["yellow", "red"] as const;
@@ -24,6 +25,7 @@ export function Component() {
   const [search, set] = useFilters();
   const filter = compact({
     kind: search.get("kind") ?? undefined,
+    segment: search.get("segment") ?? undefined,
     state: oneOf(search.get("state"), caseStates),
     open: oneOf(search.get("open"), ["true", "false"] as const),
     card: oneOf(search.get("card"), cards),
@@ -45,12 +47,23 @@ export function Component() {
   return (
     <ListPage
       title="办件"
-      hint="您的岗位可以查看的全部办件，最近到期的排在最前面。"
+      hint="您的岗位可以查看的全部办件，最近到期的排在最前面。选一个事项，可以看到各到哪一步。"
       actions={
-        operates && (
+        operates &&
+        // A batch does not choose by stage: it would take more than the list shows.
+        !filter.segment && (
           <Link to={batchLink("cases", { ...filter })}>
             <Button>批量处置…</Button>
           </Link>
+        )
+      }
+      above={
+        filter.kind && (
+          <Standings
+            kind={filter.kind}
+            chosen={filter.segment}
+            onChoose={(segment) => set({ segment, open: "true", state: undefined })}
+          />
         )
       }
       pages={pages}
@@ -89,7 +102,7 @@ export function Component() {
             allowClear
             placeholder="事项"
             value={filter.kind}
-            onChange={(kind?: string) => set({ kind })}
+            onChange={(kind?: string) => set({ kind, segment: undefined })}
             style={{ width: 140 }}
             options={procedures.data?.map((p) => ({ value: p.kind, label: p.name }))}
           />

@@ -1,9 +1,9 @@
 import { LeftOutlined, RightOutlined } from "@ant-design/icons";
-import { App, Button, Drawer, Grid } from "antd";
+import { App, Button, Drawer } from "antd";
 import { useState } from "react";
 import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
-import { ActForm, ActTitle } from "../act/ActDrawer";
+import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
 import { answersOf } from "../act/offers";
 import { useLooked } from "../act/useLooked";
 import { useCase } from "../case/api";
@@ -20,7 +20,7 @@ interface Props {
 
 /** Decides one task after the other without leaving the desk: what was decided makes room for the next one. */
 export function Decide({ rows, total, task, onTask }: Props) {
-  const wide = Grid.useBreakpoint().md;
+  const size = useDrawerSize(true);
   const { message } = App.useApp();
   // While one decides the list goes on living. The way through it is the one that was seen last with this task in it.
   const [seen, setSeen] = useState(rows);
@@ -41,7 +41,7 @@ export function Decide({ rows, total, task, onTask }: Props) {
     <Drawer
       open={Boolean(task)}
       onClose={() => onTask(undefined)}
-      size={wide ? 620 : "100%"}
+      size={size}
       destroyOnHidden
       mask={{ closable: false }}
       title={left > 0 ? `办理（还有 ${left} 件）` : "办理"}

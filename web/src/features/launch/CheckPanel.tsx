@@ -1,5 +1,5 @@
 import { CheckCircleOutlined, CloseCircleOutlined, ExclamationCircleOutlined } from "@ant-design/icons";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { Check, Finding } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { shortDay } from "../../lib/dates";
@@ -18,12 +18,16 @@ interface Props {
   /** Somebody has tried to file the form: what is still empty is said one by one. */
   tried: boolean;
   elsewhere: string[];
+  /** Before the judgement, and after its plan. */
+  above: ReactNode;
+  below: ReactNode;
 }
 
 /** The running check: what stands against the form, what the lists say, the money, and who will act when. */
-export function CheckPanel({ check, tried, elsewhere }: Props) {
+export function CheckPanel({ check, tried, elsewhere, above, below }: Props) {
   return (
     <aside className="check" aria-label="校核结果" aria-busy={check.isFetching}>
+      {above}
       <Loaded query={check} rows={6}>
         {(result) => (
           <>
@@ -46,6 +50,7 @@ export function CheckPanel({ check, tried, elsewhere }: Props) {
               </section>
             )}
             {result.plan.length > 0 && <Plan plan={result.plan} />}
+            {below}
             {elsewhere.length > 0 && <Elsewhere examples={elsewhere} />}
           </>
         )}

@@ -12,10 +12,12 @@ import { Uploads } from "../../components/Uploads";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
 import { useProposals } from "../../lib/proposals";
+import { FormForecast } from "../forecast/FormForecast";
 import { useCheck } from "./api";
 import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";
 import { DraftStatus } from "./DraftStatus";
+import { Earlier } from "./Earlier";
 import { FormFields } from "./FormFields";
 import { useDraft } from "./useDraft";
 
@@ -196,7 +198,15 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             </div>
           </div>
         </form>
-        <CheckPanel check={{ ...check, data: judgement }} tried={tried} elsewhere={procedure.elsewhere ?? []} />
+        <CheckPanel
+          check={{ ...check, data: judgement }}
+          tried={tried}
+          elsewhere={procedure.elsewhere ?? []}
+          above={
+            <Earlier procedure={procedure} form={form} onTake={(some) => setForm((now) => ({ ...now, ...some }))} />
+          }
+          below={ready && !procedure.at_once && <FormForecast kind={kind} form={sent} />}
+        />
       </div>
     </div>
   );

@@ -51,6 +51,7 @@ export function FormFields({ procedure, form, onChange, findings, refused, showA
       form,
       wrong: findings.flatMap((f) => (f.level === "block" && f.field ? [f.field] : [])),
       stops: findings.filter((f) => f.stops).map((f) => f.message),
+      earliest: Object.fromEntries(findings.filter((f) => f.earliest).map((f) => [`f_${f.field}`, f.earliest])),
     }),
     [procedure, form, findings],
   );

@@ -46,7 +46,7 @@ export function useCheck(kind: string, form: FormData, draft: string | undefined
   return { ...query, judged: text === now && query.isSuccess && !query.isPlaceholderData };
 }
 
-function useSettled<T>(value: T, delay: number): T {
+export function useSettled<T>(value: T, delay: number): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(value), delay);

@@ -8,4 +8,6 @@ export interface FormFieldsContext {
   wrong: string[];
   /** The sentences that refuse the matter itself: they stand in red. */
   stops: string[];
+  /** The first possible days, by the ids of their controls. */
+  earliest: Record<string, string | undefined>;
 }

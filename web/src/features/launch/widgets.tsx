@@ -1,10 +1,14 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
 import { Checkbox, DatePicker, Input, InputNumber, Radio, Select } from "antd";
 import dayjs from "dayjs";
+import { useState } from "react";
 import type { FormData } from "../../api/types";
 import { useToday } from "../../app/now";
 import { MoneyInput } from "../../components/MoneyInput";
+import { useDayCells } from "../../components/useDayCells";
 import { unitTitle, useUnits } from "../../components/useUnits";
+import { shortDay } from "../../lib/dates";
+import type { FormFieldsContext } from "./context";
 
 type Props = WidgetProps<FormData, RJSFSchema>;
 
@@ -117,23 +121,37 @@ function UpDownWidget(props: Props) {
   );
 }
 
-/** Civil days, shown with their weekday. */
+/** Civil days, shown with their weekday. The first possible one is offered; an earlier one can only be typed, and is told why not. */
 function DateWidget(props: Props) {
-  const { id, value, onChange, onBlur } = props;
+  const { id, value, onChange, onBlur, registry } = props;
   const today = useToday();
+  const cells = useDayCells();
+  const [typing, setTyping] = useState(false);
   const day = typeof value === "string" ? dayjs(value) : null;
+  const earliest = (registry.formContext as FormFieldsContext).earliest[id];
   return (
-    <DatePicker
-      {...common(props)}
-      value={day?.isValid() ? day : null}
-      defaultPickerValue={dayjs(today)}
-      format={["YYYY-MM-DD ddd", "YYYY-MM-DD", "YYYYMMDD", "YYYY.M.D"]}
-      placeholder="年-月-日"
-      showNow={false}
-      onChange={(d) => onChange(d ? d.format("YYYY-MM-DD") : undefined)}
-      onBlur={() => onBlur(id, value)}
-      style={{ width: 200 }}
-    />
+    <div className="row">
+      <DatePicker
+        {...common(props)}
+        value={day?.isValid() ? day : null}
+        defaultPickerValue={day?.isValid() ? day : dayjs(earliest ?? today)}
+        disabledDate={(d) => !typing && earliest !== undefined && d.isBefore(earliest, "day")}
+        cellRender={cells}
+        format={["YYYY-MM-DD ddd", "YYYY-MM-DD", "YYYYMMDD", "YYYY.M.D"]}
+        placeholder="年-月-日"
+        showNow={false}
+        onKeyDown={() => setTyping(true)}
+        onMouseDown={() => setTyping(false)}
+        onChange={(d) => onChange(d ? d.format("YYYY-MM-DD") : undefined)}
+        onBlur={() => onBlur(id, value)}
+        style={{ width: 200 }}
+      />
+      {earliest && earliest !== value && (
+        <button type="button" className="link-button" onClick={() => onChange(earliest)}>
+          最早 {shortDay(earliest)}
+        </button>
+      )}
+    </div>
   );
 }
 
@@ -195,6 +213,7 @@ function UnitsWidget(props: Props) {
     <div className="units">
       <Select
         {...common(props)}
+        aria-labelledby={`${id}-label`}
         mode="multiple"
         value={chosen}
         loading={units.loading}
@@ -221,6 +240,7 @@ function WordsWidget(props: Props) {
   return (
     <Select
       {...common(props)}
+      aria-labelledby={`${id}-label`}
       mode="tags"
       open={false}
       suffixIcon={null}

@@ -37,6 +37,11 @@ export function DemoAccountList({ accounts, busy, onPick }: Props) {
           "选择一个账号，再填写密码。"
         )}
       </p>
+      {accounts.some((a) => a.busy) && (
+        <p className="tag-yellow login-busy" role="status">
+          第一次启动，这些人正在补办前几个月的事，大约半分钟。可以先进去看；这行字消失以后再动手办理。
+        </p>
+      )}
       <Input
         prefix={<SearchOutlined aria-hidden />}
         placeholder="按姓名、单位、岗位查找，如：统计局"

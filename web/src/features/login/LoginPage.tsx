@@ -124,7 +124,7 @@ function useNotice() {
 function useDemo() {
   return useQuery({
     queryKey: ["demo-accounts"],
-    staleTime: Number.POSITIVE_INFINITY,
+    refetchInterval: ({ state }) => (state.data?.some((a) => a.busy) ? 2000 : false),
     retry: false,
     queryFn: async () => {
       try {

@@ -1,6 +1,7 @@
 import { PrinterOutlined } from "@ant-design/icons";
 import { Button } from "antd";
 import { Link, useParams } from "react-router";
+import type { CaseDetail, Deadline } from "../../api/types";
 import { useNow } from "../../app/now";
 import { Corrections } from "../../components/Corrections";
 import { Loaded } from "../../components/Loaded";
@@ -8,9 +9,11 @@ import { useUnitName } from "../../components/useUnitName";
 import { dayOf, longDay, longMoment, withYears } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
 import { clockStates, units } from "../../lib/names";
-import type { CaseDetail, Deadline } from "../../api/types";
+import { AnswerDots } from "../case/AnswerDots";
+import { hearings, isMany } from "../case/answers";
 import { useCase } from "../case/api";
 import { opinionGroups } from "../case/OpinionTab";
+import { TimeBars } from "../case/TimeBars";
 import { ReceiptSheet } from "./ReceiptSheet";
 import "./print.css";
 
@@ -41,7 +44,8 @@ function Sheet({ detail }: { detail: CaseDetail }) {
   const lines = linesOf(fields, filing.schema, filing.ui, filing.form, unitName).filter((l) => l.text);
   const groups = opinionGroups(detail.tasks);
   return (
-    <main className="sheet">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone the sheet is moved sideways, also by keys
+    <main className="sheet" tabIndex={0}>
       <h1>{titleOf(c.kind_name)}</h1>
       <p className="sheet-number">
         编号 <span className="num">{c.number}</span>
@@ -78,6 +82,11 @@ function Sheet({ detail }: { detail: CaseDetail }) {
       <Corrections filing={filing} />
 
       <h2>各方意见</h2>
+      {hearings(detail.tasks)
+        .filter(isMany)
+        .map((h) => (
+          <AnswerDots key={h.stage} of={h} />
+        ))}
       <table>
         <thead>
           <tr>
@@ -125,6 +134,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
       </table>
 
       <h2>期限</h2>
+      <TimeBars of={detail.deadlines} day={longDay} />
       <table>
         <thead>
           <tr>

@@ -1,7 +1,9 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import { Button, Select } from "antd";
+import dayjs from "dayjs";
 import type { Performance } from "../../api/types";
 import { useToday } from "../../app/now";
+import { Columns } from "../../components/Columns";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
@@ -42,7 +44,7 @@ export function Component() {
       </div>
       <Filters filter={filter} today={today} set={set} />
       <Loaded query={report} rows={8}>
-        {(r) => <Report of={r} />}
+        {(r) => <Report of={r} set={set} />}
       </Loaded>
     </div>
   );
@@ -84,14 +86,23 @@ function Filters({ filter, today, set }: FiltersProps) {
         value={filter.kind ?? ""}
         onChange={(kind) => set({ kind: kind || undefined })}
         style={{ width: 170 }}
-        options={[{ value: "", label: "全部事项" }, ...(kinds.data ?? []).map((k) => ({ value: k.kind, label: k.name }))]}
+        options={[
+          { value: "", label: "全部事项" },
+          ...(kinds.data ?? []).map((k) => ({ value: k.kind, label: k.name })),
+        ]}
       />
-      <UnitSelect label="单位（含下级）" placeholder="全部单位" value={filter.unit} onChange={(unit) => set({ unit })} width={200} />
+      <UnitSelect
+        label="单位（含下级）"
+        placeholder="全部单位"
+        value={filter.unit}
+        onChange={(unit) => set({ unit })}
+        width={200}
+      />
     </search>
   );
 }
 
-function Report({ of: r }: { of: Performance }) {
+function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
   const overdue = r.units.reduce((n, u) => n + u.overdue_now, 0);
   return (
     <>
@@ -109,13 +120,28 @@ function Report({ of: r }: { of: Performance }) {
       {r.months.some((m) => m.figures.count > 0) && (
         <section className="panel report-kind" aria-labelledby="report-months">
           <h2 id="report-months">按月</h2>
+          <div className="panel-pad">
+            <Columns
+              title="每月办理多少次"
+              unit="次"
+              of={r.months.map(({ month, figures }) => ({
+                key: month,
+                label: `${Number(month.slice(5))}月`,
+                all: figures.count,
+                late: figures.late,
+              }))}
+              chosen={r.to.startsWith(r.from.slice(0, 7)) ? r.from.slice(0, 7) : undefined}
+              onChoose={(month) => set({ from: `${month}-01`, to: dayjs(month).endOf("month").format("YYYY-MM-DD") })}
+            />
+          </div>
           <MonthTable rows={r.months} />
         </section>
       )}
       {r.kinds.map((k) => (
         <section key={k.kind} className="panel report-kind" aria-labelledby={`kind-${k.kind}`}>
           <h2 id={`kind-${k.kind}`}>
-            {k.name} <span className="count">
+            {k.name}{" "}
+            <span className="count">
               办理 {k.figures.count} 次，涉及 {k.cases} 件办件
             </span>
           </h2>
@@ -145,7 +171,9 @@ function Notes() {
       <h2 id="report-notes">怎么算的</h2>
       <ul>
         <li>时长按工作日计：收到当日不计，办结当日计入，当日办结为 0；时钟暂停的工作日不计。</li>
-        <li>办理按次计：只计期内办结（含逾期未反馈）的待办，一家办一次算一次，一件办件可以有许多次；转办的计在最后办理的单位；撤销、终止而没有答复的不计。</li>
+        <li>
+          办理按次计：只计期内办结（含逾期未反馈）的待办，一家办一次算一次，一件办件可以有许多次；转办的计在最后办理的单位；撤销、终止而没有答复的不计。
+        </li>
         <li>中位数和九成以内是实际发生过的时长：至少 50%、90% 的办理不超过它。次数少时只反映个别几次。</li>
         <li>超期占比以有期限的为分母，百分数舍去小数。黄牌、红牌按每次得过的最重的一张计。</li>
         <li>环节图的颜色是中位数占该环节现行期限的比例；共用时钟的环节与别的环节合用一个期限，比例只作参考。</li>

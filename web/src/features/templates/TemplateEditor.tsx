@@ -1,21 +1,14 @@
-import { Alert, App, Button, Input, Popconfirm } from "antd";
+import { Alert, App, Button, Popconfirm } from "antd";
 import { useEffect, useId, useRef, useState } from "react";
 import { sentenceOf } from "../../api/errors";
 import type { MessageTemplate, TemplateField, TemplateWords } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { usePreview, useSaveTemplate } from "./api";
+import { ChipText } from "./ChipText";
+import { placeholderOf, toChips, toSource } from "./chips";
 import { Preview } from "./Preview";
+import { changedWords, emptyParts, fieldsFor, inserted, type Part, partNames, refusedParts } from "./templates";
 import { useLeaveGuard } from "./useLeaveGuard";
-import {
-  changedWords,
-  emptyParts,
-  fieldsFor,
-  inserted,
-  type Part,
-  partNames,
-  placeholderOf,
-  refusedParts,
-} from "./templates";
 
 interface Props {
   template: MessageTemplate;
@@ -24,7 +17,11 @@ interface Props {
 
 /** One template with what it may name, and how it will look. */
 export function TemplateEditor({ template, fields }: Props) {
-  const kept = { subject: template.subject, text: template.text };
+  const both = (w: TemplateWords, turn: typeof toChips) => ({
+    subject: turn(w.subject, fields),
+    text: turn(w.text, fields),
+  });
+  const kept = both(template, toChips);
   const [words, setWords] = useState<TemplateWords>(kept);
   const save = useSaveTemplate(template.kind);
   const { message } = App.useApp();
@@ -32,13 +29,13 @@ export function TemplateEditor({ template, fields }: Props) {
   useLeaveGuard(dirty);
   const asked = useSettled(words);
   const empty = emptyParts(words);
-  const preview = usePreview(template.kind, asked, Object.keys(emptyParts(asked)).length === 0);
+  const preview = usePreview(template.kind, both(asked, toSource), Object.keys(emptyParts(asked)).length === 0);
   const refused = refusedParts(preview.error ?? save.error);
   const problems = { ...(asked === words ? refused : {}), ...empty };
   const send = async (next: TemplateWords, done: string) => {
     try {
       const saved = await save.mutateAsync(next);
-      setWords({ subject: saved.subject, text: saved.text });
+      setWords(both(saved, toChips));
       message.success(done);
     } catch {
       // The alert below, or the field, says what happened; what was typed stays.
@@ -52,7 +49,7 @@ export function TemplateEditor({ template, fields }: Props) {
         onSubmit={(e) => {
           e.preventDefault();
           if (dirty && Object.keys(empty).length === 0) {
-            void send(words, "模板已保存");
+            void send(both(words, toSource), "模板已保存");
           }
         }}
       >
@@ -120,11 +117,12 @@ interface WordsProps {
 /** The two parts, and the fields, which go to where the caret was last. */
 function Words({ words, onChange, problems, fields }: WordsProps) {
   const id = useId();
-  const last = useRef<{ part: Part; element?: HTMLInputElement | HTMLTextAreaElement }>({ part: "text" });
-  const put = (field: string) => {
+  const last = useRef<{ part: Part; element?: HTMLTextAreaElement }>({ part: "text" });
+  const put = (make: (chosen: string) => string) => {
     const { part, element } = last.current;
     const end = words[part].length;
-    const next = inserted(words[part], element?.selectionStart ?? end, element?.selectionEnd ?? end, placeholderOf(field));
+    const [from, to] = [element?.selectionStart ?? end, element?.selectionEnd ?? end];
+    const next = inserted(words[part], from, to, make(words[part].slice(from, to)));
     onChange({ ...words, [part]: next.text });
     if (element) {
       requestAnimationFrame(() => {
@@ -137,14 +135,13 @@ function Words({ words, onChange, problems, fields }: WordsProps) {
     id: `${id}-${part}`,
     value: words[part],
     maxLength: 4000,
-    status: problems[part] ? ("error" as const) : undefined,
+    fields,
     "aria-invalid": problems[part] ? true : undefined,
     "aria-describedby": problems[part] ? `${id}-${part}-problem` : undefined,
-    onFocus: (e: React.FocusEvent<HTMLInputElement | HTMLTextAreaElement>) => {
+    onFocus: (e: React.FocusEvent<HTMLTextAreaElement>) => {
       last.current = { part, element: e.currentTarget };
     },
-    onChange: (e: React.ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-      onChange({ ...words, [part]: e.target.value }),
+    onChange: (e: React.ChangeEvent<HTMLTextAreaElement>) => onChange({ ...words, [part]: e.target.value }),
   });
   const problem = (part: Part) =>
     problems[part] && (
@@ -156,12 +153,12 @@ function Words({ words, onChange, problems, fields }: WordsProps) {
     <>
       <div className="field">
         <label htmlFor={`${id}-subject`}>{partNames.subject}</label>
-        <Input {...of("subject")} />
+        <ChipText {...of("subject")} rows={1} />
         {problem("subject")}
       </div>
       <div className="field">
         <label htmlFor={`${id}-text`}>{partNames.text}</label>
-        <Input.TextArea {...of("text")} autoSize={{ minRows: 5, maxRows: 16 }} />
+        <ChipText {...of("text")} rows={4} />
         {problem("text")}
       </div>
       <fieldset className="template-fields">
@@ -169,15 +166,17 @@ function Words({ words, onChange, problems, fields }: WordsProps) {
         <ul>
           {fields.map((f) => (
             <li key={f.field}>
-              <Button size="small" onClick={() => put(f.field)} aria-label={`插入 ${f.means}`}>
+              <Button size="small" onClick={() => put(() => placeholderOf(f))} aria-label={`插入 ${f.means}`}>
                 {f.means}
               </Button>
             </li>
           ))}
         </ul>
         <p className="muted">
-          字段写作 {"{{.Name}}"}；可能没有的用 {"{{with .Day}}，{{.}} 到期{{end}}"}
-          ，没有时整段不出现。名称里的标记一律当文字。
+          〖〗里的字段是空的时候，括起来的话都不出现，如〖，【到期日】到期〗。
+          <Button type="link" size="small" onClick={() => put((chosen) => `〖${chosen}〗`)}>
+            把选中的话括起来
+          </Button>
         </p>
       </fieldset>
     </>

@@ -1,11 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { ApiError } from "../../api/errors";
-import { changedWords, emptyParts, fieldsFor, inserted, placeholderOf, refusedParts } from "./templates";
+import { changedWords, emptyParts, fieldsFor, inserted, refusedParts } from "./templates";
 
 describe("placeholders", () => {
-  it("are written as the server reads them; the lines of a digest are repeated", () => {
-    expect(placeholderOf("Name")).toBe("{{.Name}}");
-    expect(placeholderOf("Items")).toContain("{{range .Items}}");
+  it("have lines only where the message has any", () => {
     const fields = ["Name", "Items"].map((field) => ({ field, means: "" }));
     expect(fieldsFor("urged", fields).map((f) => f.field)).toEqual(["Name"]);
     expect(fieldsFor("digest", fields).map((f) => f.field)).toEqual(["Name", "Items"]);

@@ -6,11 +6,6 @@ export type Part = "subject" | "text";
 
 export const partNames: Record<Part, string> = { subject: "标题", text: "正文" };
 
-/** What is written into a template for a field. Lines are repeated. */
-export function placeholderOf(field: string): string {
-  return field === "Items" ? "{{range .Items}}· {{.Case}}「{{.Title}}」\n{{end}}" : `{{.${field}}}`;
-}
-
 /** The fields that can be put into a template: a digest and a reminder before terms end have lines. */
 export function fieldsFor(kind: MessageTemplate["kind"], fields: TemplateField[]): TemplateField[] {
   return kind === "digest" || kind === "term_ends" ? fields : fields.filter((f) => f.field !== "Items");

@@ -1,0 +1,41 @@
+import "./columns.css";
+
+interface Props {
+  title: string;
+  /** What is counted: 件. */
+  unit: string;
+  of: { key: string; label: string; all: number; late: number }[];
+  chosen?: string;
+  onChoose: (key: string) => void;
+}
+
+/** Counts side by side, with what is late hatched. Each column has its numbers in words, and is a button. */
+export function Columns({ title, unit, of, chosen, onChoose }: Props) {
+  const most = Math.max(1, ...of.map((c) => c.all));
+  return (
+    <figure className="columns">
+      <figcaption>
+        <strong>{title}</strong>
+        <span className="muted">
+          <i className="column-late" /> 其中超期的
+        </span>
+      </figcaption>
+      <ol>
+        {of.map((c) => (
+          <li key={c.key}>
+            <button type="button" aria-pressed={c.key === chosen} onClick={() => onChoose(c.key)}>
+              <span className="column-label">{c.label}</span>
+              <span className="column" style={{ flexBasis: (c.all / most) * 80 }}>
+                <i className="column-late" style={{ flexBasis: `${(c.late / Math.max(c.all, 1)) * 100}%` }} />
+              </span>
+              <span className={c.all > 0 ? "num" : "num muted"}>
+                {c.all} {unit}
+                {c.late > 0 && `，超期 ${c.late}`}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </figure>
+  );
+}

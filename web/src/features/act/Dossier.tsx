@@ -1,0 +1,81 @@
+import { Link } from "react-router";
+import type { CaseDetail, Task } from "../../api/types";
+import { FileList } from "../../components/Uploads";
+import { shortDay } from "../../lib/dates";
+import { AnswerDots, Dot } from "../case/AnswerDots";
+import { hearings, isMany, markOf, voices } from "../case/answers";
+import { useEvents } from "../case/api";
+
+/** What is asked of the decider, until when, and on which basis. */
+export function Question({ detail, task }: { detail: CaseDetail; task: Task }) {
+  const basis = detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
+  return (
+    <section aria-label="请您办什么">
+      <p className="asked-text">
+        请您{task.day && task.card !== "red" ? `在${shortDay(task.day)}以前` : ""}
+        {task.does}。
+      </p>
+      {basis && <p className="muted">依据：{basis}</p>}
+    </section>
+  );
+}
+
+const shown = 3;
+
+/** What the others have said. No objection and no condition is folded away. */
+export function Said({ detail }: { detail: CaseDetail }) {
+  const heard = hearings(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
+  const said = voices(heard);
+  const first = Math.max(shown, said.filter((t) => markOf(t) !== "agreed").length);
+  if (heard.length === 0) {
+    return null;
+  }
+  return (
+    <section className="said" aria-label="别人怎么说">
+      <h3>别人怎么说</h3>
+      {heard.filter(isMany).map((h) => (
+        <AnswerDots key={h.stage} of={h} />
+      ))}
+      <Voices of={said.slice(0, first)} />
+      {said.length > first && (
+        <details>
+          <summary>还有 {said.length - first} 条</summary>
+          <Voices of={said.slice(first)} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+function Voices({ of }: { of: Task[] }) {
+  return (
+    <ul className="said">
+      {of.map((t) => (
+        <li key={t.id} className="voice">
+          <Dot mark={markOf(t)} />
+          <p className="pre">
+            <span className="muted">
+              {t.holder.unit_name} · {t.title}：{t.label}
+            </span>
+            {t.opinion && `\n${t.opinion}`}
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The files of the application and of every answer so far. */
+export function Papers({ detail }: { detail: CaseDetail }) {
+  const { number } = detail.case;
+  const later = useEvents(number).data?.flatMap((e) => e.attachments ?? []) ?? [];
+  const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];
+  return (
+    <section className="said" aria-label="已有的材料">
+      {files.length > 0 && <FileList files={files} />}
+      <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">
+        在新窗口看申请表全文
+      </Link>
+    </section>
+  );
+}

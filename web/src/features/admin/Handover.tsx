@@ -1,0 +1,112 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, Button } from "antd";
+import { useState } from "react";
+import { api, data } from "../../api/client";
+import type { OpenWork, Post } from "../../api/types";
+import { useRepeatable } from "../../api/useRepeatable";
+import { Field } from "../../components/Field";
+import { Loaded } from "../../components/Loaded";
+import { ReasonForm } from "../../components/ReasonForm";
+import { UserSelect } from "../../components/UserSelect";
+import { shortDay } from "../../lib/dates";
+
+/** Gives the posts and all open work of somebody who leaves to one other person. */
+export function Handover({ user }: { user: string }) {
+  const client = useQueryClient();
+  const [open, setOpen] = useState(false);
+  const [to, setTo] = useState<string>();
+  const [reason, setReason] = useState("");
+  const { header, answered } = useRepeatable();
+  const path = { id: user };
+  const work = useQuery({
+    queryKey: ["users", "handover", user],
+    enabled: open,
+    queryFn: () => data(api.GET("/api/v1/users/{id}/handover", { params: { path } })),
+  });
+  const hand = useMutation({
+    mutationFn: (body: { to: string; reason: string }) =>
+      data(api.POST("/api/v1/users/{id}/handover", { params: { path, header: header(body) }, body })),
+    onSuccess: () => {
+      answered();
+      setOpen(false);
+      return client.invalidateQueries({ queryKey: ["users"] });
+    },
+  });
+  return (
+    <section className="stack" aria-label="工作交接">
+      <h3>调动、离职</h3>
+      {hand.data && <Handed of={hand.data} />}
+      {open ? (
+        <Loaded query={work}>
+          {(w) => (
+            <ReasonForm
+              id="handover-reason"
+              className="stack"
+              label="原因"
+              value={reason}
+              onChange={setReason}
+              missing={[...(to ? [] : ["请选择接手的人"]), ...(reason.trim() ? [] : ["请写明原因"])]}
+              error={hand.error}
+              pending={hand.isPending}
+              submit="全部交接"
+              onSend={() => hand.mutateAsync({ to: to ?? "", reason })}
+              onCancel={() => setOpen(false)}
+            >
+              <Work of={w} />
+              <Field label="接手的人">
+                {(id) => <UserSelect id={id} value={to} onChange={setTo} without={user} />}
+              </Field>
+            </ReasonForm>
+          )}
+        </Loaded>
+      ) : (
+        <Button className="user-disable" onClick={() => setOpen(true)}>
+          交接工作…
+        </Button>
+      )}
+    </section>
+  );
+}
+
+const titles = (posts: Post[]) => posts.map((p) => `${p.unit_name}的${p.role_name}`).join("、");
+
+function Work({ of: w }: { of: OpenWork }) {
+  return (
+    <>
+      <p>
+        {w.posts.length > 0 && `${titles(w.posts)}从今天起由接手的人担任，本人免去。`}
+        {w.tasks.length > 0 ? `${w.tasks.length} 件待办一并交出，期限不变。` : "现在没有待办。"}
+      </p>
+      {w.stays.length > 0 && <p className="muted">不在其中，须另行任免：{titles(w.stays)}。</p>}
+      {w.tasks.length > 0 && (
+        <details>
+          <summary>是哪几件</summary>
+          {w.tasks.map((t) => (
+            <p key={t.task}>
+              <span className="num">{t.case}</span> {t.title} <span className="muted">{shortDay(t.day)}</span>
+            </p>
+          ))}
+        </details>
+      )}
+    </>
+  );
+}
+
+function Handed({ of: w }: { of: OpenWork }) {
+  const left = w.tasks.filter((t) => t.refused || t.pending);
+  return (
+    <Alert
+      type={left.length > 0 ? "warning" : "success"}
+      showIcon
+      title={`已交出 ${w.posts.length} 个岗位、${w.tasks.length - left.length} 件待办。不再使用的账号，请在下面停用。`}
+      description={
+        left.length > 0 &&
+        left.map((t) => (
+          <p key={t.task}>
+            {t.case} {t.title}：{t.refused ? `${t.refused}请运行监控改派。` : "已登记，稍后转出。"}
+          </p>
+        ))
+      }
+    />
+  );
+}

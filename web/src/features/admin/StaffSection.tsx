@@ -1,0 +1,157 @@
+import { DownloadOutlined } from "@ant-design/icons";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, Button } from "antd";
+import { useState } from "react";
+import { api, data } from "../../api/client";
+import { sentenceOf } from "../../api/errors";
+import type { StaffReport } from "../../api/types";
+import { formOf } from "../../api/upload";
+import { BadCells, type Brought, FileImport } from "../../components/FileImport";
+import type { Answers } from "../../components/Questions";
+import { useUnitName } from "../../components/useUnitName";
+import { shortDay } from "../../lib/dates";
+
+function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers: Answers, fingerprint = "") {
+  return data(
+    api.POST(path, {
+      body: { file } as never,
+      bodySerializer: () => formOf({ file, answers: JSON.stringify(answers), fingerprint }),
+    }),
+  );
+}
+
+function sum({ units, people }: StaffReport): string {
+  const [accounts, posts] = [people.filter((p) => p.new), people.flatMap((p) => p.posts)];
+  return `${units.length} 个单位、${accounts.length} 个账号、${posts.length} 个岗位`;
+}
+
+/** Units, people and posts from one table: what it would add is shown first. */
+export function StaffSection() {
+  const [done, setDone] = useState<StaffReport>();
+  return (
+    <div className="admin-pad stack">
+      {done ? (
+        <Imported report={done} onClose={() => setDone(undefined)} />
+      ) : (
+        <FileImport
+          title="用一张表导入单位、人员和岗位"
+          hint="先预演，您确认以前什么都不保存。只增加，不改动已有的；同一张表补了几行可以再导入。"
+          label="人员表文件"
+          tables={
+            <a href="/api/v1/staff/table">
+              <DownloadOutlined aria-hidden /> 下载空表
+            </a>
+          }
+          check={(file, answers) => send("/api/v1/staff/check", file, answers)}
+        >
+          {(brought) => (brought.open ? null : <Rehearsal {...brought} onImported={setDone} />)}
+        </FileImport>
+      )}
+    </div>
+  );
+}
+
+function Rehearsal({
+  file,
+  answers,
+  report,
+  onDone,
+  onImported,
+}: Brought<StaffReport> & { onImported: (r: StaffReport) => void }) {
+  const client = useQueryClient();
+  const unitName = useUnitName();
+  const store = useMutation({
+    mutationFn: () => send("/api/v1/staff", file, answers, report.fingerprint),
+    onSuccess: (done) => {
+      onImported(done);
+      return client.invalidateQueries();
+    },
+  });
+  if (report.bad.length > 0) {
+    return (
+      <>
+        <Alert type="warning" showIcon title={`有 ${report.bad.length} 处须先改好，改好后重新选择文件`} />
+        <BadCells caption="须先改好的地方" cells={report.bad} />
+      </>
+    );
+  }
+  const none = report.units.length + report.people.length === 0;
+  const above = (code = "") => report.units.find((u) => u.code === code)?.name ?? unitName(code);
+  return (
+    <>
+      <h3>{none ? "表里的都已经有了，不用导入。" : `将增加 ${sum(report)}。`}</h3>
+      {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
+      {report.notes.map((n) => (
+        <p key={`${n.sheet}:${n.row}:${n.text}`} className="muted">
+          {n.sheet} {n.row ? `第 ${n.row} 行：` : ""}
+          {n.text}。
+        </p>
+      ))}
+      {report.unused.length > 0 && <p className="muted">没有用到的栏目：{report.unused.join("、")}。</p>}
+      {report.units.length > 0 && (
+        <p>新单位：{report.units.map((u) => `${u.name}（${u.code}，属${above(u.parent)}）`).join("、")}。</p>
+      )}
+      <People of={report.people} />
+      {store.error && <Alert type="warning" showIcon title={sentenceOf(store.error)} />}
+      <div className="row">
+        <Button type="primary" disabled={none} loading={store.isPending} onClick={() => store.mutate()}>
+          确认导入
+        </Button>
+        <Button onClick={onDone}>不导入</Button>
+      </div>
+    </>
+  );
+}
+
+function Imported({ report, onClose }: { report: StaffReport; onClose: () => void }) {
+  const fresh = report.people.filter((p) => p.password);
+  const slips = fresh.map((p) => `${p.posts[0]?.unit_name} ${p.name}　账号 ${p.user}　初始密码 ${p.password}`);
+  return (
+    <>
+      <Alert
+        type="success"
+        showIcon
+        title={`已导入 ${sum(report)}。`}
+        description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
+      />
+      <div className="row">
+        {fresh.length > 0 && (
+          <Button
+            type="primary"
+            download="初始密码.txt"
+            href={`data:text/plain;charset=utf-8,${encodeURIComponent(`\ufeff${slips.join("\r\n\r\n")}`)}`}
+          >
+            下载初始密码
+          </Button>
+        )}
+        <Button onClick={onClose}>再导入一张</Button>
+      </div>
+      <People of={fresh} />
+    </>
+  );
+}
+
+function People({ of }: { of: StaffReport["people"] }) {
+  return (
+    <ul className="staff">
+      {of.map((p) => (
+        <li key={p.user}>
+          <span>
+            <strong>{p.name}</strong> <span className="num muted">{p.user}</span>
+          </span>
+          <span>
+            {p.posts.map((x) => (
+              <p key={`${x.unit} ${x.role} ${x.from}`}>
+                {x.unit_name} {x.role_name}{" "}
+                <span className="muted">
+                  {shortDay(x.from)}起{x.to ? `，至${shortDay(x.to)}` : ""}
+                </span>
+              </p>
+            ))}
+          </span>
+          {p.password ? <code>{p.password}</code> : <span className="muted">{p.new ? "新账号" : "已有账号"}</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}

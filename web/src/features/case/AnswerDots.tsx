@@ -1,0 +1,62 @@
+import type { Task } from "../../api/types";
+import { useUnits } from "../../components/useUnits";
+import { type Hearing, type Mark, markOf, marks, tally } from "./answers";
+import "./pictures.css";
+
+/** Up to this many bodies have their names beside their dots. */
+const named = 12;
+
+/** Who has answered: one dot for each body, communities by their streets. */
+export function AnswerDots({ of: h }: { of: Hearing }) {
+  const units = new Map(useUnits().data?.map((u) => [u.code, u]));
+  const streets = new Map<string, Task[]>();
+  for (const t of h.tasks) {
+    const unit = units.get(t.holder.unit);
+    const street = (unit?.level === "community" && units.get(unit.parent ?? "")?.name) || "";
+    streets.set(street, [...(streets.get(street) ?? []), t]);
+  }
+  const counts = tally(h.tasks);
+  const few = h.tasks.length <= named;
+  return (
+    <figure className="dots">
+      <figcaption>
+        <strong>
+          {h.title} {h.tasks.length} 家
+        </strong>
+        {counts.map(([mark, n]) => (
+          <span key={mark} className="dots-count">
+            <Dot mark={mark} /> {marks[mark][1]} {n}
+          </span>
+        ))}
+      </figcaption>
+      {[...streets].map(([street, tasks]) => (
+        <div key={street} className="dots-street">
+          {street && <span className="muted">{street}</span>}
+          <ul data-few={few}>
+            {tasks.map((t) => (
+              <li key={t.id} title={`${t.holder.unit_name}：${t.label || marks[markOf(t)][1]}`}>
+                <Dot mark={markOf(t)} />
+                <span className={few ? undefined : "visually-hidden"}>{t.holder.unit_name}</span>
+                <span className="visually-hidden">：{marks[markOf(t)][1]}</span>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+      {!few && (
+        <details>
+          <summary>是哪几家</summary>
+          {counts.map(([mark]) => (
+            <p key={mark}>
+              {marks[mark][1]}：{h.tasks.flatMap((t) => (markOf(t) === mark ? t.holder.unit_name : [])).join("、")}
+            </p>
+          ))}
+        </details>
+      )}
+    </figure>
+  );
+}
+
+export function Dot({ mark }: { mark: Mark }) {
+  return <span className={`answer-dot answer-dot-${mark}`} data-sign={marks[mark][0]} aria-hidden />;
+}

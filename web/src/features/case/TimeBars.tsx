@@ -1,0 +1,53 @@
+import type { Deadline } from "../../api/types";
+import { useNow } from "../../app/now";
+import { type Day, dayOf, shortDay } from "../../lib/dates";
+import { barsOf } from "./bars";
+import "./pictures.css";
+
+/** The time of a case: each clock as a bar against its legal end, pauses hatched. The words beside it say the same. */
+export function TimeBars({ of, day = shortDay }: { of: Deadline[]; day?: (d?: Day) => string }) {
+  const { bars, first, last, today } = barsOf(of, useNow().getTime());
+  if (bars.length === 0) {
+    return null;
+  }
+  return (
+    <figure className="time" aria-label="用时和期限">
+      <p className="time-row muted">
+        <span className="time-axis">
+          <span>{day(dayOf(first))}</span>
+          <span>{day(dayOf(last - 1))}</span>
+        </span>
+      </p>
+      <ul>
+        {bars.map((b) => (
+          <li key={b.of.clock} className="time-row">
+            <span>{b.of.title}</span>
+            <span className="time-track" aria-hidden>
+              {b.allowed && <i className="time-allowed" style={b.allowed} />}
+              <i className="time-used" style={b.used} />
+              {b.over && <i className="time-over" style={b.over} />}
+              {b.pauses.map((p) => (
+                <i key={p.left + p.width} className="time-pause" style={p} />
+              ))}
+              {today && <i className="time-today" style={{ left: today }} />}
+            </span>
+            <span className="time-words muted">
+              {b.allowed ? `限 ${day(b.of.deadline.day)}` : "计时停着"}
+              {b.over ? "，已过" : ""}
+              {b.allowed && b.pauses.length > 0 ? "，停过" : ""}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <figcaption className="muted">
+        {Object.entries({ used: "已用", allowed: "到期限", pause: "不计时", over: "过了期限", today: "今天" }).map(
+          ([what, words]) => (
+            <span key={what}>
+              <i className={`time-${what}`} /> {words}
+            </span>
+          ),
+        )}
+      </figcaption>
+    </figure>
+  );
+}

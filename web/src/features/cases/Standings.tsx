@@ -1,0 +1,32 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { Columns } from "../../components/Columns";
+
+interface Props {
+  kind: string;
+  chosen?: string;
+  onChoose: (segment?: string) => void;
+}
+
+/** Where the open cases of a procedure stand; each part filters the list. */
+export function Standings({ kind, chosen, onChoose }: Props) {
+  const all = useQuery({
+    queryKey: keys.cases({ standing: kind }),
+    queryFn: () => data(api.GET("/api/v1/procedures/{kind}/standing", { params: { path: { kind } } })),
+  }).data;
+  if (!all?.some((s) => s.cases > 0)) {
+    return null;
+  }
+  return (
+    <div className="panel panel-pad">
+      <Columns
+        title="在办的各到哪一步"
+        unit="件"
+        of={all.map((s) => ({ key: s.segment, label: s.segment || "刚发起", all: s.cases, late: s.red }))}
+        chosen={chosen}
+        onChoose={(segment) => onChoose(segment === chosen ? undefined : segment)}
+      />
+    </div>
+  );
+}

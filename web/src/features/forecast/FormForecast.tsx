@@ -1,0 +1,26 @@
+import { Button, Drawer, Grid } from "antd";
+import { useState } from "react";
+import { api, data } from "../../api/client";
+import type { FormData } from "../../api/types";
+import { WhatIf } from "./WhatIf";
+
+/** The forecast of an application that is not filed yet. */
+export function FormForecast({ kind, form }: { kind: string; form: FormData }) {
+  const [open, setOpen] = useState(false);
+  const wide = Grid.useBreakpoint().md;
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>试算：有一家晚答复会怎样</Button>
+      <Drawer open={open} onClose={() => setOpen(false)} title="试算" size={wide ? 740 : "100%"} destroyOnHidden>
+        <WhatIf
+          of={["forecast", kind, form]}
+          ask={(assumed) =>
+            data(
+              api.POST("/api/v1/procedures/{kind}/forecast", { params: { path: { kind } }, body: { form, assumed } }),
+            )
+          }
+        />
+      </Drawer>
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+import { useQuery } from "@tanstack/react-query";
+import { Button } from "antd";
+import { Link } from "react-router";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import type { FormData, Procedure } from "../../api/types";
+import { useUnitName } from "../../components/useUnitName";
+import { dayOf, shortDay } from "../../lib/dates";
+import { copied, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
+import { useCase } from "../case/api";
+import { useSettled } from "./api";
+
+interface Props {
+  procedure: Procedure;
+  form: FormData;
+  onTake: (fields: FormData) => void;
+}
+
+/** Offers for the empty fields what the last case of the same subject has said. Nothing is filled in unasked. */
+export function Earlier(props: Props) {
+  const text = useSettled(subjectOf(props.form), 600);
+  const query = { kind: props.procedure.kind, text, sort: "started", limit: 1 } as const;
+  const found = useQuery({
+    queryKey: keys.cases(query),
+    enabled: text !== "",
+    queryFn: () => data(api.GET("/api/v1/cases", { params: { query } })),
+  }).data?.items[0];
+  return found ? <Offer {...props} number={found.number} /> : null;
+}
+
+function Offer({ procedure: { schema, ui, fixed }, form, onTake, number }: Props & { number: string }) {
+  const earlier = useCase(number).data;
+  const unitName = useUnitName();
+  const given = copied(schema, earlier?.filing.form ?? {}, fixed ?? []);
+  const fields = Object.keys(schema.properties ?? {}).filter(
+    (f) => given[f] && isEmpty(form[f]) && isAsked(f, form, ui),
+  );
+  if (!earlier || fields.length === 0) {
+    return null;
+  }
+  const take = (some: string[]) => onTake(Object.fromEntries(some.map((f) => [f, given[f]])));
+  return (
+    <section className="panel panel-pad stack earlier" aria-label="以前填过的">
+      <h2>这件事以前填过</h2>
+      <p className="muted">
+        出自{earlier.case.unit_name} {shortDay(dayOf(earlier.case.started_at))}的
+        <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">
+          {earlier.case.title}（{number}）
+        </Link>
+      </p>
+      <Button onClick={() => take(fields)}>填入还空着的 {fields.length} 项</Button>
+      <details>
+        <summary>逐项挑选</summary>
+        <ul className="stack">
+          {linesOf(fields, schema, ui, given, unitName).map((l) => (
+            <li key={l.field}>
+              <button type="button" className="link-button" onClick={() => take([l.field])}>
+                填入{l.title}
+              </button>
+              <p>{l.text}</p>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </section>
+  );
+}

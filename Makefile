@@ -36,7 +36,7 @@ help: ## list the targets
 run: need-go web ## build everything and start the demonstration (星梧区) in ./data/demo
 	@[ -e bin/gongzhi ] || echo 'Building gongzhi. The first time this compiles the embedded Temporal server and takes minutes, silently.'
 	$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
-	bin/gongzhi up --demo --data ./data/demo --listen $(LISTEN)
+	bin/gongzhi up --demo --past --data ./data/demo --listen $(LISTEN)
 
 ##@ Build
 
@@ -116,8 +116,12 @@ guards: need-go ## take each check away in turn and name those that no test miss
 	$(TOOLS)/guards $(GUARDS)
 
 .PHONY: bench
-bench: need-postgres web $(PGSTART) ## print the figures, as ratios measured in one run
+bench: bench-console need-postgres $(PGSTART) ## print the figures, as ratios measured in one run
 	$(PGSTART) -- go run ./test/bench
+
+.PHONY: bench-console
+bench-console: need-chromium build ## only those of the console: first load, clicks, a desk of 500 tasks
+	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
 
 .PHONY: clean
 clean: ## remove what was built; ./data and node_modules stay

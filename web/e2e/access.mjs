@@ -1,6 +1,6 @@
 // What an old person, a keyboard and a screen reader need of a page, measured in the page.
 import assert from "node:assert/strict";
-import { AxeBuilder } from "@axe-core/playwright";
+import { readFileSync } from "node:fs";
 import { overflow, shot, sizes } from "./browser.mjs";
 
 /**
@@ -8,12 +8,18 @@ import { overflow, shot, sizes } from "./browser.mjs";
  * words of a label and of its name: in Chinese nothing stands between words.
  */
 export async function violations(page) {
-  const found = await new AxeBuilder({ page })
-    .withTags(["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"])
-    .disableRules(["label-content-name-mismatch"])
-    .setLegacyMode() // the pages have no frames, and need no second page in which results are put together
-    .analyze();
-  return found.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(" ")}`));
+  // A page is kept through many tests, and reads axe once.
+  if (!(await page.evaluate(() => "axe" in window))) {
+    await page.evaluate(readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8"));
+  }
+  return page.evaluate(async () => {
+    const found = await window.axe.run({
+      runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"],
+      rules: { "label-content-name-mismatch": { enabled: false } },
+      resultTypes: ["violations"], // the elements that pass need no names
+    });
+    return found.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(" ")}`));
+  });
 }
 
 /** Texts on the screen below 18 pixels. */

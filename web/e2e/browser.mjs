@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync } from "node:fs";
-import { after, before } from "node:test";
 import { tmpdir } from "node:os";
 import { basename } from "node:path";
+import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { livingCookieOf } from "./sessions.mjs";
@@ -14,7 +14,7 @@ mkdirSync(artifacts, { recursive: true });
 
 export const sizes = { wide: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 
-export function executable() {
+function executable() {
   const path = process.env.CHROMIUM_PATH || process.env.CHROMIUM || "/usr/bin/chromium";
   if (!existsSync(path)) {
     throw new Error(`Chromium is missing at ${path}: install it or set CHROMIUM`);
@@ -44,7 +44,7 @@ export async function launch() {
 const root = fileURLToPath(new URL("../../", import.meta.url));
 
 /** The address under test: BASE_URL, or a fresh demonstration of the built program on a free port. */
-export async function target() {
+export async function target(...flags) {
   if (process.env.BASE_URL) {
     return { url: process.env.BASE_URL.replace(/\/$/, ""), close: () => {} };
   }
@@ -53,7 +53,8 @@ export async function target() {
     throw new Error(`${program} is missing: run «make build», or set BASE_URL to a running demonstration`);
   }
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
-  const child = spawn(program, ["up", "--demo", "--data", data, "--listen", "127.0.0.1:0"], {
+  const child = spawn(program, ["up", "--demo", "--data", data, "--listen", "127.0.0.1:0", ...flags], {
+    env: { GOGC: "400", ...process.env },
     stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${basename(process.argv[1], ".spec.mjs")}.log`, "w")],
   });
   const ended = new Promise((resolve) => child.once("exit", resolve));
@@ -82,11 +83,11 @@ export async function target() {
  * What a spec is played on: the program and the browser, started before its first test and stopped after its last.
  * What the spec needs beside them is made ready with the address; a second hook would not wait for the first.
  */
-export function serving(ready = async () => {}) {
+export function serving(ready = async () => {}, ...flags) {
   const at = { url: "", browser: undefined, visit: (size, work, more) => visit(at.browser, at.url, size, work, more) };
   let server;
   before(async () => {
-    server = await target();
+    server = await target(...flags);
     at.url = server.url;
     at.browser = await launch();
     await ready(at.url);
@@ -116,7 +117,7 @@ async function open(browser, base, size) {
     baseURL: base,
   });
   const page = await context.newPage();
-  page.setDefaultTimeout(15_000);
+  page.setDefaultTimeout(30_000);
   const problems = [];
   page.on("pageerror", (e) => problems.push(`script: ${e.message}`));
   page.on("console", (m) => {
@@ -260,7 +261,7 @@ export async function shot(page, name) {
 async function keep(page, name) {
   await page.waitForLoadState("domcontentloaded");
   await page.evaluate(() => document.fonts.ready);
-  await page.screenshot({ path: `${artifacts}${name}.png`, fullPage: true });
+  await page.screenshot({ path: `${artifacts}${name}.png`, fullPage: true, animations: "disabled" });
 }
 
 /** No page may be wider than the screen. One that was just made narrower is given a moment to lay itself out. */

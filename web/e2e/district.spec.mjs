@@ -1,0 +1,182 @@
+// A district in the middle of its work, as «make run» opens it: what deciders see, the pictures, what if, and an administrator alone.
+// Every page is looked at at 1280 and 390 px.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
+import { both } from "./access.mjs";
+import { enter, find, go, serving, told } from "./browser.mjs";
+import { Play } from "./play.mjs";
+
+let play;
+let cases;
+const at = serving(async (url) => {
+  play = new Play(url);
+  while ((await (await fetch(`${url}/api/v1/demo/accounts`)).json())[0].busy) {
+    await pause(500);
+  }
+  cases = (await play.ask("audit.dou", "GET", "/cases?limit=200")).items;
+}, "--past");
+
+const numberOf = (words) => cases.find((c) => c.title.includes(words)).number;
+const visit = (name, work) => it(name, () => at.visit("wide", work));
+const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+
+async function type(field, text) {
+  await field.fill(text);
+  await field.press("Enter");
+}
+
+describe("a district at work", () => {
+  it("has forty cases, some late and one stuck, and each that runs can be played ahead", async () => {
+    assert.equal(cases.length, 40);
+    assert.equal(new Set(cases.map((c) => c.kind)).size, 10);
+    assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);
+    const kinds = (await play.ask("ops.bai", "GET", "/incidents")).items.map((i) => i.kind);
+    assert.equal(kinds.filter((k) => k === "unmanned").length, 1);
+    assert.ok(kinds.includes("overdue"));
+    for (const c of cases.filter((c) => !c.closed_at)) {
+      const { steps } = await play.ask("audit.dou", "POST", `/cases/${c.number}/forecast`, {});
+      assert.ok(steps.length > 0, c.number);
+    }
+  });
+
+  visit("shows a decider the question, its basis and the objection before he answers", async (page) => {
+    await enter(page, "lxh.zhao");
+    await page.getByRole("button", { name: "办理：托育需求问卷" }).click();
+    await page
+      .getByRole("region", { name: "请您办什么" })
+      .getByText(/^依据：/)
+      .waitFor();
+    const said = page.getByRole("region", { name: "别人怎么说" });
+    assert.match(await said.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
+    assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+已答 4/);
+    await both(page, "district-decide");
+  });
+
+  visit("draws who has answered and the time of a case, on the screen and on paper", async (page) => {
+    const number = numberOf("旧家电");
+    await enter(page, "office.qian", `/cases/${numberOf("家庭医生")}`);
+    assert.match(await page.locator(".dots figcaption").innerText(), /附条件 1\s+未答 4/);
+    await both(page, "district-dots");
+    await go(page, `/cases/${number}?tab=deadlines`);
+    await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
+    await both(page, "district-time");
+    await page.getByRole("link", { name: "打印审批表" }).click();
+    await page.locator(".sheet .time").waitFor();
+    assert.equal(await page.locator(".sheet .dots").count(), 2);
+    await both(page, "district-print");
+  });
+
+  visit("shows where cases stand and the course of the months; a column filters, by keyboard", async (page) => {
+    await enter(page, "office.qian", "/cases?kind=admission");
+    const column = page.locator(".columns button", { hasText: "超期" }).first();
+    const n = Number((await column.innerText()).match(/(\d+) 件/)[1]);
+    await column.press("Enter");
+    await page.waitForFunction((rows) => document.querySelectorAll(".only-wide .ant-table-row").length === rows, n);
+    await both(page, "district-standing");
+    await go(page, "/reports?kind=admission");
+    await page.locator(".columns button", { hasText: /^5月[1-9]/ }).waitFor();
+    await both(page, "district-months");
+    await page.locator(".columns button", { hasText: "5月" }).press("Enter");
+    await page.waitForURL(/from=2026-05-01&to=2026-05-31/);
+  });
+
+  visit("says what follows when one body answers on the 20th, and changes nothing", async (page) => {
+    const number = numberOf("人口变动");
+    const head = async () => (await play.ask("audit.dou", "GET", `/cases/${number}`)).head;
+    const before = await head();
+    await enter(page, "tjj.sun", `/cases/${number}?tab=forecast`);
+    await find(page, page.getByRole("combobox", { name: "哪一家" }), "区财政局");
+    await type(page.getByLabel("哪一天办理"), "2026-10-20");
+    await page
+      .getByRole("status")
+      .getByText(/照这样.*步超期/)
+      .waitFor();
+    assert.match(
+      await page.locator(".forecast-steps li", { hasText: "公布与下达" }).innerText(),
+      /10月27日[\s\S]*晚 \d+ 天/,
+    );
+    await both(page, "district-forecast");
+    assert.deepEqual(await head(), before);
+  });
+
+  visit("offers in the form what an earlier case said and the earliest day, and plays it ahead", async (page) => {
+    await enter(page, "tjj.sun", "/launch/admission");
+    await page.locator("#f_title").fill("2027 年劳动力抽样调查入户引导");
+    await page.locator("#f_need").fill("今年样本加倍");
+    await page.getByRole("region", { name: "以前填过的" }).getByText(numberOf("劳动力")).waitFor();
+    await both(page, "district-earlier");
+    await page.getByRole("button", { name: /^填入还空着的/ }).click();
+    assert.match(await page.locator("#f_content").inputValue(), /带路/);
+    assert.equal(await page.locator("#f_need").inputValue(), "今年样本加倍");
+
+    await page.locator("#f_start").click();
+    await page.locator('.ant-picker-cell-disabled[title="2026-10-22"]').waitFor();
+    await page.locator('[title="2026-10-05"] [data-off="true"]').waitFor();
+    await page.locator('[title="2026-10-10"] [data-off="false"]').waitFor();
+    await page.keyboard.type("2026-10-01");
+    await page.keyboard.press("Enter");
+    await page.locator(".finding", { hasText: "须在开始前 30 个工作日申请" }).waitFor();
+    await page.getByRole("button", { name: "最早 10月23日（周五）" }).click();
+    await type(page.locator("#f_end"), "2026-11-20");
+    await page.getByRole("button", { name: /^试算/ }).click();
+    await page.getByText("11月21日（周六）办结。").waitFor();
+    await both(page, "district-form-forecast");
+  });
+
+  visit("lets an administrator bring a community with its people from a table", async (page) => {
+    const table =
+      "单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n银杏社区,0104,社区,梧桐里街道,示例-林杏,sq0104.lin,社区主任\n";
+    await enter(page, "admin.shui", "/admin/staff");
+    await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table.replace("社区主任", "主任")));
+    await page.getByText("没有「主任」这种岗位").waitFor();
+    await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table));
+    await page.getByText("将增加 1 个单位、1 个账号、1 个岗位。").waitFor();
+    await both(page, "district-staff");
+    await page.getByRole("button", { name: "确认导入" }).click();
+    const password = await page.locator(".staff code").innerText();
+    const saved = page.waitForEvent("download");
+    await page.getByRole("link", { name: "下载初始密码" }).click();
+    assert.ok(readFileSync(await (await saved).path(), "utf8").includes(`sq0104.lin　初始密码 ${password}`));
+    await both(page, "district-staff-done");
+  });
+
+  visit("lets him hand over what somebody has left behind, and the successor decides it", async (page) => {
+    await enter(page, "admin.shui", "/admin/users?text=office.gu");
+    await page.getByRole("button", { name: "示例-顾远" }).click();
+    await page.getByRole("button", { name: "交接工作…" }).click();
+    await find(page, page.getByLabel("接手的人"), "徐明");
+    await page.locator("#handover-reason").fill("调往市里。");
+    await both(page, "district-handover");
+    await page.getByRole("button", { name: "全部交接" }).click();
+    await page.getByText(/已交出 1 个岗位/).waitFor();
+    await enter(page, "office.xu");
+    await page.getByRole("button", { name: "办理：社区菜场价格牌更换" }).click();
+    await page.getByText("工作交接：调往市里。").waitFor();
+    await page.locator(".answer").first().click();
+    await page.keyboard.press("Control+Enter");
+    await told(page, "已办理");
+  });
+
+  visit("tells him what a new rule pack changes, and for whom not", async (page) => {
+    const { pack } = await play.ask("admin.shui", "GET", "/procedures/admission");
+    const next = JSON.parse(readFileSync(new URL(`../../rules/data/${pack}.json`, import.meta.url), "utf8"));
+    Object.values(next.figures).find((f) => f.value === 15).value = 10;
+    await enter(page, "admin.shui", "/admin/rules");
+    await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next)));
+    await page.getByText("15 个工作日 → 10 个工作日").waitFor();
+    await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
+    await both(page, "district-rules");
+  });
+
+  visit("says how long a roll is kept, and lets the auditor hold it", async (page) => {
+    await enter(page, "audit.dou", `/polls/${numberOf("雨污分流")}?tab=roll`);
+    await page.getByText("联系电话：办结以后保存 1 年。").waitFor();
+    await page.getByRole("button", { name: "暂缓删除…" }).click();
+    await page.locator("#retention-why").fill("业主起诉，尚未判决。");
+    await page.getByRole("button", { name: "暂缓删除", exact: true }).click();
+    await page.getByRole("button", { name: "不再暂缓…" }).waitFor();
+    await both(page, "district-retention");
+  });
+});

@@ -40,8 +40,18 @@ function compressAll(): Plugin {
   };
 }
 
+// A browser paints nothing while a style sheet for the screen is on its way. main.tsx switches this one on when it has come.
+function paintBeforeStyles(): Plugin {
+  return {
+    name: "paint-before-styles",
+    apply: "build",
+    transformIndexHtml: (html, { path }) =>
+      path === "/index.html" ? html.replaceAll('<link rel="stylesheet"', '$& media="print" data-later') : html,
+  };
+}
+
 export default defineConfig({
-  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), compressAll()],
+  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), compressAll()],
   css: { postcss: { plugins: [onlyUsedStyles] } },
   resolve: {
     alias: {

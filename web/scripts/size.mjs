@@ -6,7 +6,7 @@ const dist = new URL("../dist/", import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL("manifest.json", dist), "utf8"));
 const budget = 600_000;
 const residentBudget = 120_000;
-const loginBudget = 350_000;
+const loginBudget = 338_000; // of 350 kB: headers and the answers of the API take the rest
 
 function load(key, files) {
   const chunk = manifest[key];
@@ -30,7 +30,7 @@ const first = load(entry, new Set());
 console.log(`entry                      ${(sum(first) / 1000).toFixed(0)} kB`);
 let worst = 0;
 for (const key of manifest[entry].dynamicImports ?? []) {
-  const files = load(key, key.includes("Login") ? new Set(first) : load("src/app/Shell.tsx", new Set(first)));
+  const files = load(key, load("src/app/Shell.tsx", new Set(first)));
   const size = sum(files);
   worst = Math.max(worst, size);
   console.log(`${key.split("/").at(-1).padEnd(26)} ${(size / 1000).toFixed(0)} kB when opened first`);
@@ -39,7 +39,7 @@ if (worst > budget) {
   console.error(`a page loads ${(worst / 1000).toFixed(0)} kB at first, more than ${budget / 1000} kB`);
   process.exit(1);
 }
-const login = sum(load("src/features/login/LoginPage.tsx", new Set(first)));
+const login = sum(first);
 if (login > loginBudget) {
   console.error(`the login page loads ${(login / 1000).toFixed(0)} kB, more than ${loginBudget / 1000} kB`);
   process.exit(1);

@@ -17,8 +17,13 @@ import { EmptyState } from "./components/Loaded";
 dayjs.locale("zh-cn");
 watchForPerson(window);
 
-const root = document.getElementById("root");
-if (root) {
+/** Switches on a style sheet that the first paint has not waited for (vite.config.ts). */
+function styled(link: HTMLLinkElement) {
+  link.media = "all";
+  return link.sheet ?? new Promise((loaded) => link.addEventListener("load", loaded));
+}
+
+function draw(root: HTMLElement) {
   createRoot(root).render(
     <StrictMode>
       <ConfigProvider
@@ -35,4 +40,9 @@ if (root) {
       </ConfigProvider>
     </StrictMode>,
   );
+}
+
+const root = document.getElementById("root");
+if (root) {
+  void Promise.all([...document.querySelectorAll<HTMLLinkElement>("link[data-later]")].map(styled)).then(() => draw(root));
 }

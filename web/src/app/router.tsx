@@ -1,5 +1,6 @@
 import { lazy, Suspense } from "react";
 import { createBrowserRouter, Navigate } from "react-router";
+import { LoginPage } from "../features/login/LoginPage";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
 import { SignedIn } from "./SignedIn";
 
@@ -11,7 +12,7 @@ export const router = createBrowserRouter([
     errorElement: <CrashPage />,
     HydrateFallback: Starting,
     children: [
-      { path: "/login", lazy: () => import("../features/login/LoginPage") },
+      { path: "/login", Component: LoginPage },
       {
         element: <SignedIn />,
         children: [

@@ -1,4 +1,5 @@
 import { Button, Checkbox } from "antd";
+import { memo } from "react";
 import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
 import { ActingTag, DueTag } from "../../components/Tags";
@@ -10,12 +11,15 @@ interface Props {
   row: TaskRow;
   /** Opens the drawer in which one decides. */
   onDecide: (task: string) => void;
-  /** Whether several such tasks can get one answer; undefined where nothing is ticked. */
-  tick?: { on: boolean; change: (on: boolean) => void };
+  /** Undefined where several such tasks cannot get one answer. */
+  ticked?: boolean;
+  onTick: (task: string, on: boolean) => void;
 }
 
 /** One task in two lines: the matter, who asks or is waited for, what is left, and one button. */
-export function TaskItem({ row, onDecide, tick }: Props) {
+export const TaskItem = memo(Item); // a tick draws one row anew, not hundreds
+
+function Item({ row, onDecide, ticked, onTick }: Props) {
   const { task, sentence } = row;
   const open = task.state === "open" || task.state === "blocked";
   const mine = task.state === "open" && task.my;
@@ -28,10 +32,10 @@ export function TaskItem({ row, onDecide, tick }: Props) {
   return (
     <li className="task" data-unread={unread || undefined} title={sentence.text}>
       <span className="task-tick">
-        {tick && (
+        {ticked !== undefined && (
           <Checkbox
-            checked={tick.on}
-            onChange={(e) => tick.change(e.target.checked)}
+            checked={ticked}
+            onChange={(e) => onTick(task.id, e.target.checked)}
             aria-label={`选择：${task.case_title}`}
           />
         )}

@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
 import type { Counts } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
@@ -16,6 +16,11 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
   const [ticked, setTicked] = useState<string[]>([]);
   const rows = pages.data ?? [];
   const chosen = useMemo(() => rows.filter((r) => ticked.includes(r.task.id)), [rows, ticked]);
+  const decide = useCallback((task: string) => set({ task }), [set]);
+  const tick = useCallback(
+    (task: string, on: boolean) => setTicked((old) => (on ? [...old, task] : old.filter((id) => id !== task))),
+    [],
+  );
   const list = useRowKeys();
   const whole = Object.values(filter).filter(Boolean).length === 1; // the box alone
   const first = chosen[0];
@@ -32,16 +37,9 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
                   <TaskItem
                     key={row.task.id}
                     row={row}
-                    onDecide={(task) => set({ task })}
-                    tick={
-                      manyOf(row).length > 0
-                        ? {
-                            on: ticked.includes(row.task.id),
-                            change: (on) =>
-                              setTicked((old) => (on ? [...old, row.task.id] : old.filter((id) => id !== row.task.id))),
-                          }
-                        : undefined
-                    }
+                    onDecide={decide}
+                    ticked={manyOf(row).length > 0 ? ticked.includes(row.task.id) : undefined}
+                    onTick={tick}
                   />
                 ))}
               </ul>

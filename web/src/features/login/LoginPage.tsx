@@ -19,7 +19,7 @@ interface Credentials {
   code?: string;
 }
 
-export function Component() {
+export function LoginPage() {
   const [search] = useSearchParams();
   const navigate = useNavigate();
   const client = useQueryClient();

@@ -16,59 +16,30 @@ import (
 type check struct {
 	n    int
 	at   string // file:line
-	text string
+	text string // function: condition
 }
 
 func (c check) String() string { return c.at + ": " + c.text }
 
-// switches is what the switched files call. The stack says which test has made a check refuse.
+// switches is what the switched files call. A refusal is printed between the lines that say which test runs.
 const switches = `
 import (
 	"fmt"
 	"os"
-	"runtime"
 	"strconv"
-	"strings"
-	"sync"
 )
 
 var (
 	guardsOff, _ = strconv.Atoi(os.Getenv("GUARDS_OFF"))
 	guardsSeen   = os.Getenv("GUARDS_SEEN")
-	guardsTold   sync.Map
 )
 
 func guardHolds(n int, refuses bool) bool {
 	if !refuses || n == guardsOff {
 		return false
 	}
-	if guardsSeen == "" {
-		return true
-	}
-	test := ".*"
-	pcs := make([]uintptr, 200)
-	for frames := runtime.CallersFrames(pcs[:runtime.Callers(1, pcs)]); ; {
-		f, more := frames.Next()
-		for _, part := range strings.Split(f.Function, ".") {
-			if strings.HasPrefix(part, "Test") {
-				test = part
-			}
-		}
-		if !more {
-			break
-		}
-	}
-	line := fmt.Sprintln(n, test)
-	if _, told := guardsTold.LoadOrStore(line, true); told {
-		return true
-	}
-	f, err := os.OpenFile(guardsSeen, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		panic(err)
-	}
-	defer f.Close()
-	if _, err := f.WriteString(line); err != nil {
-		panic(err)
+	if guardsSeen != "" {
+		fmt.Println("=== REFUSED", n)
 	}
 	return true
 }
@@ -96,10 +67,11 @@ func switched(path string, first int) ([]byte, []check, error) {
 	}
 	var checks []check
 	var edits []edit
+	var function string
 	number := func(n ast.Node, words string) int {
 		p := set.Position(n.Pos())
 		words, _, _ = strings.Cut(words, "\n")
-		checks = append(checks, check{first + len(checks), fmt.Sprintf("%s:%d", filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path)), p.Line), words})
+		checks = append(checks, check{first + len(checks), fmt.Sprintf("%s:%d", filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path)), p.Line), function + ": " + words})
 		return checks[len(checks)-1].n
 	}
 	holds := func(n int, conditions ...ast.Expr) {
@@ -137,7 +109,7 @@ func switched(path string, first int) ([]byte, []check, error) {
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.FuncDecl:
-			if n.Body != nil && refusing(n.Type) {
+			if function = n.Name.Name; n.Body != nil && refusing(n.Type) {
 				look(n.Body)
 			}
 		case *ast.FuncLit:

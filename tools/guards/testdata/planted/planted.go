@@ -36,3 +36,11 @@ func Seen(who string) (string, error) {
 	area, err := areaOf(who)
 	return area, err
 }
+
+// Keep says what Give would say.
+func Keep(n int) error {
+	if n > 9 {
+		return errRefused
+	}
+	return Give("you", n)
+}

@@ -8,8 +8,14 @@ func TestGive(t *testing.T) {
 	}
 }
 
-// TestNothing calls it, and does not look.
+// TestNothing calls it, and does not look. That its second part fails when it runs alone must not count.
 func TestNothing(t *testing.T) {
-	_ = Give("you", -1)
+	first := false
+	t.Run("first", func(*testing.T) { first = true })
+	t.Run("second", func(t *testing.T) {
+		if _ = Give("you", -1); !first {
+			t.Fail()
+		}
+	})
 	_, _ = Seen("you")
 }

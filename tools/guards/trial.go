@@ -1,0 +1,170 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+)
+
+// trial is the test program in which the checks have switches.
+type trial struct {
+	work, binary, dir string
+	sound             sync.Map // by pattern: whether these tests pass with all checks in place
+}
+
+func (t *trial) build(ctx context.Context, packages []string) ([]check, error) {
+	listed, err := exec.CommandContext(ctx, "go", append([]string{"list", "-json=Dir,Name,GoFiles"}, packages...)...).Output()
+	if err != nil {
+		return nil, fmt.Errorf("list the packages: %w", err)
+	}
+	var all []check
+	overlay := map[string]string{}
+	put := func(path string, text []byte) error {
+		overlay[path] = filepath.Join(t.work, strconv.Itoa(len(overlay))+".go")
+		return os.WriteFile(overlay[path], text, 0o600)
+	}
+	for dec := json.NewDecoder(bytes.NewReader(listed)); dec.More(); {
+		var p struct {
+			Dir, Name string
+			GoFiles   []string
+		}
+		if err := dec.Decode(&p); err != nil {
+			return nil, err
+		}
+		for _, name := range p.GoFiles {
+			path := filepath.Join(p.Dir, name)
+			text, checks, err := switched(path, len(all)+1)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, checks...)
+			if err := put(path, text); err != nil {
+				return nil, err
+			}
+		}
+		if err := put(filepath.Join(p.Dir, "guards_switches.go"), []byte("package "+p.Name+"\n"+switches)); err != nil {
+			return nil, err
+		}
+	}
+	dir, err := exec.CommandContext(ctx, "go", "list", "-f", "{{.Dir}}", packages[0]).Output()
+	if err != nil {
+		return nil, err
+	}
+	t.dir = strings.TrimSpace(string(dir))
+	raw, err := json.Marshal(map[string]any{"Replace": overlay})
+	if err != nil {
+		return nil, err
+	}
+	file := filepath.Join(t.work, "overlay.json")
+	if err := os.WriteFile(file, raw, 0o600); err != nil {
+		return nil, err
+	}
+	if said, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", file, "-o", t.binary, packages[0]).CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("build the tests: %w\n%s", err, said)
+	}
+	return all, nil
+}
+
+func (t *trial) command(ctx context.Context, env string, args ...string) *exec.Cmd {
+	c := exec.CommandContext(ctx, t.binary, args...)
+	c.Dir, c.Env = t.dir, append(os.Environ(), env)
+	return c
+}
+
+var (
+	passed = regexp.MustCompile(`--- PASS: (\S+) \(([\d.]+)s\)`)
+	failed = regexp.MustCompile(`(?m)^(panic:| *--- FAIL:| +\w+_test\.go:).*(\n +\t.*)*`)
+	turn   = regexp.MustCompile(`=== (?:RUN|CONT|NAME) +(\S+)|=== REFUSED (\d+)`)
+)
+
+// refusals runs all tests, one at a time, and finds out which of them make a check refuse; the quickest first.
+func (t *trial) refusals(ctx context.Context) (map[int][]string, error) {
+	said, err := t.command(ctx, "GUARDS_SEEN=1", "-test.v=test2json", "-test.parallel=1").CombinedOutput()
+	if said = bytes.ReplaceAll(said, []byte("\x16"), nil); err != nil {
+		return nil, fmt.Errorf("the tests fail as they are: %w\n%s", err, bytes.Join(failed.FindAll(said, -1), []byte("\n")))
+	}
+	took := map[string]float64{}
+	for _, m := range passed.FindAllStringSubmatch(string(said), -1) {
+		seconds, _ := strconv.ParseFloat(m[2], 64) // the pattern has figures only
+		took[m[1]] += seconds
+		if top, _, sub := strings.Cut(m[1], "/"); sub {
+			took[top] += seconds
+		}
+	}
+	tests, running := map[int][]string{}, ""
+	for _, m := range turn.FindAllStringSubmatch(string(said), -1) {
+		running = cmp.Or(m[1], running)
+		if n, err := strconv.Atoi(m[2]); err == nil && !slices.Contains(tests[n], running) {
+			tests[n] = append(tests[n], running)
+		}
+	}
+	for _, list := range tests {
+		slices.SortFunc(list, func(a, b string) int { return cmp.Compare(took[a], took[b]) })
+	}
+	return tests, nil
+}
+
+// longest is how long tests may take before they count as failed.
+const longest = 3 * time.Minute
+
+func (t *trial) fails(ctx context.Context, off int, pattern string) bool {
+	ctx, cancel := context.WithTimeout(ctx, longest)
+	defer cancel()
+	return t.command(ctx, "GUARDS_OFF="+strconv.Itoa(off), "-test.failfast", "-test.run="+pattern).Run() != nil
+}
+
+// miss tells whether one of some tests fails without a check. A subtest that fails anyway when it runs alone proves nothing: then its
+// whole test is asked.
+func (t *trial) miss(ctx context.Context, n int, tests []string) bool {
+	var parts, wholes []string
+	for _, name := range tests {
+		top, _, _ := strings.Cut(name, "/")
+		parts, wholes = append(parts, "^"+strings.ReplaceAll(regexp.QuoteMeta(name), "/", "$/^")+"$"), append(wholes, "^"+top+"$")
+	}
+	part, whole := strings.Join(parts, "|"), strings.Join(wholes, "|")
+	if !t.fails(ctx, n, part) {
+		return false
+	}
+	sound, _ := t.sound.LoadOrStore(part, sync.OnceValue(func() bool { return !t.fails(ctx, 0, part) }))
+	return part == whole || sound.(func() bool)() || t.fails(ctx, n, whole)
+}
+
+// takeAway switches off one check after the other, two at the same time. It names those without which every test passes, and counts them.
+func (t *trial) takeAway(ctx context.Context, checks []check, tests map[int][]string, out io.Writer) (unmissed int) {
+	var mu sync.Mutex
+	var all sync.WaitGroup
+	turns := make(chan struct{}, 2)
+	for _, c := range checks {
+		turns <- struct{}{}
+		all.Go(func() {
+			defer func() { <-turns }()
+			for left, some := tests[c.n], 1; len(left) > 0; some *= 4 { // the first is mostly enough
+				some = min(some, len(left))
+				if t.miss(ctx, c.n, left[:some]) {
+					return
+				}
+				left = left[some:]
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if ctx.Err() == nil {
+				unmissed++
+				fmt.Fprintln(out, c)
+			}
+		})
+	}
+	all.Wait()
+	return unmissed
+}

@@ -49,11 +49,15 @@ func TestPrivateFields(t *testing.T) {
 		require.NotContains(t, all, hash, "who knows the rest could try all numbers there are")
 	}
 	w.kind.Stages[0].Asks = []string{"phone"}
+	file := attachment("f1", "office")
+	file.Case, w.blobs["sha"] = number, []byte("内容")
+	w.uploaded(file)
 	w.events[number][1].Files = []string{"f1"}
 	w.events[number][1].Data = []byte(`{"stage":"` + w.kind.Stages[0].Name + `"}`)
 	for by, reads := range map[string]bool{"clerk": true, "member": false} {
 		events := read[[]EventView](t, w.as(by).do(http.MethodGet, "/cases/"+number+"/events", nil))
 		require.Equal(t, reads, len(events[1].Files) > 0, "a file that came in with what he may not read")
+		require.Equal(t, reads, w.as(by).do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK, "nor by its address")
 	}
 	detail := read[CaseDetail](t, w.as("member").do(http.MethodGet, "/cases/"+number, nil))
 	require.Equal(t, `{"title":"路灯不亮","place":"槐荫社区"}`, string(detail.Filing.Form))

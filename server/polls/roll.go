@@ -57,9 +57,6 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 		return ballot.Report{}, err
 	}
 	maps.Copy(answers, given)
-	if file.Size > maxRoll {
-		return ballot.Report{}, errRollTooLarge
-	}
 	name, err := rest.FileName(file.Filename)
 	if err != nil {
 		return ballot.Report{}, err

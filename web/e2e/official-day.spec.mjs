@@ -126,13 +126,15 @@ for (const size of ["wide", "phone"]) {
         await page.keyboard.press("Enter");
         await page.locator(".act").waitFor();
         const deciding = () => new URL(page.url()).searchParams.get("task");
-        const first = deciding();
+        const [first, decided] = [deciding(), await page.locator(".act").elementHandle()];
         await page.locator(".answer").first().click();
         await page.locator("#opinion").fill("材料齐全，同意。");
         await shot(page, `decide-${size}`);
         await page.keyboard.press("Control+Enter");
         await told(page, "已办理：受理");
         await page.getByText(`办理（还有 ${before - 2} 件）`).waitFor();
+        await decided.waitForElementState("hidden"); // the count may come first
+        await page.locator(".answer").first().waitFor();
         assert.equal(await page.locator("#opinion").count(), 0, "the next one is not decided beforehand");
         assert.notEqual(deciding(), first);
         await page.getByRole("button", { name: "暂不办理" }).click();

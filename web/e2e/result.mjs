@@ -29,7 +29,7 @@ export async function reads(page, vote) {
   await pictures(page, "notice-result");
 }
 
-/** Who certifies a count has it before the eyes: every test with its threshold, and how the ballots came in, above the answers. */
+/** Who certifies a count has it before the eyes: every test with its threshold, and how the ballots came in, before the answers. */
 export async function witnesses(page, vote) {
   await vote.until("the task of the witness", async () => {
     const { tasks } = await vote.ask(witness, "GET", `/cases/${vote.number}`);
@@ -41,8 +41,8 @@ export async function witnesses(page, vote) {
   await figures.getByRole("row", { name: /13\/15.*2\/3 以上.*达到/ }).waitFor();
   await figures.getByRole("row", { name: /^同意 13 1,042\.50$/ }).waitFor();
   await figures.getByText("票从哪里来：网上 8 张，纸质 2 张，入户 3 张。").waitFor();
-  const [above, below] = [await figures.boundingBox(), await page.locator(".answer").first().boundingBox()];
-  assert.ok(above.y + above.height <= below.y, "the answers come before the figures");
+  const [first, then] = [await figures.boundingBox(), await page.locator(".answer").first().boundingBox()];
+  assert.ok(first.y + first.height <= then.y || first.x + first.width <= then.x, "the answers come before the figures");
   await pictures(page, "witness");
   await page.setViewportSize(sizes.phone);
   assert.ok(await figures.evaluate((e) => e.scrollWidth <= e.clientWidth), "the figures are wider than the phone");

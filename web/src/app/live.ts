@@ -1,7 +1,7 @@
 import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { keys } from "../api/keys";
-import { keepOpen } from "./stream";
+import { keepOpen, whileSeen } from "./stream";
 
 const gather = 400;
 const pollEvery = 20_000;
@@ -47,18 +47,20 @@ export function useLive(enabled: boolean): void {
       });
       return source;
     };
-    const end = keepOpen(open, {
-      up: (again) => {
-        window.clearInterval(polling);
-        polling = undefined;
-        if (again) {
-          refresh(client, []);
-        }
-      },
-      down: () => {
-        polling ??= window.setInterval(() => refresh(client, []), pollEvery);
-      },
-    });
+    const end = whileSeen(document, (wasHidden) =>
+      keepOpen(open, {
+        up: (again) => {
+          window.clearInterval(polling);
+          polling = undefined;
+          if (again || wasHidden) {
+            refresh(client, []);
+          }
+        },
+        down: () => {
+          polling ??= window.setInterval(() => refresh(client, []), pollEvery);
+        },
+      }),
+    );
     return () => {
       end();
       window.clearTimeout(timer);

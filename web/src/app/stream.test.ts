@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { keepOpen } from "./stream";
+import { keepOpen, whileSeen } from "./stream";
 
 /** A stream as far as keepOpen looks at it. */
 class Source {
@@ -88,4 +88,23 @@ test("nothing is opened after the end", () => {
   k.end();
   vi.advanceTimersByTime(600_000);
   expect(k.sources.length).toBe(1);
+});
+
+test("a hidden tab holds no connection, and catches up when it is seen again", () => {
+  const page = Object.assign(new EventTarget(), { hidden: false });
+  const show = (seen: boolean) => {
+    page.hidden = !seen;
+    page.dispatchEvent(new Event("visibilitychange"));
+  };
+  const did: string[] = [];
+  const end = whileSeen(page as unknown as Document, (again) => {
+    did.push(again ? "again" : "open");
+    return () => did.push("close");
+  });
+  show(false);
+  expect(did).toEqual(["open", "close"]);
+  show(true);
+  end();
+  show(true);
+  expect(did).toEqual(["open", "close", "again", "close"]);
 });

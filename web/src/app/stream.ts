@@ -44,3 +44,20 @@ export function keepOpen(open: () => EventSource, ears: Ears, random = Math.rand
     source.close();
   };
 }
+
+/**
+ * Runs something only while the page is seen. Without HTTP/2 a browser has six connections to a site for all its tabs, and a stream in
+ * each would leave none.
+ */
+export function whileSeen(page: Document, start: (again: boolean) => () => void): () => void {
+  let end = page.hidden ? undefined : start(false);
+  const follow = () => {
+    end?.();
+    end = page.hidden ? undefined : start(true);
+  };
+  page.addEventListener("visibilitychange", follow);
+  return () => {
+    page.removeEventListener("visibilitychange", follow);
+    end?.();
+  };
+}

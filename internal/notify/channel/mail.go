@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	stdmail "net/mail"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -26,6 +27,7 @@ type MailConfig struct {
 	Password string
 	From     string // «共治 <gongzhi@example.cn>»
 	TLS      string // starttls (default), tls, none
+	Hello    string // the name with which we greet; empty: gongzhi. and the domain of From
 	// Trust holds the certificates to trust; nil: those of the machine.
 	Trust *tls.Config
 	// Limit bounds each step with the server; 0: 20 seconds.
@@ -53,7 +55,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 		return nil, fmt.Errorf("发件人「%s」无效", c.From)
 	}
 	m := &Mail{host: host, from: from, domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:], now: now}
-	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailLimit)), mail.WithHELO("gongzhi." + m.domain)}
+	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailLimit)), mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain))}
 	switch c.TLS {
 	case "", "starttls":
 		m.options = append(m.options, mail.WithTLSPolicy(mail.TLSMandatory))
@@ -164,6 +166,8 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	switch {
 	case code == unavailable:
 		return fmt.Errorf("邮件服务器暂不接收（%d）", code), true
+	case code >= 500 && tooFast.MatchString(err.Error()):
+		return fmt.Errorf("邮件服务器限制了发送频率（%d）", code), true
 	case code < 400:
 		return errors.New(mailReason(err)), true
 	}
@@ -175,6 +179,9 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	}
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
+
+// tooFast is what some servers say under a code that would mean never. Those of Tencent answer 550 for a limit of minutes.
+var tooFast = regexp.MustCompile(`(?i)(frequency|rate) limit`)
 
 // unavailable is the answer of a server that ends the connection.
 const unavailable = 421

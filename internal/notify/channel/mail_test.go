@@ -31,15 +31,17 @@ type post struct {
 	mails    []string
 	to       []string
 	sessions int
+	hello    string
 	refuse   map[string]error // by recipient
 	address  string
 	trust    *tls.Config
 }
 
-func (p *post) NewSession(*smtp.Conn) (smtp.Session, error) {
+func (p *post) NewSession(c *smtp.Conn) (smtp.Session, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.sessions++
+	p.hello = c.Hostname()
 	return &postSession{post: p}, nil
 }
 
@@ -233,4 +235,20 @@ func TestMailConfig(t *testing.T) {
 		_, err := NewMail(bad, time.Now)
 		require.Error(t, err)
 	}
+}
+
+func TestMailThatComesTooFast(t *testing.T) {
+	t.Parallel()
+	p := openPost(t)
+	p.refuse["gone@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Mailbox not found"}
+	p.refuse["li@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Sender frequency limited"}
+	errs := p.channel(t, func(c *MailConfig) { c.Hello = "out.example.cn" }).
+		Send(t.Context(), []notify.Parcel{mailTo("gone@example.cn", "1"), mailTo("li@example.cn", "2"), mailTo("wang@example.cn", "3")})
+	require.ErrorAs(t, errs[0], new(*notify.Hopeless))
+	require.ErrorContains(t, errs[1], "频率")
+	require.NotErrorAs(t, errs[1], new(*notify.Hopeless))
+	require.ErrorAs(t, errs[2], new(*notify.Postponed), "the rest waits")
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	require.Equal(t, "out.example.cn", p.hello)
 }

@@ -89,6 +89,9 @@ func (s *Server) outer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Now()
 		secure(w.Header(), s.proxies.OverTLS(r))
+		if from, is := s.proxies.Unnamed(r); is && s.unnamedProxy.CompareAndSwap(nil, from.String()) {
+			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
+		}
 		ctx, known, span := s.observe(r)
 		w.Header().Set("X-Request-Id", rest.Reference(ctx))
 		c := &counting{ResponseWriter: w}
@@ -123,7 +126,7 @@ func secure(h http.Header, tls bool) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
 	if tls {
-		h.Set("Strict-Transport-Security", "max-age=31536000; includeSubDomains")
+		h.Set("Strict-Transport-Security", "max-age=31536000") // the sites below our name are not ours to bind
 	}
 }
 

@@ -46,6 +46,8 @@ type Poller struct {
 // HealthView is how the machine is. Spans are in seconds of machine time: the time of a demonstration may run faster.
 type HealthView struct {
 	Now      time.Time    `json:"now" doc:"machine time at which this was asked"`
+	Version  string       `json:"version,omitempty" doc:"of the server that answers"`
+	Proxy    string       `json:"proxy,omitempty" doc:"a proxy on the same machine that forwards requests and is not named in the settings"`
 	Queues   []QueueView  `json:"queues"`
 	Database DatabaseView `json:"database"`
 	Engine   EngineView   `json:"engine"`
@@ -136,7 +138,8 @@ type checkup struct {
 
 func (s *Server) opsHealth(ctx context.Context, _ *rest.None) (*rest.Reply[HealthView], error) {
 	v := s.examined(ctx)
-	v.Verdict = s.verdict(ctx, v)
+	v.Verdict, v.Version = s.verdict(ctx, v), s.Operations.Version
+	v.Proxy, _ = s.unnamedProxy.Load().(string)
 	return rest.Answer(v), nil
 }
 

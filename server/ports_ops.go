@@ -13,6 +13,7 @@ import (
 
 // Operations is what the routes of 运行监控 stand on. Everything but Console is required.
 type Operations struct {
+	Version   string // of the program
 	Incidents Incidents
 	Views     Views
 	Sweeper   Sweeper

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
@@ -111,7 +112,9 @@ type Server struct {
 	polls     *polls.Handlers
 	hub       *hub
 	checkup   checkup
-	beat      time.Duration
+	// unnamedProxy is the address of one on this machine that the settings lack.
+	unnamedProxy atomic.Value
+	beat         time.Duration
 	// sweepWithin is how long a request waits for a sweep; the sweep itself goes on.
 	sweepWithin time.Duration
 	partWithin  time.Duration    // how long a part of the machine may take to answer

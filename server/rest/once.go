@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -26,7 +27,7 @@ var (
 
 // Key is the key of a write.
 func Key(r *http.Request) (string, error) {
-	switch key := r.Header.Get(KeyHeader); {
+	switch key := strings.Trim(r.Header.Get(KeyHeader), `"`); { // the draft of the IETF puts it in quotes
 	case key == "":
 		return "", errKeyMissing
 	case !keyPattern.MatchString(key):

@@ -66,6 +66,13 @@ func (p Proxies) Client(r *http.Request) string {
 	return a.String()
 }
 
+// Unnamed tells whether a request was forwarded by a proxy on this machine that is none of these. One elsewhere is noticed by itself:
+// nobody can sign in through it.
+func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
+	from, _ := Peer(r)
+	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.sent(r)
+}
+
 // sent tells whether a request comes from one of the proxies.
 func (p Proxies) sent(r *http.Request) bool {
 	from, ok := Peer(r)

@@ -5567,9 +5567,13 @@ export interface components {
              * @description machine time at which this was asked
              */
             now: string;
+            /** @description a proxy on the same machine that forwards requests and is not named in the settings */
+            proxy?: string;
             queues: components["schemas"]["QueueView"][];
             troubles: components["schemas"]["Trouble"][];
             verdict: components["schemas"]["HealthVerdict"];
+            /** @description of the server that answers */
+            version?: string;
         };
         Hold: {
             /** Format: date-time */

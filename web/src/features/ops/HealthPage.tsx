@@ -45,11 +45,18 @@ export function Component() {
             <Link to="/ops">运行监控</Link> / 系统健康
           </p>
           <h1>系统健康</h1>
+          {machine.data && <p className="muted">共治 {machine.data.version}</p>}
         </div>
       </div>
       <Loaded query={machine} rows={2}>
         {(h) => <Verdict of={machine.isError ? unreached : h.verdict} />}
       </Loaded>
+      {machine.data?.proxy && (
+        <p className="panel panel-pad">
+          <WarningOutlined aria-hidden /> 本机的代理 {machine.data.proxy} 没有写进
+          GONGZHI_TRUSTED_PROXIES：所有人被当作来自同一处，别人输错密码也会把本人锁住。请写上后重新启动。
+        </p>
+      )}
       <HealthPanels machine={machine} />
       <section className="panel ops-runs" aria-labelledby="health-runs">
         <h2 id="health-runs">检测</h2>

@@ -15,7 +15,6 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
-	sdklog "go.temporal.io/sdk/log"
 	sdkworker "go.temporal.io/sdk/worker"
 
 	"gongzhi/activities"
@@ -99,6 +98,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err := a.tell(ctx, cfg, p); err != nil {
 		return err
 	}
+	a.log.InfoContext(ctx, "starting", "version", Version())
 	names := map[procedure.Kind]string{}
 	for _, c := range a.kinds.all() {
 		names[c.Kind] = c.Name
@@ -116,6 +116,9 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 
 	cases, err := a.dial(cfg, cfg.TemporalNamespace)
 	if err != nil {
+		return err
+	}
+	if err := hasNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
 		return err
 	}
 	machine := engine.NewMachine(cases, cfg.TemporalNamespace)
@@ -176,37 +179,11 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 			return err
 		}
 		operations := server.Operations{Console: console, Incidents: s, Views: s, Sweeper: a.fallbackSweep(s, k, m, sweeps), Proposals: s, Machine: m,
-			Batches: s, Starter: starter(sweeps),
+			Batches: s, Starter: starter(sweeps), Version: Version(),
 			Vitals: vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}}
 		return a.serve(ctx, cfg, p, s, operations, eng, k, v)
 	}
 	return nil
-}
-
-// dial connects to Temporal. Client, worker and replayer share the converters.
-func (a *App) dial(cfg Config, namespace string) (client.Client, error) {
-	data, failure, err := converters(cfg.PayloadKey)
-	if err != nil {
-		return nil, err
-	}
-	// The engine is near and messages are small: packing them costs more than sending them.
-	plain := client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}
-	o := client.Options{HostPort: cfg.TemporalAddress, Namespace: namespace, DataConverter: data, FailureConverter: failure,
-		ConnectionOptions: plain, Logger: sdklog.NewStructuredLogger(slog.New(quiet{a.log.Handler()}))}
-	a.instruments.join(&o)
-	c, err := client.Dial(o)
-	if err != nil {
-		return nil, fmt.Errorf("temporal at %s: %w", cfg.TemporalAddress, err)
-	}
-	a.onClose("temporal client", func(context.Context) error { c.Close(); return nil })
-	return c, nil
-}
-
-// quiet drops what the engine's library says below warnings.
-type quiet struct{ slog.Handler }
-
-func (q quiet) Enabled(ctx context.Context, l slog.Level) bool {
-	return l >= slog.LevelWarn && q.Handler.Enabled(ctx, l)
 }
 
 // clients are the connections to the two namespaces.
@@ -270,6 +247,9 @@ func (a *App) serve(
 		return fmt.Errorf("files at %s: %w", cfg.BlobURL, err)
 	}
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
+	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
+		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
+	}
 	adapter := people{s, k, a.kinds}
 	letters, err := notifying(cfg, s)
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/converter"
@@ -20,50 +22,54 @@ const encoding = "binary/gongzhi-aes-gcm"
 
 // sealer encrypts payloads with AES-256-GCM, so that whoever can read the engine's database cannot read a case.
 type sealer struct {
-	aead cipher.AEAD
-	id   string // of the key, so that a wrong key is told apart from a broken payload
+	keys map[string]cipher.AEAD // by id, so that a wrong key is told apart from a broken payload
+	id   string                 // of the one that writes
 }
 
 func payloadKey(text string) ([]byte, error) {
-	key, err := hex.DecodeString(text)
+	key, err := hex.DecodeString(strings.TrimSpace(text))
 	if err != nil || len(key) != 32 {
-		return nil, errors.New("GONGZHI_PAYLOAD_KEY 须为 64 位十六进制数")
+		return nil, errors.New("GONGZHI_PAYLOAD_KEY 须为 64 位十六进制数；有几个的，用逗号分隔")
 	}
 	return key, nil
 }
 
-func newSealer(text string) (*sealer, error) {
-	key, err := payloadKey(text)
-	if err != nil {
-		return nil, err
+// newSealer takes keys with commas between them. The first writes, all read.
+func newSealer(keys string) (*sealer, error) {
+	s := &sealer{keys: map[string]cipher.AEAD{}}
+	for _, text := range slices.Backward(strings.Split(keys, ",")) {
+		key, err := payloadKey(text)
+		if err != nil {
+			return nil, err
+		}
+		block, err := aes.NewCipher(key)
+		if err != nil {
+			return nil, err
+		}
+		sum := sha256.Sum256(key)
+		s.id = hex.EncodeToString(sum[:4])
+		if s.keys[s.id], err = cipher.NewGCM(block); err != nil {
+			return nil, err
+		}
 	}
-	block, err := aes.NewCipher(key)
-	if err != nil {
-		return nil, err
-	}
-	aead, err := cipher.NewGCM(block)
-	if err != nil {
-		return nil, err
-	}
-	sum := sha256.Sum256(key)
-	return &sealer{aead: aead, id: hex.EncodeToString(sum[:4])}, nil
+	return s, nil
 }
 
 // Encode implements converter.PayloadCodec.
 func (s *sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
-	out := make([]*commonpb.Payload, len(in))
+	out, aead := make([]*commonpb.Payload, len(in)), s.keys[s.id]
 	for i, p := range in {
 		plain, err := proto.Marshal(p)
 		if err != nil {
 			return nil, err
 		}
-		nonce := make([]byte, s.aead.NonceSize())
+		nonce := make([]byte, aead.NonceSize())
 		if _, err := rand.Read(nonce); err != nil {
 			return nil, err
 		}
 		out[i] = &commonpb.Payload{
 			Metadata: map[string][]byte{converter.MetadataEncoding: []byte(encoding), "key": []byte(s.id)},
-			Data:     s.aead.Seal(nonce, nonce, plain, []byte(s.id)),
+			Data:     aead.Seal(nonce, nonce, plain, []byte(s.id)),
 		}
 	}
 	return out, nil
@@ -77,14 +83,16 @@ func (s *sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 			out[i] = p
 			continue
 		}
-		if id := string(p.Metadata["key"]); id != s.id {
+		id := p.Metadata["key"]
+		aead, has := s.keys[string(id)]
+		if !has {
 			return nil, fmt.Errorf("payload is encrypted with key %s, this program has %s", id, s.id)
 		}
-		n := s.aead.NonceSize()
+		n := aead.NonceSize()
 		if len(p.Data) < n {
 			return nil, errors.New("payload is too short")
 		}
-		plain, err := s.aead.Open(nil, p.Data[:n], p.Data[n:], []byte(s.id))
+		plain, err := aead.Open(nil, p.Data[:n], p.Data[n:], id)
 		if err != nil {
 			return nil, fmt.Errorf("payload: %w", err)
 		}

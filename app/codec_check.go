@@ -5,20 +5,23 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"slices"
+	"strconv"
+	"strings"
 
 	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/converter"
 )
 
 // payloadSetting keeps the fingerprint of the key of payloads. A program with another one, or without, could read no case, and no other
-// program could read what it writes.
+// program could read what it writes. Keys that have written later are kept under the same name with .2, .3 and so on.
 const payloadSetting = "payload.key"
 
 var (
 	errNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是加密的，而本程序没有设置 GONGZHI_PAYLOAD_KEY。" +
 		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同（payload.key_missing）")
 	errOtherPayloadKey = errors.New("GONGZHI_PAYLOAD_KEY 不是这个数据库用的那一个：在办的办件读不出来，新的办件别的程序也读不出。" +
-		"请改用原来的密钥再启动，server 和 worker 须相同（payload.key_wrong）")
+		"请改用原来的密钥再启动；更换过的，新的写在前，用过的都写在逗号后面。server 和 worker 须相同（payload.key_wrong）")
 )
 
 // fingerprints keeps the fingerprint.
@@ -31,7 +34,7 @@ type fingerprints interface {
 // checkPayloadKey refuses a key that is not the installation's. Where no fingerprint is kept yet, the key has to open what the engine holds
 // of an open case: otherwise a program with a wrong key that starts first would shut out all the others. input gives that, or nil.
 func checkPayloadKey(ctx context.Context, key string, s fingerprints, input func(context.Context) (*commonpb.Payload, error)) error {
-	known, isKnown, err := s.Setting(ctx, payloadSetting)
+	_, isKnown, err := s.Setting(ctx, payloadSetting)
 	if err != nil {
 		return err
 	}
@@ -46,14 +49,29 @@ func checkPayloadKey(ctx context.Context, key string, s fingerprints, input func
 		if err := opens(key, held); err != nil || key == "" {
 			return err
 		}
-		if known, err = s.KeepSetting(ctx, payloadSetting, fingerprint(key)); err != nil {
+	}
+	return hasAllThatWrote(ctx, strings.Split(key, ","), s)
+}
+
+// hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
+func hasAllThatWrote(ctx context.Context, keys []string, s fingerprints) error {
+	noted := false
+	for n, name := 2, payloadSetting; ; n, name = n+1, payloadSetting+"."+strconv.Itoa(n) {
+		wrote, there, err := s.Setting(ctx, name)
+		if err != nil || !there && noted {
 			return err
 		}
+		if !there {
+			if wrote, err = s.KeepSetting(ctx, name, fingerprint(keys[0])); err != nil {
+				return err
+			}
+		}
+		at := slices.IndexFunc(keys, func(key string) bool { return fingerprint(key) == wrote })
+		if at < 0 {
+			return errOtherPayloadKey
+		}
+		noted = noted || at == 0
 	}
-	if known != fingerprint(key) {
-		return errOtherPayloadKey
-	}
-	return nil
 }
 
 // opens tells whether a key can read a payload.

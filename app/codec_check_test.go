@@ -87,3 +87,30 @@ func TestStopping(t *testing.T) {
 	require.NoError(t, sealing.(workflow.ContextAware).WithWorkflowContext(nil).FromPayloads(sealed, &text))
 	require.Equal(t, "申报", text)
 }
+
+func TestPayloadKeyChanges(t *testing.T) {
+	t.Parallel()
+	keys := strings.NewReplacer("1", strings.Repeat("ab", 32), "2", strings.Repeat("cd", 32), "3", strings.Repeat("ef", 32))
+	db := &fakeSecrets{settings: map[string]string{}}
+	var written []*commonpb.Payload
+	for _, start := range []struct {
+		with string
+		may  bool
+	}{{"1", true}, {"1,2", true}, {"1", true}, {"2, 1", true}, {"1,2", true}, {"1", false}, {"2", false}, {"3,1", false}, {"2,1", true}, {"3,2,1", true}, {"2,1", false}} {
+		err := checkPayloadKey(t.Context(), keys.Replace(start.with), db, func(context.Context) (*commonpb.Payload, error) { return nil, nil })
+		if !start.may {
+			require.ErrorIs(t, err, errOtherPayloadKey, start.with)
+			continue
+		}
+		require.NoError(t, err, start.with)
+		data, _, err := converters(keys.Replace(start.with))
+		require.NoError(t, err)
+		p, err := data.ToPayload("申报")
+		require.NoError(t, err)
+		require.NoError(t, opens(keys.Replace(start.with[:1]), p), "the first writes")
+		written = append(written, p)
+		for _, p := range written {
+			require.NoError(t, opens(keys.Replace(start.with), p), "whoever may start reads everything")
+		}
+	}
+}

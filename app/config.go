@@ -24,12 +24,14 @@ type Config struct {
 	BlobURL           string // GONGZHI_BLOB_URL: file:///path or s3://bucket
 	TrustedProxies    string // GONGZHI_TRUSTED_PROXIES: comma-separated networks
 	PlainHTTP         string // GONGZHI_PLAIN_HTTP: "yes" lets other machines sign in without TLS
-	PayloadKey        string // GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal
+	PayloadKey        string // GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal. Former keys follow it, after commas
 	BallotKey         string // GONGZHI_BALLOT_KEY: 64 hexadecimal digits; codes, pseudonyms and checkpoints of votes come from it
 	CheckpointDir     string // GONGZHI_CHECKPOINT_DIR: a folder that also keeps the newest checkpoint of each vote; empty: none
 	Witnesses         string // GONGZHI_WITNESSES: who else gets the checkpoints of votes: folders, https and mail addresses, comma-separated
 	PublicURL         string // GONGZHI_PUBLIC_URL: https://…, printed on letters and receipts; empty: as the request came in
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
+
+	TemporalAccess TemporalAccess
 
 	RecordDays string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
 	PhoneDays  string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
@@ -40,6 +42,7 @@ type Config struct {
 	SMTPPassword string // GONGZHI_SMTP_PASSWORD
 	SMTPFrom     string // GONGZHI_SMTP_FROM: 共治 <gongzhi@example.cn>
 	SMTPTLS      string // GONGZHI_SMTP_TLS: starttls, tls, none
+	SMTPHello    string // GONGZHI_SMTP_HELO: a name of this machine that resolves
 	WebhookHosts string // GONGZHI_WEBHOOK_HOSTS: hosts that robots may be at, and inner networks that may be reached
 	SMSFile      string // GONGZHI_SMS_FILE: where text messages are written; empty: none
 
@@ -59,6 +62,11 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_DATABASE_URL", &c.DatabaseURL, ""},
 		{"GONGZHI_TEMPORAL_ADDRESS", &c.TemporalAddress, "127.0.0.1:7233"},
 		{"GONGZHI_TEMPORAL_NAMESPACE", &c.TemporalNamespace, "gongzhi"},
+		{"GONGZHI_TEMPORAL_TLS", &c.TemporalAccess.TLS, ""},
+		{"GONGZHI_TEMPORAL_CA", &c.TemporalAccess.CA, ""},
+		{"GONGZHI_TEMPORAL_CERT", &c.TemporalAccess.Cert, ""},
+		{"GONGZHI_TEMPORAL_KEY", &c.TemporalAccess.Key, ""},
+		{"GONGZHI_TEMPORAL_API_KEY", &c.TemporalAccess.APIKey, ""},
 		{"GONGZHI_TEMPORAL_UI_URL", &c.TemporalUIURL, ""},
 		{"GONGZHI_LISTEN", &c.Listen, "127.0.0.1:8080"},
 		{"GONGZHI_METRICS_LISTEN", &c.MetricsListen, ""},
@@ -79,6 +87,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_SMTP_PASSWORD", &c.SMTPPassword, ""},
 		{"GONGZHI_SMTP_FROM", &c.SMTPFrom, ""},
 		{"GONGZHI_SMTP_TLS", &c.SMTPTLS, "starttls"},
+		{"GONGZHI_SMTP_HELO", &c.SMTPHello, ""},
 		{"GONGZHI_WEBHOOK_HOSTS", &c.WebhookHosts, ""},
 		{"GONGZHI_SMS_FILE", &c.SMSFile, ""},
 	}
@@ -111,6 +120,9 @@ func Load(getenv func(string) string) (Config, error) {
 			continue
 		}
 		b, err := os.ReadFile(file)
+		if v.value == &c.SMTPPassword && c.SMTPUser == "" { // nobody signs in, and Compose makes no file of an empty secret
+			continue
+		}
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s_FILE：%w", v.name, err))
 			continue
@@ -140,11 +152,14 @@ func (c Config) Check(server, worker bool) error {
 	if worker && c.TemporalAddress == "" {
 		errs = append(errs, errors.New("没有设置 GONGZHI_TEMPORAL_ADDRESS"))
 	}
+	if _, err := c.TemporalAccess.secured(); err != nil {
+		errs = append(errs, err)
+	}
 	if c.PlainHTTP != "" && c.PlainHTTP != "yes" {
 		errs = append(errs, errors.New("GONGZHI_PLAIN_HTTP 只能是 yes"))
 	}
 	if c.PayloadKey != "" {
-		if _, err := payloadKey(c.PayloadKey); err != nil {
+		if _, err := newSealer(c.PayloadKey); err != nil {
 			errs = append(errs, err)
 		}
 	}

@@ -60,3 +60,12 @@ func TestVariablesAreNamedAlike(t *testing.T) {
 		require.True(t, strings.HasPrefix(v, "GONGZHI_"), v)
 	}
 }
+
+func TestAPasswordThatNobodyNeeds(t *testing.T) {
+	t.Parallel()
+	for user, missed := range map[string]bool{"": false, "gongzhi": true} {
+		env := map[string]string{"GONGZHI_SMTP_USER": user, "GONGZHI_SMTP_PASSWORD_FILE": t.TempDir() + "/none"}
+		_, err := Load(func(name string) string { return env[name] })
+		require.Equal(t, missed, err != nil)
+	}
+}

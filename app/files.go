@@ -3,11 +3,14 @@ package app
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"net/url"
+	"time"
 
 	"gocloud.dev/blob"
 	_ "gocloud.dev/blob/fileblob" // file:///…
@@ -24,11 +27,33 @@ func openBucket(ctx context.Context, address string) (*blob.Bucket, error) {
 	if err != nil {
 		return nil, fmt.Errorf("GONGZHI_BLOB_URL：%w", err)
 	}
-	if q := u.Query(); u.Scheme == "file" && !q.Has("no_tmp_dir") {
-		q.Set("no_tmp_dir", "true")
-		u.RawQuery = q.Encode()
+	q := u.Query()
+	unlessSaid := func(name, value string) {
+		if !q.Has(name) {
+			q.Set(name, value)
+		}
 	}
+	switch {
+	case u.Scheme == "file":
+		unlessSaid("no_tmp_dir", "true")
+	case u.Scheme == "s3" && q.Has("endpoint"): // other stores than Amazon's refuse its checksums; Open checks every content itself
+		unlessSaid("request_checksum_calculation", "when_required")
+		unlessSaid("response_checksum_validation", "when_required")
+	}
+	u.RawQuery = q.Encode()
 	return blob.OpenBucket(ctx, u.String())
+}
+
+// tryBucket writes, reads and deletes something, so that not the first upload finds out that it cannot be done.
+func tryBucket(ctx context.Context, b *blob.Bucket) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	key := "trial-" + rand.Text()
+	if err := b.WriteAll(ctx, key, []byte(key), nil); err != nil {
+		return err
+	}
+	_, err := b.ReadAll(ctx, key)
+	return errors.Join(err, b.Delete(ctx, key))
 }
 
 // blobs keeps contents in a bucket: a folder or an S3-compatible store.

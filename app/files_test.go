@@ -2,6 +2,8 @@ package app
 
 import (
 	"io"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
@@ -45,4 +47,23 @@ func TestChangedFile(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(folder, key), []byte("next"), 0o600))
 	_, err = blobs{bucket}.Open(t.Context(), key)
 	require.Equal(t, "file.changed", procedure.AsError(err).Code)
+}
+
+func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
+	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+		t.Setenv(name, value)
+	}
+	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("X-Amz-Checksum-Crc32")+r.Header.Get("X-Amz-Trailer") != "" {
+			w.WriteHeader(http.StatusBadRequest)
+		}
+	}))
+	defer s3.Close()
+	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
+		bucket, err := openBucket(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more)
+		require.NoError(t, err)
+		err = tryBucket(t.Context(), bucket)
+		require.Equal(t, works, err == nil, "%s: %v", more, err)
+		require.NoError(t, bucket.Close())
+	}
 }

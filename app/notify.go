@@ -27,7 +27,7 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 	var errs []error
 	if c.SMTPAddress != "" {
 		m, err := channel.NewMail(channel.MailConfig{
-			Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS,
+			Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello,
 		}, time.Now)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))

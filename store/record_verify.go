@@ -96,3 +96,19 @@ func verifyForm(tx *gorm.DB, v *record.Verification) error {
 	}
 	return nil
 }
+
+// Recorded gives the numbers of all cases that have a record or a page.
+func (r *Reader) Recorded(ctx context.Context) (numbers []string, err error) {
+	err = r.db.Read(ctx).Raw("SELECT case_number FROM events UNION SELECT number FROM cases ORDER BY 1").Scan(&numbers).Error
+	return numbers, err
+}
+
+// CaseFiles gives case, name and hash of every file that a case has.
+func (r *Reader) CaseFiles(ctx context.Context) (files []record.Attachment, _ error) {
+	var rows []attachmentRow
+	err := r.db.Read(ctx).Select("case_number", "name", "sha256").Where("case_number <> ''").Order("case_number, id").Find(&rows).Error
+	for _, row := range rows {
+		files = append(files, record.Attachment{Case: row.CaseNumber, Name: row.Name, SHA256: row.SHA256})
+	}
+	return files, err
+}

@@ -46,13 +46,13 @@ func TestPayloadKey(t *testing.T) {
 			}
 			code, _ = again.stop(t)
 			require.Zero(t, code)
-			// With another key, or none, the program does not start; with the right one everything goes on.
+			// With another key, or none, the program does not start; with a new one before the old one everything goes on.
 			for _, env := range [][]string{{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32)}, nil} {
 				wrong := launch(t, env, "gongzhi", "up", "--data", dir, "--listen", "127.0.0.1:0", "--demo")
 				require.NotZero(t, wrong.ends(t))
 				require.Contains(t, wrong.out.String(), "payload.key_")
 			}
-			right := up(t, c.env, dir, "--demo")
+			right := up(t, []string{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32) + "," + strings.Repeat("0f", 32)}, dir, "--demo")
 			w = w.moved(right.url)
 			w.answer(t, "sq0101.tao", number, "community-hearing", procedure.Agree, "")
 		})

@@ -1,0 +1,84 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"gocloud.dev/gcerrors"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// VerifyAll checks the record of every case, that of deeds, and the files of cases at an address, if one is given. It names all that is
+// wrong, not only the first.
+func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt string) error {
+	wrong := 0
+	say := func(format string, args ...any) {
+		wrong++
+		fmt.Fprintf(out, "  "+format+"\n", args...)
+	}
+	judge := func(of string, v record.Verification, err error) {
+		if err != nil {
+			say("%s 读不出来：%v", of, err)
+		}
+		for _, b := range v.Broken {
+			say("%s 第 %d 条：%s", of, b.Seq, b.Why)
+		}
+	}
+	numbers, err := s.Recorded(ctx)
+	if err != nil {
+		return err
+	}
+	var events int64
+	for _, number := range numbers {
+		v, err := s.VerifyCase(ctx, number)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		judge(number, v, err)
+		events += v.Events
+	}
+	deeds, err := s.VerifyDeeds(ctx)
+	judge("管理记录", deeds, err)
+	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
+	if filesAt != "" {
+		n, err := verifyFiles(ctx, s, filesAt, say)
+		if err != nil {
+			return fmt.Errorf("附件读不出来：%w", err)
+		}
+		files = fmt.Sprintf("%d 个附件", n)
+	}
+	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, deeds.Events, files)
+	if wrong > 0 {
+		return fmt.Errorf("有 %d 处缺少或者被改动过", wrong)
+	}
+	fmt.Fprintln(out, "记录完整，没有改动")
+	return nil
+}
+
+func verifyFiles(ctx context.Context, s *store.Store, at string, say func(string, ...any)) (int, error) {
+	files, err := s.CaseFiles(ctx)
+	if err != nil || len(files) == 0 {
+		return 0, err
+	}
+	bucket, err := openBucket(ctx, at)
+	if err != nil {
+		return 0, err
+	}
+	defer bucket.Close()
+	for _, f := range files {
+		switch _, err := (blobs{bucket}).Open(ctx, f.SHA256); {
+		case gcerrors.Code(err) == gcerrors.NotFound:
+			say("%s 缺少附件「%s」", f.Case, f.Name)
+		case errors.As(err, new(*procedure.Error)):
+			say("%s 的附件「%s」被改动过", f.Case, f.Name)
+		case err != nil:
+			return 0, err
+		}
+	}
+	return len(files), nil
+}

@@ -66,19 +66,28 @@ func (s *Server) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, conflict("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
-	change.Hashes = map[string]string{}
+	passwords, err := FirstPasswords(&change)
+	if err != nil {
+		return nil, err
+	}
 	for i, p := range v.People {
-		if !p.New {
-			continue
-		}
-		v.People[i].Password = firstPasswordText()
-		// Nobody guesses 80 random bits, however quick their hash is; a slow one would take minutes for a district.
-		if change.Hashes[p.User], err = HashPublished(v.People[i].Password); err != nil {
-			return nil, err
-		}
+		v.People[i].Password = passwords[p.User]
 	}
 	defer s.directory.forget()
 	return rest.Answer(v), s.People.Staff(ctx, change)
+}
+
+// FirstPasswords gives each new account a password, and returns them by login.
+func FirstPasswords(change *record.Staffing) (passwords map[string]string, err error) {
+	passwords, change.Hashes = map[string]string{}, map[string]string{}
+	for _, u := range change.Users {
+		passwords[u.ID] = firstPasswordText()
+		// Nobody guesses 80 random bits, however quick their hash is; a slow one would take minutes for a district.
+		if change.Hashes[u.ID], err = HashPublished(passwords[u.ID]); err != nil {
+			return nil, err
+		}
+	}
+	return passwords, nil
 }
 
 // firstPasswordText is typed from paper once: four groups, without the letters that look like digits.
@@ -100,7 +109,7 @@ func (s *Server) readStaff(ctx context.Context, in *staffInput) (v StaffReport, 
 	if err != nil {
 		return v, change, err
 	}
-	known, err := s.knownStaff(ctx)
+	known, err := staff.Know(ctx, s.Reader, whoIs(ctx).Area, s.today())
 	if err != nil {
 		return v, change, err
 	}
@@ -118,27 +127,4 @@ func (s *Server) readStaff(ctx context.Context, in *staffInput) (v StaffReport, 
 		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
 	}
 	return v, r.Staffing, err
-}
-
-func (s *Server) knownStaff(ctx context.Context) (k staff.Known, err error) {
-	k = staff.Known{Users: map[string]record.User{}, Own: map[string]bool{}, Area: whoIs(ctx).Area, Today: s.today()}
-	s.directory.forget() // another server may have added a unit just now
-	if k.Units, err = s.unitsByCode(ctx); err != nil {
-		return k, err
-	}
-	for _, area := range []string{"", k.Area} {
-		for f := (record.UserFilter{Area: area, Day: k.Today, Limit: 5000}); ; {
-			users, err := s.Reader.Users(ctx, f)
-			if err != nil {
-				return k, err
-			}
-			for _, u := range users {
-				k.Users[u.ID], k.Own[u.ID], f.After = u, area != "", u.ID
-			}
-			if len(users) < f.Limit {
-				break
-			}
-		}
-	}
-	return k, nil
 }

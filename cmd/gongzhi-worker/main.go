@@ -6,20 +6,16 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"os/signal"
-	"syscall"
+
+	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/cmd/internal/program"
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx)
-	stop()
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "错误："+err.Error())
-		os.Exit(1)
-	}
+	program.Main(&cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.Settings(),
+		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }})
 }
 
 func run(ctx context.Context) error {

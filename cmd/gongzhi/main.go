@@ -2,25 +2,14 @@
 package main
 
 import (
-	"context"
-	"fmt"
-	"os"
-	"os/signal"
-	"syscall"
-
 	"github.com/spf13/cobra"
 
+	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	root := &cobra.Command{Use: "gongzhi", Short: "共治：社区治理事项的流程平台", SilenceUsage: true, SilenceErrors: true}
-	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand())...)
-	if err := root.ExecuteContext(ctx); err != nil {
-		fmt.Fprintln(os.Stderr, "错误："+err.Error())
-		stop()
-		os.Exit(1)
-	}
+	root := &cobra.Command{Use: "gongzhi", Short: "共治：社区治理事项的流程平台"}
+	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand(), backupCommand(), restoreCommand())...)
+	program.Main(root)
 }

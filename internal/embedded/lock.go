@@ -40,3 +40,12 @@ func lockFolder(dir string) (*folderLock, error) {
 
 // release gives the folder free. Closing the descriptor drops the lock.
 func (l *folderLock) release() error { return syscall.Close(l.descriptor) }
+
+// Stopped does something while no engine runs on a folder, and none can start. It is refused with CodeLocked if one runs.
+func Stopped(dir string, do func() error) error {
+	lock, err := lockFolder(dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(do(), lock.release())
+}

@@ -16,15 +16,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// Known is what there is already.
-type Known struct {
-	Units map[string]record.Unit // all, by code
-	Users map[string]record.User // all, by login, with their posts
-	Area  string                 // path of the units that the administrator governs
-	Own   map[string]bool        // the logins that he governs
-	Today string
-}
-
 // StaffFault is a cell that must be mended.
 type StaffFault struct {
 	Sheet  string `json:"sheet,omitempty"`

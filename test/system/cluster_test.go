@@ -242,6 +242,7 @@ func TestClusterSurvives(t *testing.T) {
 	w.answer(t, "office.xu", number, "publication", procedure.Publish, "")
 	require.Equal(t, "2026.3", w.list(t, "current").Version)
 	require.Contains(t, c.command(t, "", "verify", "case", number), "记录完整")
+	require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
 	before := w.look(t, number)
 	require.Contains(t, c.command(t, "", "rebuild"), "重建 1 件")
 	require.Equal(t, before, w.look(t, number), "rebuilding changed something")

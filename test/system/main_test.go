@@ -20,6 +20,7 @@ var binaries string
 const beside = 4
 
 func TestMain(m *testing.M) {
+	flag.StringVar(&binaries, "programs", "", "a folder of installed programs, to be tried in place of those of the checkout")
 	flag.Parse()
 	if chosen := flag.Lookup("test.parallel").Value; chosen.String() == strconv.Itoa(runtime.GOMAXPROCS(0)) {
 		_ = chosen.Set(strconv.Itoa(beside)) // a number cannot fail
@@ -29,6 +30,9 @@ func TestMain(m *testing.M) {
 
 // run builds the programs where make build has them: what is up to date there is not linked again.
 func run(m *testing.M) int {
+	if binaries != "" {
+		return m.Run()
+	}
 	root, err := filepath.Abs(filepath.Join("..", ".."))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

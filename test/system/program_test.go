@@ -72,11 +72,11 @@ func launch(t *testing.T, env []string, name string, args ...string) *program {
 	return p
 }
 
-// command is a program with an environment without settings of the machine.
+// command is a program with an environment without settings of the machine, and without its programs.
 func command(ctx context.Context, env []string, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, filepath.Join(binaries, name), args...)
 	for _, e := range os.Environ() {
-		if !strings.HasPrefix(e, "GONGZHI_") {
+		if !strings.HasPrefix(e, "GONGZHI_") && !strings.HasPrefix(e, "PATH=") {
 			cmd.Env = append(cmd.Env, e)
 		}
 	}

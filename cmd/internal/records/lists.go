@@ -6,10 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/user"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -42,15 +40,7 @@ func tableCommand(url string) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				f, err := os.OpenFile(args[0], os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-				if errors.Is(err, os.ErrExist) {
-					return fmt.Errorf("%s 已经存在，没有覆盖", args[0])
-				}
-				if err != nil {
-					return err
-				}
-				_, err = f.Write(content)
-				if err = errors.Join(err, f.Close()); err == nil {
+				if err = writeNew(args[0], content, 0o644); err == nil {
 					fmt.Fprintf(c.OutOrStdout(), "已写入 %s：%d 项\n", args[0], len(lists.Own(current.Items)))
 				}
 				return err
@@ -67,7 +57,7 @@ func importCommand(url string) *cobra.Command {
 	answers := map[string]int{}
 	c := d.flags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			content, err := readFile(args[0])
+			content, err := readFile(args[0], lists.MostBytes)
 			if err != nil {
 				return err
 			}
@@ -82,70 +72,17 @@ func importCommand(url string) *cobra.Command {
 	return c
 }
 
-type file struct {
-	name    string
-	content []byte
-	answers map[string]int // by the number of the question, the number of the choice; both from 1
-}
-
-// read reads the list, and again as long as answers open further questions.
-func (f file) read(current []procedure.ListItem) (lists.Report, error) {
-	answers := map[string]string{}
-	for {
-		report, err := lists.Read(f.name, f.content, current, answers)
-		if err != nil {
-			return report, err
-		}
-		before := len(answers)
-		for i, q := range report.Questions {
-			choice, given := f.answers[strconv.Itoa(i+1)]
-			if given && (choice < 1 || choice > len(q.Choices)) {
-				return report, fmt.Errorf("第 %d 问有 %d 项可选，没有第 %d 项", i+1, len(q.Choices), choice)
-			}
-			if given {
-				answers[q.ID] = q.Choices[choice-1].Value
-			}
-		}
-		if len(answers) == before {
-			return report, nil
-		}
-	}
-}
-
-// unanswered prints the questions that are open, with what may be answered, and refuses while there are any.
-func unanswered(out io.Writer, questions []table.Question) error {
-	for i, q := range questions {
-		if q.Answer != "" {
-			continue
-		}
-		fmt.Fprintf(out, "第 %d 问：%s\n", i+1, q.Text)
-		for n, c := range q.Choices {
-			fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
-		}
-	}
-	if n := table.Open(questions); n > 0 {
-		return fmt.Errorf("有 %d 处拿不准，没有导入。请用 --answer 回答，如第 1 问选第 2 项：--answer 1=2", n)
-	}
-	return nil
-}
-
-// readFile reads no more than a list may have.
-func readFile(name string) ([]byte, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	content, err := io.ReadAll(io.LimitReader(f, lists.MostBytes+1))
-	return content, errors.Join(err, f.Close())
-}
-
 // bring shows what a file changes, and stores it when somebody has agreed.
 func bring(ctx context.Context, out io.Writer, s *store.Store, f file, district, why string, yes bool) error {
 	current, err := listInForce(ctx, s, district)
 	if err != nil {
 		return err
 	}
-	report, err := f.read(current.Items)
+	var report lists.Report
+	err = f.read(func(answers map[string]string) (_ []table.Question, err error) {
+		report, err = lists.Read(f.name, f.content, current.Items, answers)
+		return report.Questions, err
+	})
 	if err != nil {
 		return err
 	}

@@ -7,12 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/url"
 	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app"
 	"gongzhi/internal/record"
 	"gongzhi/store"
 )
@@ -20,7 +22,7 @@ import (
 // Commands returns the commands. url is the database that is used when the command line names none; empty means the folder
 // of --data.
 func Commands(url string) []*cobra.Command {
-	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), listCommand(url)}
+	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url)}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.
@@ -114,8 +116,28 @@ func verifyCommand(url string) *cobra.Command {
 			}
 			return errors.Join(err, s.Close())
 		}}))
+	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录", Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
 	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand())
 	return verify
+}
+
+// VerifyFolder does for a data folder what «verify all» does.
+func VerifyFolder(c *cobra.Command, dir string) error { return (&database{data: dir}).verifyAll(c) }
+
+func (d *database) verifyAll(c *cobra.Command) error {
+	cfg, err := app.Load(os.Getenv)
+	if err != nil {
+		return err
+	}
+	if d.url+d.known == "" {
+		files, err := filepath.Abs(filepath.Join(d.data, "files"))
+		if err != nil {
+			return err
+		}
+		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
+	}
+	return d.use(c, func(s *store.Store) error { return app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL) })
 }
 
 func report(out io.Writer, of string, v record.Verification) error {

@@ -1,0 +1,59 @@
+// Package program is what the three programs do alike: their version, signals, and how a mistake ends them.
+package program
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/app"
+)
+
+// Main runs a program until it ends or is asked to.
+func Main(root *cobra.Command) {
+	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, app.Version()
+	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
+	root.AddCommand(&cobra.Command{Use: "version", Short: "本程序的版本", Args: cobra.NoArgs,
+		Run: func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) }})
+	strict(root)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	Must(root.ExecuteContext(ctx))
+}
+
+// Must ends the program if something went wrong.
+func Must(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "错误："+err.Error())
+		os.Exit(1)
+	}
+}
+
+// strict refuses a mistyped command. Cobra would print the help and end with 0, and a script would believe that it had worked.
+func strict(c *cobra.Command) {
+	if !c.HasSubCommands() {
+		return
+	}
+	c.Args = func(c *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return fmt.Errorf("没有「%s」这个命令，有哪些见 %s --help", args[0], c.CommandPath())
+		}
+		return nil
+	}
+	if !c.Runnable() {
+		c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
+	}
+	for _, below := range c.Commands() {
+		strict(below)
+	}
+}
+
+// Settings is the part of the help that names them.
+func Settings() string {
+	return "设置取自环境变量（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(app.Variables(), "\n  ")
+}

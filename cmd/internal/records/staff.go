@@ -1,0 +1,121 @@
+package records
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/table"
+	"gongzhi/server"
+	"gongzhi/store"
+)
+
+// staffCommand brings units, people and posts from one table, as the page 批量导入 does.
+func staffCommand(url string) *cobra.Command {
+	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
+	d, passwords, yes := database{known: url}, "", false
+	answers := map[string]int{}
+	c := d.flags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			content, err := readFile(args[0], staff.MostBytes)
+			if err != nil {
+				return err
+			}
+			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
+				change, err := rehearse(ctx, c.OutOrStdout(), s, file{filepath.Base(args[0]), content, answers})
+				if err != nil || !yes {
+					return "还没有保存。核对无误后加上 --yes 再执行一次。", err
+				}
+				return hire(ctx, s, change, passwords)
+			})
+		}})
+	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
+	c.Flags().StringToIntVar(&answers, "answer", nil, "回答读表时的问题：第几问=第几项，如 1=2；可以写几次")
+	c.Flags().BoolVar(&yes, "yes", false, "已核对，导入")
+	all.AddCommand(c, &cobra.Command{Use: "table FILE.xlsx", Short: "写出一张空表", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			content, err := staff.Template()
+			if err != nil {
+				return err
+			}
+			if err = writeNew(args[0], content, 0o644); err == nil {
+				fmt.Fprintln(c.OutOrStdout(), "已写入 "+args[0])
+			}
+			return err
+		}})
+	return all
+}
+
+// rehearse shows what a table would add.
+func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none record.Staffing, _ error) {
+	known, err := staff.Know(ctx, s, record.Everywhere, calendar.DateOf(time.Now()).String())
+	if err != nil {
+		return none, err
+	}
+	var r staff.Report
+	err = f.read(func(answers map[string]string) (_ []table.Question, err error) {
+		r, err = staff.Read(f.name, f.content, answers, known)
+		return r.Questions, err
+	})
+	if err := errors.Join(err, unanswered(out, r.Questions)); err != nil {
+		return none, err
+	}
+	for _, b := range r.Bad {
+		fmt.Fprintf(out, "%s %s「%s」：%s\n", table.Row{Sheet: b.Sheet, Number: b.Row}.At(), b.Column, b.Value, b.Why)
+	}
+	if len(r.Bad) > 0 {
+		return none, fmt.Errorf("表里有 %d 处须先改好，没有导入", len(r.Bad))
+	}
+	for _, n := range r.Notes {
+		fmt.Fprintln(out, n)
+	}
+	if len(r.Unused) > 0 {
+		fmt.Fprintln(out, "没有用到的栏："+strings.Join(r.Unused, "、"))
+	}
+	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), len(r.Posts), r.Same)
+	for _, u := range r.Units {
+		fmt.Fprintf(out, "  单位 %s %s，上级 %s\n", u.Code, u.Name, u.Parent)
+	}
+	for _, u := range r.Users {
+		fmt.Fprintf(out, "  账号 %s %s\n", u.ID, u.Name)
+	}
+	for _, p := range r.Posts {
+		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n", p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
+	}
+	return r.Staffing, nil
+}
+
+// hire stores a change. The passwords are on disk first, so that no account has one that nobody knows, and not in the output, which scripts log.
+func hire(ctx context.Context, s *store.Store, change record.Staffing, to string) (string, error) {
+	if len(change.Users) == 0 {
+		return "已导入", s.Staff(ctx, change)
+	}
+	if to == "" {
+		return "", errors.New("有新账号，请用 --passwords 写明初始密码存到哪个文件。没有导入")
+	}
+	passwords, err := server.FirstPasswords(&change)
+	if err != nil {
+		return "", err
+	}
+	var lines []byte
+	for _, u := range change.Users {
+		lines = fmt.Appendf(lines, "%s　%s　初始密码 %s\n", u.ID, u.Name, passwords[u.ID])
+	}
+	if err := writeNew(to, lines, 0o600); err != nil {
+		return "", err
+	}
+	if err := s.Staff(ctx, change); err != nil {
+		return "", errors.Join(err, os.Remove(to))
+	}
+	return "已导入。初始密码在 " + to + "，分别告诉本人以后请删除", nil
+}

@@ -1,0 +1,81 @@
+package records
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strconv"
+
+	"gongzhi/internal/table"
+)
+
+type file struct {
+	name    string
+	content []byte
+	answers map[string]int // by the number of the question, the number of the choice; both from 1
+}
+
+// read reads a table, and again as long as answers open further questions.
+func (f file) read(once func(answers map[string]string) ([]table.Question, error)) error {
+	answers := map[string]string{}
+	for {
+		questions, err := once(answers)
+		if err != nil {
+			return err
+		}
+		before := len(answers)
+		for i, q := range questions {
+			choice, given := f.answers[strconv.Itoa(i+1)]
+			if given && (choice < 1 || choice > len(q.Choices)) {
+				return fmt.Errorf("第 %d 问有 %d 项可选，没有第 %d 项", i+1, len(q.Choices), choice)
+			}
+			if given {
+				answers[q.ID] = q.Choices[choice-1].Value
+			}
+		}
+		if len(answers) == before {
+			return nil
+		}
+	}
+}
+
+// unanswered prints the questions that are open, with what may be answered, and refuses while there are any.
+func unanswered(out io.Writer, questions []table.Question) error {
+	for i, q := range questions {
+		if q.Answer != "" {
+			continue
+		}
+		fmt.Fprintf(out, "第 %d 问：%s\n", i+1, q.Text)
+		for n, c := range q.Choices {
+			fmt.Fprintf(out, "  %d. %s\n", n+1, c.Label)
+		}
+	}
+	if n := table.Open(questions); n > 0 {
+		return fmt.Errorf("有 %d 处拿不准，没有导入。请用 --answer 回答，如第 1 问选第 2 项：--answer 1=2", n)
+	}
+	return nil
+}
+
+// readFile reads no more than a table may have, and one byte by which more is noticed.
+func readFile(name string, most int64) ([]byte, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(f, most+1))
+	return content, errors.Join(err, f.Close())
+}
+
+// writeNew writes a file that is not there yet.
+func writeNew(name string, content []byte, mode os.FileMode) error {
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	if errors.Is(err, os.ErrExist) {
+		return fmt.Errorf("%s 已经存在，没有覆盖", name)
+	}
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(content)
+	return errors.Join(err, f.Sync(), f.Close())
+}

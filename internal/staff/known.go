@@ -1,0 +1,49 @@
+package staff
+
+import (
+	"context"
+
+	"gongzhi/internal/record"
+)
+
+// Known is what there is already.
+type Known struct {
+	Units map[string]record.Unit // all, by code
+	Users map[string]record.User // all, by login, with their posts
+	Area  string                 // path of the units that the administrator governs
+	Own   map[string]bool        // the logins that he governs
+	Today string
+}
+
+// Directory has the units and the people.
+type Directory interface {
+	Units(context.Context) ([]record.Unit, error)
+	Users(context.Context, record.UserFilter) ([]record.User, error)
+}
+
+// Know reads what there is, for somebody who governs an area.
+func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
+	k := Known{Units: map[string]record.Unit{}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: area, Today: today}
+	units, err := d.Units(ctx)
+	if err != nil {
+		return k, err
+	}
+	for _, u := range units {
+		k.Units[u.Code] = u
+	}
+	for _, area := range []string{"", k.Area} {
+		for f := (record.UserFilter{Area: area, Day: k.Today, Limit: 5000}); ; {
+			users, err := d.Users(ctx, f)
+			if err != nil {
+				return k, err
+			}
+			for _, u := range users {
+				k.Users[u.ID], k.Own[u.ID], f.After = u, area != "", u.ID
+			}
+			if len(users) < f.Limit {
+				break
+			}
+		}
+	}
+	return k, nil
+}

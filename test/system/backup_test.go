@@ -1,0 +1,86 @@
+package system
+
+import (
+	"database/sql"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// mustFail runs a command that has to fail, and gives what it said.
+func mustFail(t *testing.T, args ...string) string {
+	t.Helper()
+	out, code := runs(t, "", args...)
+	require.NotZero(t, code, "gongzhi %v: %s", args, out)
+	return out
+}
+
+// TestBackup: what a killed program has confirmed goes on in another place, and a drill names what is wrong.
+func TestBackup(t *testing.T) {
+	t.Parallel()
+	dir, away := t.TempDir(), t.TempDir()
+	backup, restored := filepath.Join(away, "backup.zip"), filepath.Join(away, "restored")
+	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "gongzhi.db")
+	p := up(t, nil, dir, "--demo")
+	must(t, "demo", "admission", "--url", p.url) // it has vouchers
+	w := newTown(p.url, demo.Password)
+	form := application("恢复以后接着办")
+	form.Start, form.End = form.Start.AddDays(200), form.End.AddDays(200)
+	number := w.file(t, "tjj.sun", admission.Kind, form)
+	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "正被另一个进程使用")
+	p.kill()
+
+	must(t, "backup", backup, "--data", dir)
+	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "没有覆盖")
+	require.Contains(t, mustFail(t, "restore", backup, "--data", dir), "已经存在")
+	require.Contains(t, must(t, "restore", backup, "--data", restored), must(t, "verify", "all", "--data", dir))
+	w.moved(up(t, nil, restored, "--demo").url).answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+
+	whole, err := os.ReadFile(backup)
+	require.NoError(t, err)
+	whole[1000] ^= 1
+	for why, content := range map[string][]byte{"已经损坏": whole, "不是完整的备份": whole[:len(whole)/2]} {
+		require.NoError(t, os.WriteFile(backup, content, 0o600))
+		require.Contains(t, mustFail(t, "restore", backup, "--data", restored+"2"), why)
+	}
+	left, err := os.ReadDir(away)
+	require.NoError(t, err)
+	require.Len(t, left, 2, "nothing half done")
+
+	db, err := sql.Open("sqlite", filepath.Join(dir, "gongzhi.db"))
+	require.NoError(t, err)
+	defer db.Close()
+	var file string
+	require.NoError(t, db.QueryRow("SELECT sha256 FROM attachments WHERE case_number <> ''").Scan(&file))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "files", file), []byte("另一张凭证"), 0o600))
+	require.Contains(t, mustFail(t, "verify", "all", "--data", dir), "」被改动过")
+	require.NoError(t, os.Remove(filepath.Join(dir, "files", file)))
+	_, err = db.Exec("UPDATE chains SET hash = 'another' WHERE case_number = ?", number)
+	require.NoError(t, err)
+	require.Regexp(t, "(?s)"+number+" 第 .*缺少附件", mustFail(t, "verify", "all", "--data", dir))
+}
+
+func TestVersionsAndMistypedCommands(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"gongzhi", "gongzhi-server", "gongzhi-worker"} {
+		for _, ask := range []string{"version", "--version"} {
+			out, err := command(t.Context(), nil, name, ask).Output()
+			require.NoError(t, err)
+			require.Regexp(t, "^"+name+` (dev|\d\S*)\n$`, string(out))
+		}
+		out, err := command(t.Context(), nil, name, "nonsense").CombinedOutput()
+		require.Error(t, err)
+		require.Contains(t, string(out), "没有「nonsense」")
+	}
+	for _, group := range []string{"demo", "verify", "unit"} {
+		require.Contains(t, mustFail(t, group, "nonsense"), "没有「nonsense」")
+		require.Contains(t, must(t, group), "Available Commands")
+	}
+}

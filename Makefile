@@ -44,6 +44,25 @@ run: need-go web ## build everything and start the demonstration (星梧区) in 
 build: need-go web ## build the console and the three programs into ./bin
 	$(GO_BUILD) -o bin/ ./cmd/...
 
+# The tag of the commit, else its time and hash, which sort before every tag.
+VERSION ?= $(patsubst v%,%,$(shell git describe --tags --exact-match --match 'v[0-9]*' 2>/dev/null || TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=0~%cd.%h))
+PREFIX ?= /usr/local
+
+# Without C, the programs run on any Linux.
+.PHONY: release
+release: need-go web
+	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
+	CGO_ENABLED=0 $(GO_BUILD) -trimpath -ldflags='-s -w -X gongzhi/app.version=$(VERSION)' -o bin/release/ ./cmd/gongzhi ./cmd/gongzhi-server ./cmd/gongzhi-worker
+
+.PHONY: install
+install: release ## install programs, systemd units and handbook below PREFIX (/usr/local)
+	deploy/package/install bin/release '$(PREFIX)' '$(DESTDIR)'
+
+.PHONY: package
+package: release ## build a .tar.gz and a .deb into ./bin/package
+	rm -rf bin/package
+	deploy/package/build bin/release '$(VERSION)' "$$(go env GOARCH)" bin/package
+
 .PHONY: web
 web: web/dist/index.html ## build the console, when its sources have changed
 
@@ -97,6 +116,14 @@ store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a 
 .PHONY: system
 system: need-postgres web $(PGSTART) ## the real programs, driven through the API
 	$(PGSTART) -- $(GO_TEST) ./test/system/...
+
+.PHONY: try-package
+try-package: need-postgres package $(PGSTART) ## unpack both packages into empty folders, and run one machine and a cluster from each
+	set -e; to=$$(mktemp -d); trap 'rm -rf "$$to"' EXIT; \
+	tar -C "$$to" -xzf bin/package/*.tar.gz; dpkg-deb -x bin/package/*.deb "$$to/deb"; \
+	for programs in bin deb/usr/bin; do \
+		$(PGSTART) -- $(GO_TEST) ./test/system -run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
+	done
 
 .PHONY: browser
 browser: need-chromium build ## the console in Chromium

@@ -1,5 +1,5 @@
 # The two programs of a cluster, with the console. The context is the repository's root:
-#   docker build -f deploy/Dockerfile -t gongzhi .
+#   docker build -f deploy/Dockerfile --build-arg VERSION=1.0 -t gongzhi .
 
 FROM node:20.20.2-bookworm-slim AS console
 WORKDIR /src/web
@@ -16,7 +16,8 @@ COPY internal/embedded/unused internal/embedded/unused
 RUN go mod download
 COPY . .
 COPY --from=console /src/web/dist ./web/dist
-RUN mkdir /out && go build -trimpath -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
+ARG VERSION
+RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/app.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
 
 FROM debian:bookworm-slim
 RUN apt-get update \

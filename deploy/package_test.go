@@ -1,0 +1,37 @@
+package deploy_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// TestPackages: whatever a unit names is where its package puts it. Small files stand for the programs; make try-package runs the real ones.
+func TestPackages(t *testing.T) {
+	t.Parallel()
+	programs, out, root := t.TempDir(), t.TempDir(), t.TempDir()
+	names := []string{"gongzhi", "gongzhi-server", "gongzhi-worker"}
+	for _, name := range names {
+		require.NoError(t, os.WriteFile(filepath.Join(programs, name), []byte(name), 0o600))
+	}
+	said, err := exec.CommandContext(t.Context(), "sh", "-ec", `package/build "$0" 1.2 arm64 "$1"; cd "$1"; sha256sum -c SHA256SUMS
+		mkdir -p "$2/tar/usr/local"; tar -C "$2/tar/usr/local" -xzf gongzhi_1.2_arm64.tar.gz; dpkg-deb -x gongzhi_1.2_arm64.deb "$2/deb"`,
+		programs, out, root).CombinedOutput()
+	require.NoError(t, err, "%s", said)
+	for kind, prefix := range map[string]string{"tar": "usr/local", "deb": "usr"} {
+		for _, name := range names {
+			unit, err := os.ReadFile(filepath.Join(root, kind, prefix, "lib/systemd/system", name+".service"))
+			require.NoError(t, err)
+			paths := regexp.MustCompile(`/usr/\S+`).FindAllString(string(unit), -1)
+			require.Contains(t, paths, "/"+prefix+"/bin/"+name)
+			for _, path := range paths {
+				require.FileExists(t, filepath.Join(root, kind, path))
+			}
+		}
+	}
+	require.Error(t, exec.CommandContext(t.Context(), "package/install", programs, "/a b", root).Run())
+}

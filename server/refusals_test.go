@@ -36,7 +36,6 @@ func TestWhatIsNotThere(t *testing.T) {
 		{"street", post, "/copies/XW-ZR-2026-014.99/read", nil, 404, "not_found"},
 		{"clerk", get, "/procedures/wedding", nil, 404, "procedure.not_found"},
 		{"clerk", post, "/cases", `{"kind":"wedding","form":{}}`, 404, "procedure.not_found"},
-		{"clerk", post, "/cases", `{"kind":"admission","form":{"title":"摸底"},"files":["f404"]}`, 422, "attachment.unknown"},
 		{"clerk", get, "/cases/XW-ZR-2026-014/days", nil, 404, "case.unplanned"},
 		{"auditor", get, "/elections/XW-ZR-2026-014/trial?day=2026-12-06", nil, 404, "election.none"},
 		{"auditor", get, "/elections/XW-ZR-2026-014/roll", nil, 404, electorate.CodeNone},
@@ -48,6 +47,12 @@ func TestWhatIsNotThere(t *testing.T) {
 		return refusedWith(t, w.as("member").do(get, "/attachments/"+id, nil), 404, "attachment.not_found").Detail
 	}
 	require.Equal(t, download("f1"), download("f404"), "somebody else's looks like none")
+	w.uploaded(attachment("f7", "office"))
+	use := func(id string) string {
+		r := w.as("clerk").do(post, "/cases", `{"kind":"admission","form":{"title":"摸底"},"files":["`+id+`"]}`)
+		return refusedWith(t, r, 422, "attachment.unknown").Detail
+	}
+	require.Equal(t, use("f7"), use("f404"))
 	r := w.as("admin").do(post, "/units", `{"code":"0199","name":"新社区","level":"community","parent":"XW-99"}`)
 	require.Contains(t, refusedWith(t, r, 422, "unit.parent").Detail, "不存在")
 }
@@ -220,8 +225,8 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	r := w.as("director").do(http.MethodPost, "/contracts/"+id+"/entries", `{"work":{"milestone":1,"community":"0102","day":"2026-09-01","people":30,"text":"助餐"}}`)
 	require.Contains(t, refusedWith(t, r, 422, contracts.CodeEntry).Detail, "只能填写本社区")
 	require.Equal(t, 4, street.brings("/contracts/schedule", contractSamples()["readSchedule"].file, "answers", "{").Code/100)
-	r = register(map[string]any{"bonds": []any{map[string]any{"kind": "bid", "fen": 100, "sealed": true}}})
-	require.Contains(t, r.Body.String(), "bonds[0]", "a field that nobody knows, inside a list")
+	r = register(map[string]any{"communities": []string{"01\n01"}})
+	require.Contains(t, r.Body.String(), "communities[0]", "two lines where one belongs, inside a list")
 	_, err := w.s.after(t.Context(), contracts.Terms{}.Signed, 5, "workday")
 	require.ErrorContains(t, err, "请填写日期")
 

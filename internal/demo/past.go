@@ -62,6 +62,7 @@ func (a *agenda) play() error {
 	a.admissions()
 	a.refusals()
 	a.votes()
+	a.midterm()
 	a.others()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := homeCare(a.story()) // it has its own days

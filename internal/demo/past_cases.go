@@ -11,6 +11,8 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/convention"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/recall"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/refusal"
@@ -171,9 +173,9 @@ func (p *player) orphan() error {
 
 func (a *agenda) refusals() {
 	for i, matter := range []string{
-		"每周上报商户扫码率", "代收展会门票款", "派人到会场凑人数", "替部门值夜班", "上门推销消费券", "为检查临时布置展板", "周末陪同招商考察", "代写部门工作总结", "每天转发公众号并截图",
+		"每周上报商户扫码率", "代收展会门票款", "派人到会场凑人数", "替部门值夜班", "上门推销消费券", "每天转发公众号并截图",
 	} {
-		p, n := a.story(), 4+2*i
+		p, n := a.story(), 5+3*i
 		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
 		a.in(n, p.files(directors[i%len(directors)], refusal.Kind, form), p.says(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
 		a.in(n+1, p.says(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.says(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
@@ -201,6 +203,27 @@ func (a *agenda) votes() {
 		a.in(m.week+11, v.count)
 		a.in(m.week+13, v.settle)
 	}
+}
+
+// midterm is a member who is gone, for whom a by-election opens, and one whose recall is asked for.
+func (a *agenda) midterm() {
+	gone := a.story()
+	a.in(19, gone.files("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
+		Day: week(18), Proof: "死亡证明（示例）", Serving: 5}),
+		gone.says(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.says("change", procedure.Publish, "", "jd01.jin"),
+		func() error { // before the clock goes on
+			c, err := a.as("jd01.jin")
+			if err != nil {
+				return err
+			}
+			return until(a.ctx, "补选的办件", func() (bool, error) {
+				var opened struct{ Items []struct{} }
+				err := c.Get(a.ctx, "/cases?kind=by-election", &opened)
+				return len(opened.Items) > 0, err
+			})
+		})
+	a.in(20, a.story().files("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
+		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
 }
 
 func (a *agenda) others() {

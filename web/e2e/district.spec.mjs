@@ -30,7 +30,7 @@ async function type(field, text) {
 describe("a district at work", () => {
   it("has forty cases, some late and one stuck, and each that runs can be played ahead", async () => {
     assert.equal(cases.length, 40);
-    assert.equal(new Set(cases.map((c) => c.kind)).size, 10);
+    assert.equal(new Set(cases.map((c) => c.kind)).size, 13);
     assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);
     const kinds = (await play.ask("ops.bai", "GET", "/incidents")).items.map((i) => i.kind);
     assert.equal(kinds.filter((k) => k === "unmanned").length, 1);

@@ -57,9 +57,6 @@ func (s *Server) usableFiles(ctx context.Context, ids []string) ([]record.Attach
 	}
 	unknown := rest.Invalid("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
 	files, err := s.Reader.Attachments(ctx, ids)
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
-		return nil, unknown
-	}
 	if err != nil {
 		return nil, err
 	}

@@ -77,7 +77,10 @@ func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none 
 		return none, fmt.Errorf("表里有 %d 处须先改好，没有导入", len(r.Bad))
 	}
 	for _, n := range r.Notes {
-		fmt.Fprintln(out, n)
+		if n.Row > 0 {
+			fmt.Fprint(out, table.Row{Sheet: n.Sheet, Number: n.Row}.At())
+		}
+		fmt.Fprintln(out, n.Text)
 	}
 	if len(r.Unused) > 0 {
 		fmt.Fprintln(out, "没有用到的栏："+strings.Join(r.Unused, "、"))

@@ -64,6 +64,8 @@ func (a *agenda) play() error {
 	a.votes()
 	a.midterm()
 	a.others()
+	a.disputed()
+	a.grants()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := homeCare(a.story()) // it has its own days
 	b.meanwhile = a.until

@@ -11,10 +11,9 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/convention"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/departure"
 	"gongzhi/procedure/election/recall"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 	"gongzhi/rules"
@@ -43,6 +42,21 @@ func (p *player) says(stage string, answer procedure.Answer, opinion string, log
 			}
 		}
 		return nil
+	}
+}
+
+// opens is the act of waiting for a case that another one opens, before the clock goes on.
+func (p *player) opens(kind procedure.Kind) func() error {
+	return func() error {
+		c, err := p.as("ops.bai")
+		if err != nil {
+			return err
+		}
+		return until(p.ctx, "子办件", func() (bool, error) {
+			var opened struct{ Items []struct{} }
+			err := c.Get(p.ctx, "/cases?kind="+string(kind), &opened)
+			return len(opened.Items) > 0, err
+		})
 	}
 }
 
@@ -89,7 +103,6 @@ func (a *agenda) admissions() {
 		{20, statistics, "时间利用调查预约", "替调查员约定上门的时间", 3, returned},
 		{20, health, "家庭医生义诊日", "腾出场地，张贴海报", 5, smooth},
 		{20, trade, "社区菜场价格牌更换", "联系菜场管理方", 1, orphaned},
-		{20, health, "无偿献血车停靠", "协调一处停车的位置", 2, unread},
 		{20, statistics, "个体经营户名录复核", "辨认名录上找不到的门面", 4, unread},
 	} {
 		a.admit(m)
@@ -142,7 +155,7 @@ func (a *agenda) admit(m application) {
 		return
 	}
 	a.in(n+3, p.says("decision", procedure.Agree, "", "lxh.zhao"), p.says("publication", procedure.Publish, "", "office.qian"))
-	a.in(n+4, func() error { return (&buyer{player: p}).signs(m.by, "funding", procedure.Paid, "") }, p.says("handover", procedure.Received, "", asked...))
+	a.in(n+4, p.hands(m.by, "funding", procedure.Paid, nil), p.says("handover", procedure.Received, "", asked...))
 	a.in(m.week+9, p.says("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
@@ -172,10 +185,8 @@ func (p *player) orphan() error {
 }
 
 func (a *agenda) refusals() {
-	for i, matter := range []string{
-		"每周上报商户扫码率", "代收展会门票款", "派人到会场凑人数", "替部门值夜班", "上门推销消费券", "每天转发公众号并截图",
-	} {
-		p, n := a.story(), 5+3*i
+	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
+		p, n := a.story(), 6+7*i
 		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
 		a.in(n, p.files(directors[i%len(directors)], refusal.Kind, form), p.says(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
 		a.in(n+1, p.says(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.says(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
@@ -210,18 +221,7 @@ func (a *agenda) midterm() {
 	gone := a.story()
 	a.in(19, gone.files("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
 		Day: week(18), Proof: "死亡证明（示例）", Serving: 5}),
-		gone.says(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.says("change", procedure.Publish, "", "jd01.jin"),
-		func() error { // before the clock goes on
-			c, err := a.as("jd01.jin")
-			if err != nil {
-				return err
-			}
-			return until(a.ctx, "补选的办件", func() (bool, error) {
-				var opened struct{ Items []struct{} }
-				err := c.Get(a.ctx, "/cases?kind=by-election", &opened)
-				return len(opened.Items) > 0, err
-			})
-		})
+		gone.says(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.says("change", procedure.Publish, "", "jd01.jin"), a.opens(byelection.Kind))
 	a.in(20, a.story().files("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
 		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4}))
 }
@@ -243,18 +243,4 @@ func (a *agenda) others() {
 		form: election.Form{Community: "0103", Term: 7, Day: civil("2026-10-25"), Chooser: election.Representatives}}
 	a.in(19, func() error { return deploy(r.player, []*race{r}) })
 	a.in(20, r.says(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.organise)
-
-	b := homeCare(a.story())
-	b.form.Title, b.form.Communities, b.form.Start = "望潮街道老年助餐服务", []string{"0201", "0202"}, civil("2026-10-26")
-	b.form.From, b.form.Until, b.form.Need = civil("2027-01-01"), civil("2027-12-31"), "工作日为老人供应午餐，行动不便的送到家。"
-	a.in(20, b.files("jd02.wei", purchase.Kind, b.form), b.says(purchase.Voices.Name, procedure.Agree, "", "sq0201.xie"))
-
-	for i, street := range []string{"jd01.jin", "jd02.wei"} {
-		g := a.story()
-		a.in(19+i, g.files(street, grant.Kind, grant.Form{Title: []string{"梧桐里", "望潮"}[i] + "街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金",
-			Needs: []grant.Need{{Community: fmt.Sprintf("0%d01", i+1), Field: "为老", Text: "独居老人白天没有人说话"}}, Ceiling: 60_000_00, Expected: 2,
-			Conditions: "依法登记，在本区开展过服务。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
-			Criteria: []purchase.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}))
-		a.in(20+i, g.says(grant.Approval.Name, procedure.Agree, "", deciding))
-	}
 }

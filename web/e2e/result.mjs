@@ -1,6 +1,8 @@
 // What is shown of a counted vote: to the witness who certifies it, and to everybody on its notice.
 import assert from "node:assert/strict";
-import { enter, overflow, shot, sizes } from "./browser.mjs";
+import { both } from "./access.mjs";
+import { artifacts, enter, overflow, shot, sizes } from "./browser.mjs";
+import { readPdf } from "./pdf.mjs";
 import { organiser, witness } from "./vote.mjs";
 
 /** The same page at both widths, for a critic; neither is wider than the screen. */
@@ -26,7 +28,10 @@ export async function reads(page, vote) {
     await result.getByRole("region", { name }).getByText(test).waitFor();
   }
   assert.equal(await page.getByRole("link", { name: "计票结果公示（可打印）" }).getAttribute("href"), `/gs/${vote.number}`);
-  await pictures(page, "notice-result");
+  await both(page, "notice-result");
+  const poster = readPdf(await page.pdf({ preferCSSPageSize: true, path: `${artifacts}notice-result.pdf` }));
+  assert.equal(poster.pages, 1);
+  assert.match(poster.text.replace(/\s/g, ""), /同意13\/13.*参与13\/15/);
 }
 
 /** Who certifies a count has it before the eyes: every test with its threshold, and how the ballots came in, before the answers. */

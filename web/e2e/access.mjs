@@ -83,3 +83,10 @@ export async function both(page, name) {
   assert.deepEqual(await violations(page), []);
   await page.setViewportSize(sizes.wide);
 }
+
+/** The same for a flow that is played at each width in turn. */
+export async function seen(page, name) {
+  await shot(page, `${name}-${page.viewportSize().width === sizes.phone.width ? "phone" : "wide"}`);
+  assert.ok((await overflow(page)) <= 0, `${name} is wider than the screen`);
+  assert.deepEqual(await violations(page), []);
+}

@@ -1,6 +1,7 @@
 // What an administrator keeps, and the delegations everyone keeps for himself, by mouse and keyboard.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { seen } from "./access.mjs";
 import { choose, chooseUnit, enter, go, serving, shot, told } from "./browser.mjs";
 
 const at = serving();
@@ -248,7 +249,7 @@ describe("administration", () => {
       await page.getByRole("button", { name: `年${eve.replace(/（.*/, "")}（` }).click(); // the picture mends it
       await page.getByRole("button", { name: "看看会改变什么" }).click();
       await page.getByText("载入后会改变什么").waitFor();
-      await shot(page, `calendar-preview-${size}`);
+      await seen(page, "calendar-preview");
       await page.getByRole("button", { name: `载入 ${year} 年` }).click();
       await told(page, `已载入 ${year} 年工作日历`);
       await of.getByText("已载入", { exact: true }).waitFor();

@@ -2,7 +2,8 @@
 // that is returned is corrected itself, with what was changed before the reviewer.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { enter, serving, shot } from "./browser.mjs";
+import { seen } from "./access.mjs";
+import { enter, serving } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -40,7 +41,7 @@ for (const size of ["wide", "phone"]) {
         assert.ok(await inView(alert), "the message is out of sight");
         assert.equal(await page.evaluate(() => document.activeElement?.id), "opinion");
         assert.ok(await inView(page.locator("#opinion")), "the field is out of sight");
-        await shot(page, `missing-${size}`);
+        await seen(page, "missing");
 
         await page.locator("#disputed").click();
         await page.keyboard.type("依据");
@@ -68,7 +69,7 @@ for (const size of ["wide", "phone"]) {
         const legal = page.locator("#f_legal");
         await legal.waitFor();
         await page.locator(".field-errors", { hasText: "须更正" }).waitFor();
-        await shot(page, `correct-${size}`);
+        await seen(page, "correct");
         await legal.fill("统计年报制度（统字〔2026〕9号）");
         await page.locator("#opinion").fill("已写明文号。");
         await send(page);
@@ -79,7 +80,7 @@ for (const size of ["wide", "phone"]) {
         const changes = page.locator(".act .corrections");
         await changes.getByText("统字〔2026〕9号").waitFor();
         assert.equal(await changes.locator("del").count(), 1, "only what was corrected is a change");
-        await shot(page, `corrected-${size}`);
+        await seen(page, "corrected");
         await page.goto(`${caseOf(number)}/print`);
         await page.locator(".sheet", { hasText: "统字〔2026〕9号" }).waitFor();
       }));

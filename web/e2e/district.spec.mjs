@@ -1,11 +1,11 @@
 // A district in the middle of its work, as «make run» opens it: what deciders see, the pictures, what if, and an administrator alone.
-// Every page is looked at at 1280 and 390 px.
+// Every flow is played at 1280 and 390 px.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
-import { both } from "./access.mjs";
-import { enter, find, go, serving, told } from "./browser.mjs";
+import { seen } from "./access.mjs";
+import { enter, find, go, serving, sizes, told } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -19,8 +19,13 @@ const at = serving(async (url) => {
 }, "--past");
 
 const numberOf = (words) => cases.find((c) => c.title.includes(words)).number;
-const visit = (name, work) => it(name, () => at.visit("wide", work));
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+
+function visit(name, work) {
+  for (const size of Object.keys(sizes)) {
+    it(`${name} (${size})`, () => at.visit(size, (page) => work(page, size === "wide")));
+  }
+}
 
 async function type(field, text) {
   await field.fill(text);
@@ -28,9 +33,10 @@ async function type(field, text) {
 }
 
 describe("a district at work", () => {
-  it("has forty cases, some late and one stuck, and each that runs can be played ahead", async () => {
+  it("has forty cases of every procedure, some late and one stuck, and each that runs can be played ahead", async () => {
     assert.equal(cases.length, 40);
-    assert.equal(new Set(cases.map((c) => c.kind)).size, 13);
+    const kindsOf = (all) => new Set(all.map((c) => c.kind));
+    assert.deepEqual(kindsOf(cases), kindsOf(await play.ask("audit.dou", "GET", "/procedures")));
     assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);
     const kinds = (await play.ask("ops.bai", "GET", "/incidents")).items.map((i) => i.kind);
     assert.equal(kinds.filter((k) => k === "unmanned").length, 1);
@@ -51,21 +57,21 @@ describe("a district at work", () => {
     const said = page.getByRole("region", { name: "别人怎么说" });
     assert.match(await said.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
     assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+已答 4/);
-    await both(page, "district-decide");
+    await seen(page, "district-decide");
   });
 
   visit("draws who has answered and the time of a case, on the screen and on paper", async (page) => {
     const number = numberOf("旧家电");
     await enter(page, "office.qian", `/cases/${numberOf("家庭医生")}`);
     assert.match(await page.locator(".dots figcaption").innerText(), /附条件 1\s+未答 4/);
-    await both(page, "district-dots");
+    await seen(page, "district-dots");
     await go(page, `/cases/${number}?tab=deadlines`);
     await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
-    await both(page, "district-time");
+    await seen(page, "district-time");
     await page.getByRole("link", { name: "打印审批表" }).click();
     await page.locator(".sheet .time").waitFor();
     assert.equal(await page.locator(".sheet .dots").count(), 2);
-    await both(page, "district-print");
+    await seen(page, "district-print");
   });
 
   visit("shows where cases stand and the course of the months; a column filters, by keyboard", async (page) => {
@@ -74,10 +80,10 @@ describe("a district at work", () => {
     const n = Number((await column.innerText()).match(/(\d+) 件/)[1]);
     await column.press("Enter");
     await page.waitForFunction((rows) => document.querySelectorAll(".only-wide .ant-table-row").length === rows, n);
-    await both(page, "district-standing");
+    await seen(page, "district-standing");
     await go(page, "/reports?kind=admission");
     await page.locator(".columns button", { hasText: /^5月[1-9]/ }).waitFor();
-    await both(page, "district-months");
+    await seen(page, "district-months");
     await page.locator(".columns button", { hasText: "5月" }).press("Enter");
     await page.waitForURL(/from=2026-05-01&to=2026-05-31/);
   });
@@ -97,7 +103,7 @@ describe("a district at work", () => {
       await page.locator(".forecast-steps li", { hasText: "公布与下达" }).innerText(),
       /10月27日[\s\S]*晚 \d+ 天/,
     );
-    await both(page, "district-forecast");
+    await seen(page, "district-forecast");
     assert.deepEqual(await head(), before);
   });
 
@@ -106,7 +112,7 @@ describe("a district at work", () => {
     await page.locator("#f_title").fill("2027 年劳动力抽样调查入户引导");
     await page.locator("#f_need").fill("今年样本加倍");
     await page.getByRole("region", { name: "以前填过的" }).getByText(numberOf("劳动力")).waitFor();
-    await both(page, "district-earlier");
+    await seen(page, "district-earlier");
     await page.getByRole("button", { name: /^填入还空着的/ }).click();
     assert.match(await page.locator("#f_content").inputValue(), /带路/);
     assert.equal(await page.locator("#f_need").inputValue(), "今年样本加倍");
@@ -122,38 +128,47 @@ describe("a district at work", () => {
     await type(page.locator("#f_end"), "2026-11-20");
     await page.getByRole("button", { name: /^试算/ }).click();
     await page.getByText("11月21日（周六）办结。").waitFor();
-    await both(page, "district-form-forecast");
+    await seen(page, "district-form-forecast");
   });
 
-  visit("lets an administrator bring a community with its people from a table", async (page) => {
-    const table =
-      "单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n银杏社区,0104,社区,梧桐里街道,示例-林杏,sq0104.lin,社区主任\n";
+  visit("lets an administrator bring a community with its people from a table", async (page, wide) => {
+    const [name, code] = wide ? ["银杏", "0104"] : ["香樟", "0105"];
+    const table = `单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n${name}社区,${code},社区,梧桐里街道,示例-林${name},sq${code}.lin,社区主任\n`;
     await enter(page, "admin.shui", "/admin/staff");
     await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table.replace("社区主任", "主任")));
     await page.getByText("没有「主任」这种岗位").waitFor();
     await page.getByLabel("人员表文件").setInputFiles(file("人员.csv", table));
     await page.getByText("将增加 1 个单位、1 个账号、1 个岗位。").waitFor();
-    await both(page, "district-staff");
+    await seen(page, "district-staff");
     await page.getByRole("button", { name: "确认导入" }).click();
     const password = await page.locator(".staff code").innerText();
     const saved = page.waitForEvent("download");
     await page.getByRole("link", { name: "下载初始密码" }).click();
-    assert.ok(readFileSync(await (await saved).path(), "utf8").includes(`sq0104.lin　初始密码 ${password}`));
-    await both(page, "district-staff-done");
+    assert.ok(readFileSync(await (await saved).path(), "utf8").includes(`sq${code}.lin　初始密码 ${password}`));
+    await seen(page, "district-staff-done");
   });
 
-  visit("lets him hand over what somebody has left behind, and the successor decides it", async (page) => {
-    await enter(page, "admin.shui", "/admin/users?text=office.gu");
-    await page.getByRole("button", { name: "示例-顾远" }).click();
+  visit("lets him hand over what somebody has left behind, and the successor decides it", async (page, wide) => {
+    const [leaves, successor, name, matter] = wide
+      ? ["office.gu", "office.xu", "徐明", "社区菜场价格牌更换"]
+      : ["sq0103.qi", "sq0103.cheng", "示例-程", "家庭医生义诊日"];
+    await enter(page, "admin.shui", `/admin/users?text=${leaves}`);
+    await page.locator("main").getByRole("button", { name: /^示例-/ }).click();
     await page.getByRole("button", { name: "交接工作…" }).click();
-    await find(page, page.getByLabel("接手的人"), "徐明");
+    await find(page, page.getByLabel("接手的人"), name);
     await page.locator("#handover-reason").fill("调往市里。");
-    await both(page, "district-handover");
+    await seen(page, "district-handover");
     await page.getByRole("button", { name: "全部交接" }).click();
     await page.getByText(/已交出 1 个岗位/).waitFor();
-    await enter(page, "office.xu");
-    await page.getByRole("button", { name: "办理：社区菜场价格牌更换" }).click();
-    await page.getByText("工作交接：调往市里。").waitFor();
+    if (!wide) {
+      const { posts } = await play.ask(successor, "GET", "/session");
+      await play.ask(successor, "PUT", "/session/post", { post: posts.find((p) => /director/.test(p.role)).id });
+    }
+    await enter(page, successor);
+    await page.getByRole("button", { name: `办理：${matter}` }).click();
+    if (wide) {
+      await page.getByText("工作交接：调往市里。").waitFor(); // it was given to a person, not to a post
+    }
     await page.locator(".answer").first().click();
     await page.keyboard.press("Control+Enter");
     await told(page, "已办理");
@@ -167,16 +182,16 @@ describe("a district at work", () => {
     await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next)));
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
     await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
-    await both(page, "district-rules");
+    await seen(page, "district-rules");
   });
 
-  visit("says how long a roll is kept, and lets the auditor hold it", async (page) => {
-    await enter(page, "audit.dou", `/polls/${numberOf("雨污分流")}?tab=roll`);
+  visit("says how long a roll is kept, and lets the auditor hold it", async (page, wide) => {
+    await enter(page, "audit.dou", `/polls/${numberOf(wide ? "雨污分流" : "充电棚")}?tab=roll`);
     await page.getByText("联系电话：办结以后保存 1 年。").waitFor();
     await page.getByRole("button", { name: "暂缓删除…" }).click();
     await page.locator("#retention-why").fill("业主起诉，尚未判决。");
     await page.getByRole("button", { name: "暂缓删除", exact: true }).click();
     await page.getByRole("button", { name: "不再暂缓…" }).waitFor();
-    await both(page, "district-retention");
+    await seen(page, "district-retention");
   });
 });

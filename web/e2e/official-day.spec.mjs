@@ -3,7 +3,7 @@
 // Screenshots are kept in e2e/artifacts.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { violations } from "./access.mjs";
+import { seen, violations } from "./access.mjs";
 import { enter, go, serving, shot, told } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
@@ -57,7 +57,7 @@ for (const size of ["wide", "phone"]) {
       visit(async (page) => {
         await page.goto("/cases?text=2026");
         await page.waitForURL("**/login?next=**");
-        await shot(page, `login-${size}`);
+        await seen(page, "login");
         await signIn(page, "统计局 经办");
         await shot(page, `desk-${size}`);
       }));
@@ -71,7 +71,7 @@ for (const size of ["wide", "phone"]) {
         await page.locator(".finding", { hasText: "负面清单" }).first().waitFor();
         const submit = page.getByRole("button", { name: "提交申请" });
         assert.equal(await submit.getAttribute("aria-disabled"), "true");
-        await shot(page, `negative-${size}`);
+        await seen(page, "negative");
       }));
 
     it("files an application and finds it again", () =>
@@ -104,7 +104,7 @@ for (const size of ["wide", "phone"]) {
         assert.equal(await page.locator("#f_start").inputValue(), "");
         await pickDay(page, "#f_start", "2026-11-16");
         await pickDay(page, "#f_end", "2026-12-20");
-        await shot(page, `copied-${size}`);
+        await seen(page, "copied");
         await page.locator("button:not([aria-disabled=true])", { hasText: "提交申请" }).click();
         await page.waitForURL(/\/cases\/XW-ZR-/);
       }));
@@ -148,19 +148,16 @@ for (const size of ["wide", "phone"]) {
         for (const number of numbers) {
           await page.locator(".task", { hasText: number }).waitFor();
         }
-        if (size === "phone") {
-          assert.equal(await page.locator(".task-tick:visible").count(), 0, "ticks are for a table");
-          return;
-        }
         for (const number of numbers) {
           await page.locator(".task", { hasText: number }).getByRole("checkbox").click();
         }
         const bar = page.getByRole("region", { name: "一起办理" });
         await bar.getByText("已选 2 件").waitFor();
+        await shot(page, `ticks-${size}`);
         await bar.getByRole("button", { name: /^受理/ }).click();
         await page.locator("#opinion").fill("两件材料都齐全。");
         assert.deepEqual(await violations(page), []);
-        await shot(page, "many");
+        await shot(page, `many-${size}`);
         await page.getByRole("button", { name: "办理 2 件" }).click();
         await told(page, "已办理 2 件");
         for (const number of numbers) {

@@ -7,6 +7,7 @@ require (
 	github.com/alexedwards/argon2id v1.0.0 // passwords
 	github.com/alexedwards/scs/v2 v2.9.0 // sessions that can be taken back, in our own store
 	github.com/compose-spec/compose-go/v2 v2.16.2 // tests read the Compose files
+	github.com/coreos/go-oidc/v3 v3.22.0 // sign-in with the city's identity
 	github.com/danielgtaylor/huma/v2 v2.37.2 // checks input and writes OpenAPI from Go types
 	github.com/emersion/go-sasl v0.0.0-20241020182733-b788ff22d5a6 // tests have a mail server
 	github.com/emersion/go-smtp v0.25.1 // tests have a mail server
@@ -32,6 +33,7 @@ require (
 	gocloud.dev v0.47.0 // attachments in a folder or in S3
 	golang.org/x/mod v0.42.0 // hashes and notes of the ledger (RFC 6962); versions
 	golang.org/x/net v0.61.0 // tests
+	golang.org/x/oauth2 v0.36.0 // the flow beneath OpenID Connect
 	golang.org/x/sync v0.24.0 // work side by side that ends together
 	golang.org/x/text v0.43.0 // Chinese text as people type it, and its old encodings
 	google.golang.org/grpc v1.84.0 // asks the embedded engine whether it is ready
@@ -92,7 +94,7 @@ require (
 	github.com/emirpasic/gods v1.18.1 // indirect
 	github.com/facebookgo/clock v0.0.0-20150410010913-600d898af40a // indirect
 	github.com/gin-contrib/sse v1.1.0 // indirect
-	github.com/go-jose/go-jose/v4 v4.1.5 // indirect
+	github.com/go-jose/go-jose/v4 v4.1.8 // indirect
 	github.com/go-logr/logr v1.4.4 // indirect
 	github.com/go-logr/stdr v1.2.2 // indirect
 	github.com/go-playground/locales v0.14.1 // indirect
@@ -200,7 +202,6 @@ require (
 	golang.org/x/arch v0.24.0 // indirect
 	golang.org/x/crypto v0.58.0 // indirect
 	golang.org/x/exp v0.0.0-20260611194520-c48552f49976 // indirect
-	golang.org/x/oauth2 v0.36.0 // indirect
 	golang.org/x/sys v0.49.0 // indirect
 	golang.org/x/time v0.16.0 // indirect
 	golang.org/x/tools v0.52.0 // indirect

@@ -269,6 +269,9 @@ func (a *App) serve(
 		Forecaster: a.forecaster(s, k), Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
+	if o.SSO, err = cfg.identityProvider(); err != nil {
+		return err
+	}
 	if cfg.TrustedProxies != "" {
 		o.TrustedProxies = strings.Split(cfg.TrustedProxies, ",")
 	}

@@ -10,7 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/sso"
 	"gongzhi/procedure/catalog"
+	"gongzhi/server"
 )
 
 // Config says what the program needs to know from outside. Load reads it from the environment; secrets may come from files.
@@ -32,6 +34,7 @@ type Config struct {
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
 
 	TemporalAccess TemporalAccess
+	OIDC           sso.Config // GONGZHI_OIDC_…; without an issuer there are only passwords
 
 	RecordDays string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
 	PhoneDays  string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
@@ -73,6 +76,12 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_BLOB_URL", &c.BlobURL, ""},
 		{"GONGZHI_TRUSTED_PROXIES", &c.TrustedProxies, ""},
 		{"GONGZHI_PLAIN_HTTP", &c.PlainHTTP, ""},
+		{"GONGZHI_OIDC_ISSUER", &c.OIDC.Issuer, ""},
+		{"GONGZHI_OIDC_CLIENT_ID", &c.OIDC.ClientID, ""},
+		{"GONGZHI_OIDC_CLIENT_SECRET", &c.OIDC.Secret, ""},
+		{"GONGZHI_OIDC_SCOPES", &c.OIDC.Scopes, "profile"},
+		{"GONGZHI_OIDC_LOGIN_CLAIM", &c.OIDC.LoginClaim, "preferred_username"},
+		{"GONGZHI_OIDC_CREATE", &c.OIDC.Create, ""},
 		{"GONGZHI_PAYLOAD_KEY", &c.PayloadKey, ""},
 		{"GONGZHI_BALLOT_KEY", &c.BallotKey, ""},
 		{"GONGZHI_CHECKPOINT_DIR", &c.CheckpointDir, ""},
@@ -155,6 +164,9 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := c.TemporalAccess.secured(); err != nil {
 		errs = append(errs, err)
 	}
+	if _, err := c.identityProvider(); err != nil {
+		errs = append(errs, err)
+	}
 	if c.PlainHTTP != "" && c.PlainHTTP != "yes" {
 		errs = append(errs, errors.New("GONGZHI_PLAIN_HTTP 只能是 yes"))
 	}
@@ -191,6 +203,14 @@ func (c Config) Check(server, worker bool) error {
 		errs = append(errs, err)
 	}
 	return errors.Join(errs...)
+}
+
+// identityProvider is nil where none is set.
+func (c Config) identityProvider() (server.IdentityProvider, error) {
+	if c.OIDC.Issuer+c.OIDC.ClientID == "" {
+		return nil, nil
+	}
+	return sso.New(c.OIDC)
 }
 
 // leastRecordDays are six calendar months, whichever they are: 网络安全法 asks for that long.

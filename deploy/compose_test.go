@@ -54,6 +54,8 @@ func TestServices(t *testing.T) {
 	require.Equal(t, "http://127.0.0.1:8233", deref(looking.Services["server"].Environment["GONGZHI_TEMPORAL_UI_URL"]), "operators find the console")
 	require.NotContains(t, project.Services["server"].Environment, "GONGZHI_TEMPORAL_UI_URL", "where the console is closed there is no link")
 
+	require.Empty(t, problems(load(t, composeFile, "compose.sso.yml")))
+
 	watched := load(t, composeFile, observeFile)
 	require.Empty(t, problems(watched))
 	require.Contains(t, watched.Services["worker"].Networks, "watch", "or nobody can ask it")

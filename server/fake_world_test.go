@@ -111,7 +111,7 @@ func newWorld(t *testing.T, change ...func(*Options)) *world {
 		Polling:  polls.Options{Store: noVotes{}, Box: &ballot.Box{}, Keeper: &ballot.Keeper{}, Secret: testSecret()},
 		Counting: f.Store, Electorates: f.Store, Retention: f.Store, Terms: f.Store, Contracts: f.Store,
 		Bidding:   bidding.Safe{Store: f.Store, Blobs: f, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { defer f.lock()(); return f.clock.Case(f.now) }},
-		Notifying: w.notifying(), Forecaster: foreseeing{},
+		Notifying: w.notifying(), Forecaster: foreseeing{}, SSO: obliging{},
 		Operations: Operations{Incidents: f.Store, Views: f.Store, Proposals: f.Store, Batches: f.Store,
 			Sweeper: &w.machine, Machine: &w.machine, Starter: &w.machine, Vitals: &w.vitals},
 		Catalog: func() []procedure.Procedure { return []procedure.Procedure{w.kind} }, Intakes: map[procedure.Kind]procedure.Intake{"admission": intake{}},

@@ -44,6 +44,8 @@ func (s *Server) chain() http.Handler {
 			s.healthz(w)
 		case r.URL.Path == "/readyz":
 			s.readyz(w, r)
+		case r.URL.Path == ssoLogoutPath && s.SSO != nil:
+			s.leftSSO(w, r)
 		case strings.HasPrefix(r.URL.Path, "/api/"):
 			w.Header().Set("Cache-Control", "no-store")
 			if s.proxies.MayCompress(r) && r.URL.Path != rest.Prefix+streamRoute {

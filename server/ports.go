@@ -177,6 +177,11 @@ type Logins interface {
 
 	Factors
 
+	// Identified gives the account of a subject of an identity provider, or none; without a subject, all of it that have a session.
+	Identified(ctx context.Context, issuer, subject string) ([]string, error)
+	// BindIdentity binds an account to a subject, and makes it if it is new.
+	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
+
 	// FormerPasswords gives the hashes of somebody's passwords before the present one, the last one first.
 	FormerPasswords(ctx context.Context, user string, limit int) ([]string, error)
 	// Setting is what is kept under a name; ok is false where nothing is.

@@ -65,6 +65,10 @@ func (s *Server) routes() []route {
 	return []route{
 		{post, "/session", "login", public, "登录", rest.Bind(s.login), keyExempt},
 		{del, "/session", "logout", early, "退出", rest.Bind(s.logout), keyExempt},
+		{get, "/sso", "offerSSO", public, "有没有统一身份认证", rest.Bind(s.offerSSO), 0},
+		{post, "/sso/attempts", "beginSSO", public, "前往统一身份认证", rest.Bind(s.beginSSO), keyExempt},
+		{post, "/sso/session", "finishSSO", public, "用统一身份认证登录", rest.Bind(s.finishSSO), keyExempt},
+		{del, "/sso/session", "leaveSSO", early, "退出，连同统一身份认证", rest.Bind(s.leaveSSO), keyExempt},
 		{get, "/session/notice", "signInNotice", public, "登录前的个人信息告知", rest.Bind(s.signInNotice), 0},
 		{get, "/session", "me", early, "当前用户", rest.Bind(s.me), 0},
 		{put, "/session/post", "switchPost", own, "切换岗位", rest.Once(s.switchPost), 0},

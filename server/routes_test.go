@@ -113,6 +113,7 @@ func (w *world) samples() map[string]sample {
 	maps.Copy(all, contractSamples())
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())
+	maps.Copy(all, ssoSamples())
 	return all
 }
 

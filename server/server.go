@@ -49,8 +49,9 @@ type Options struct {
 
 	Operations Operations
 
-	Lists      ListKeeper // optional: without it nobody imports a list
-	Forecaster Forecaster // optional: without it nothing is played ahead
+	Lists      ListKeeper       // optional: without it nobody imports a list
+	Forecaster Forecaster       // optional: without it nothing is played ahead
+	SSO        IdentityProvider // optional: without it there are only passwords
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake

@@ -170,10 +170,12 @@ func (s *Server) principal(ctx context.Context) (*Principal, error) {
 const longestAgent = 300
 
 // open starts a session with a new token.
-func (s *Server) open(ctx context.Context, a account, post record.Post, first string) error {
+func (s *Server) open(ctx context.Context, a account, post record.Post, first string, kept ...string) error {
 	m := manager(ctx)
-	if err := m.Clear(ctx); err != nil {
-		return err
+	for _, key := range m.Keys(ctx) {
+		if !slices.Contains(kept, key) {
+			m.Remove(ctx, key)
+		}
 	}
 	if err := m.RenewToken(ctx); err != nil {
 		return err

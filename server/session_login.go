@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"github.com/alexedwards/argon2id"
 
 	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -132,7 +134,13 @@ func (s *Server) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.Re
 		s.Logger.InfoContext(ctx, "login", "ok", false)
 		return nil, cmp.Or(s.noteFailedSignIn(ctx, user), error(errLogin))
 	}
-	if err := s.secondFactor(ctx, user.ID, in.Body.Code); err != nil {
+	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
+}
+
+// signIn opens the session of somebody whose password was right, or for whom the identity provider vouches. kept names what it takes over
+// from the session before.
+func (s *Server) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
+	if err := s.secondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
 			err = cmp.Or(s.noteFailedSignIn(ctx, user), err)
 		}
@@ -153,16 +161,16 @@ func (s *Server) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.Re
 	if err := s.noteSignIn(ctx, newPrincipal(a, a.posts[0], units)); err != nil {
 		return nil, err
 	}
-	if shown := personal.Told(personal.Official, in.Body.Notice); shown.Version > 0 {
+	if shown := personal.Told(personal.Official, notice); shown.Version > 0 {
 		if err := s.People.SawNotice(ctx, user.ID, shown.Version); err != nil {
 			return nil, err
 		}
 	}
-	first, err := s.first(ctx, a)
+	first, err := s.first(ctx, a, slices.Contains(kept, keySSOToken))
 	if err != nil {
 		return nil, err
 	}
-	if err := s.open(ctx, a, a.posts[0], first); err != nil {
+	if err := s.open(ctx, a, a.posts[0], first, kept...); err != nil {
 		return nil, err
 	}
 	s.Logger.InfoContext(ctx, "login", "ok", true)

@@ -32,6 +32,9 @@ func (s *Server) proven(ctx context.Context) error {
 	if r, err := s.signInRules(ctx); err != nil || !r.Again {
 		return err
 	}
+	if bySSO(ctx) { // he may have no password
+		return rest.NewProblem(http.StatusForbidden, "proof.signin", "为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
+	}
 	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
 }
 

@@ -80,7 +80,7 @@ const (
 )
 
 // first is what somebody who signs in has to do before anything else; empty: nothing. Whoever is signed in already is not interrupted.
-func (s *Server) first(ctx context.Context, a account) (string, error) {
+func (s *Server) first(ctx context.Context, a account, withoutPassword bool) (string, error) {
 	r, err := s.signInRules(ctx)
 	if err != nil {
 		return "", err
@@ -89,7 +89,7 @@ func (s *Server) first(ctx context.Context, a account) (string, error) {
 	if since.IsZero() {
 		since = r.Since
 	}
-	if a.user.PasswordGiven || r.Days > 0 && s.Now().Sub(since) >= time.Duration(r.Days)*24*time.Hour {
+	if !withoutPassword && (a.user.PasswordGiven || r.Days > 0 && s.Now().Sub(since) >= time.Duration(r.Days)*24*time.Hour) {
 		return firstPassword, nil
 	}
 	if needed, err := s.needsFactor(ctx, a.posts); err != nil || !needed {
@@ -112,7 +112,7 @@ func (s *Server) settle(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := s.first(ctx, a)
+	first, err := s.first(ctx, a, bySSO(ctx))
 	if err == nil {
 		manager(ctx).Put(ctx, keyFirst, first)
 	}

@@ -234,6 +234,9 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		if err := s.leavesAdmin(tx, id); err != nil {
 			return err
 		}
+		if err := tx.Where("user_id = ?", id).Delete(&identityRow{}).Error; err != nil {
+			return fmt.Errorf("unbind the identities: %w", err)
+		}
 	}
 	return noteUser(tx, old, c)
 }

@@ -90,9 +90,11 @@ var Table = []Rule{
 	// What is said to whom, and when, is pure; only the channels below reach outside.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/notify"}), Never: frameworks},
+	// The city says who somebody is, and learns nothing of accounts and posts.
+	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "server", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
+	{Folder: "server", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
 	// Votes go beside the engine: their routes know the server by an interface.
 	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
 	// The craft of HTTP does not know what the API is about.

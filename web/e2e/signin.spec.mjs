@@ -1,21 +1,11 @@
 // Signing in with a code from a telephone, showing again who one is, and ending one's other sessions.
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
 import { it } from "node:test";
 import { violations } from "./access.mjs";
 import { enter, overflow, serving, shot, sizes, told } from "./browser.mjs";
-import { demoPassword } from "./sessions.mjs";
+import { codeOf, demoPassword } from "./sessions.mjs";
 
 const at = serving();
-
-/** What an authenticator shows for a key, so many steps of 30 seconds from now (RFC 6238). */
-function codeOf(key, steps) {
-  const bits = [...key].map((c) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(c).toString(2).padStart(5, "0")).join("");
-  const time = Buffer.alloc(8);
-  time.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30_000) + steps));
-  const sum = createHmac("sha1", Buffer.from(bits.match(/.{8}/g).map((b) => Number.parseInt(b, 2)))).update(time).digest();
-  return String((sum.readUInt32BE(sum[19] & 15) & 0x7fffffff) % 1_000_000).padStart(6, "0");
-}
 
 /** Both sizes of a page that is open. */
 async function shots(page, name) {

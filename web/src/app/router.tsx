@@ -13,6 +13,7 @@ export const router = createBrowserRouter([
     HydrateFallback: Starting,
     children: [
       { path: "/login", Component: LoginPage },
+      { path: "/login/sso", lazy: () => import("../features/login/SSOPage") },
       {
         element: <SignedIn />,
         children: [

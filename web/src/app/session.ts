@@ -27,10 +27,10 @@ export function useMe(): Me {
 export function useSignOut() {
   const client = useQueryClient();
   return async () => {
-    await api.DELETE("/api/v1/session", {});
+    const { url = "/login" } = await data(api.DELETE("/api/v1/sso/session", {}));
     tellOtherTabs();
     client.clear();
-    window.location.assign("/login");
+    window.location.assign(url);
   };
 }
 

@@ -11,6 +11,7 @@ import { onOtherTab, tellOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
 import { opinionKept } from "../act/opinionMemory";
 import { DemoAccountList } from "./DemoAccountList";
+import { SSOButton } from "./SSOButton";
 import "./login.css";
 
 interface Credentials {
@@ -88,6 +89,7 @@ export function LoginPage() {
             {opinionKept() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
           </p>
         )}
+        <SSOButton next={next} notice={notice.data?.version ?? 0} />
         <Form form={form} layout="vertical" requiredMark={false} onFinish={(v) => signIn.mutate(v)}>
           <Form.Item label="账号" name="login" rules={[{ required: true, message: "请填写账号" }]}>
             <Input autoComplete="username" autoFocus maxLength={64} size="large" />

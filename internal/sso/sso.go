@@ -1,0 +1,196 @@
+// Package sso asks a city's OpenID Connect provider (统一身份认证) who somebody is: the authorisation code flow with PKCE, and sign-out in
+// both directions. What he may do is not asked.
+package sso
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"golang.org/x/oauth2"
+	"golang.org/x/sync/singleflight"
+)
+
+// Config is what the provider and the installation have agreed on.
+type Config struct {
+	Issuer           string
+	ClientID, Secret string
+	Scopes           string // beside openid, with spaces between them
+	LoginClaim       string // the one whose value is the name of the account
+	Create           string // for whom a missing account is made: "yes" or claim=value; empty: for nobody
+}
+
+// Provider is asked anew for each sign-in, and never at the start: the program works while it is down.
+type Provider struct {
+	Config
+	client *http.Client
+	asking singleflight.Group
+}
+
+// ErrDown is the cause when the provider does not say how it is spoken to.
+var ErrDown = errors.New("the identity provider does not answer")
+
+// New checks the settings.
+func New(c Config) (*Provider, error) {
+	u, err := url.Parse(c.Issuer)
+	claim, value, _ := strings.Cut(c.Create, "=")
+	switch {
+	case err != nil || !isSafe(u):
+		return nil, errors.New("GONGZHI_OIDC_ISSUER 应写作 https://sso.example.cn")
+	case c.ClientID == "":
+		return nil, errors.New("没有设置 GONGZHI_OIDC_CLIENT_ID")
+	case c.Create != "" && c.Create != "yes" && (claim == "" || value == ""):
+		return nil, errors.New("GONGZHI_OIDC_CREATE 只能是 yes，或者写作 groups=gongzhi")
+	}
+	return &Provider{Config: c, client: &http.Client{Timeout: 5 * time.Second}}, nil
+}
+
+func isSafe(u *url.URL) bool {
+	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback())
+}
+
+func (p *Provider) discover() (*oidc.Provider, error) {
+	found, err, _ := p.asking.Do("", func() (any, error) { // for all who ask meanwhile, so in nobody's context
+		return oidc.NewProvider(oidc.ClientContext(context.Background(), p.client), p.Issuer)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrDown, err)
+	}
+	return found.(*oidc.Provider), nil
+}
+
+// Attempt is one sign-in. The browser's tab keeps its secret, and no server keeps anything: any of them can finish it.
+type Attempt struct {
+	Secret string // random; state, nonce and verifier come from it
+	Back   string // where the provider sends the browser
+	Fresh  bool   // the provider has to ask the person again, though it knows him
+}
+
+func (a Attempt) derive(purpose string) string {
+	sum := sha256.Sum256([]byte(purpose + " " + a.Secret))
+	return base64.RawURLEncoding.EncodeToString(sum[:])
+}
+
+func (p *Provider) flow(at *oidc.Provider, a Attempt) *oauth2.Config {
+	return &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.Secret, Endpoint: at.Endpoint(), RedirectURL: a.Back,
+		Scopes: append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...)}
+}
+
+// Begin gives the address at which the person signs in.
+func (p *Provider) Begin(a Attempt) (string, error) {
+	at, err := p.discover()
+	if err != nil {
+		return "", err
+	}
+	options := []oauth2.AuthCodeOption{oidc.Nonce(a.derive("nonce")), oauth2.S256ChallengeOption(a.derive("verifier"))}
+	if a.Fresh { // with it the token must say when he was asked (OpenID Connect Core, 3.1.2.1)
+		options = append(options, oauth2.SetAuthURLParam("max_age", "60"))
+	}
+	return p.flow(at, a).AuthCodeURL(a.derive("state"), options...), nil
+}
+
+// Identity is whom the provider vouches for.
+type Identity struct {
+	Issuer, Subject string
+	Session         string // the provider's own, if it tells
+	Login, Name     string
+	Welcome         bool      // an account is made for him if there is none
+	Asked           time.Time // when he last showed the provider who he is
+	Token           string    // shown to it when he leaves
+}
+
+// Finish takes what the browser has brought back.
+func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (Identity, error) {
+	if state != a.derive("state") {
+		return Identity{}, errors.New("the answer is for another attempt")
+	}
+	at, err := p.discover()
+	if err != nil {
+		return Identity{}, err
+	}
+	ctx = oidc.ClientContext(ctx, p.client)
+	granted, err := p.flow(at, a).Exchange(ctx, code, oauth2.VerifierOption(a.derive("verifier")))
+	if err != nil {
+		return Identity{}, err
+	}
+	raw, _ := granted.Extra("id_token").(string)
+	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID}).Verify(ctx, raw)
+	if err != nil {
+		return Identity{}, err
+	}
+	if token.Nonce != a.derive("nonce") || token.Subject == "" {
+		return Identity{}, errors.New("the token is for another attempt, or of nobody")
+	}
+	said := claims{}
+	if at.UserInfoEndpoint() != "" { // where the standard has names and groups
+		info, err := at.UserInfo(ctx, oauth2.StaticTokenSource(granted))
+		if err != nil {
+			return Identity{}, err
+		}
+		if info.Subject != token.Subject {
+			return Identity{}, errors.New("the user info is of somebody else")
+		}
+		if err := info.Claims(&said); err != nil {
+			return Identity{}, err
+		}
+	}
+	err = token.Claims(&said)
+	asked, _ := said["auth_time"].(float64)
+	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.text("sid"), Token: raw, Asked: time.Unix(int64(asked), 0),
+		Login: said.text(p.LoginClaim), Name: cmp.Or(said.text("name"), said.text(p.LoginClaim)), Welcome: said.meet(p.Create)}, err
+}
+
+type claims map[string]any
+
+func (c claims) text(name string) string { s, _ := c[name].(string); return s }
+
+func (c claims) meet(rule string) bool {
+	name, value, _ := strings.Cut(rule, "=")
+	list, _ := c[name].([]any)
+	return rule == "yes" || value != "" && (c.text(name) == value || slices.Contains(list, any(value)))
+}
+
+// Leave gives the address at which the provider signs somebody out; empty if it has none.
+func (p *Provider) Leave(token, back string) (string, error) {
+	at, err := p.discover()
+	if err != nil {
+		return "", err
+	}
+	var said claims
+	if err := at.Claims(&said); err != nil {
+		return "", err
+	}
+	u, err := url.Parse(said.text("end_session_endpoint"))
+	if err != nil || !isSafe(u) {
+		return "", err
+	}
+	q := u.Query()
+	q.Set("client_id", p.ClientID)
+	q.Set("id_token_hint", token)
+	q.Set("post_logout_redirect_uri", back)
+	u.RawQuery = q.Encode()
+	return u.String(), nil
+}
+
+// Left reads the provider's word that somebody has signed out there (back-channel logout). It names a subject, a session or both.
+func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
+	at, err := p.discover()
+	if err != nil {
+		return Identity{}, err
+	}
+	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID}).VerifyLogout(ctx, raw)
+	if err != nil {
+		return Identity{}, err
+	}
+	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: token.SessionID}, nil
+}

@@ -1,0 +1,64 @@
+package sso
+
+import (
+	"crypto/ed25519"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/coreos/go-oidc/v3/oidc/oidctest"
+	"github.com/stretchr/testify/require"
+)
+
+// TestWrongTokens has what no honest provider sends. A real one is met in web/e2e/sso.spec.mjs.
+func TestWrongTokens(t *testing.T) {
+	t.Parallel()
+	public, key, _ := ed25519.GenerateKey(nil)
+	_, other, _ := ed25519.GenerateKey(nil)
+	keys := &oidctest.Server{Algorithms: []string{oidc.EdDSA}, PublicKeys: []oidctest.PublicKey{{PublicKey: public, KeyID: "k", Algorithm: oidc.EdDSA}}}
+	mux := http.NewServeMux()
+	mux.Handle("/", keys)
+	mux.HandleFunc("/token", func(w http.ResponseWriter, r *http.Request) { // the code is the token
+		w.Header().Set("Content-Type", "application/json")
+		_ = json.NewEncoder(w).Encode(claims{"access_token": "a", "id_token": r.FormValue("code")})
+	})
+	at := httptest.NewServer(mux)
+	defer at.Close()
+	keys.SetIssuer(at.URL)
+	p, err := New(Config{Issuer: at.URL, ClientID: "us", LoginClaim: "uid", Create: "groups=a"})
+	require.NoError(t, err)
+	a := Attempt{Secret: "s"}
+	token := func(key ed25519.PrivateKey, change claims) string {
+		c := claims{"iss": at.URL, "aud": "us", "sub": "7", "uid": "li", "nonce": a.derive("nonce"), "exp": time.Now().Add(time.Hour).Unix()}
+		maps.Copy(c, change)
+		text, _ := json.Marshal(c)
+		return oidctest.SignIDToken(key, "k", oidc.EdDSA, string(text))
+	}
+	for welcome, all := range map[bool][]any{true: {"a", []string{"b", "a"}}, false: {nil, "ab", []any{claims{}}}} {
+		for _, groups := range all {
+			who, err := p.Finish(t.Context(), a, a.derive("state"), token(key, claims{"groups": groups}))
+			require.NoError(t, err)
+			require.Equal(t, []any{"7", "li", welcome}, []any{who.Subject, who.Login, who.Welcome})
+		}
+	}
+	for _, wrong := range []claims{{"iss": "https://x"}, {"aud": "them"}, {"sub": ""}, {"nonce": "n"}, {"exp": 1}} {
+		_, err = p.Finish(t.Context(), a, a.derive("state"), token(key, wrong))
+		require.Error(t, err, wrong)
+	}
+	_, err = p.Finish(t.Context(), a, a.derive("state"), token(other, nil))
+	require.ErrorContains(t, err, "signature")
+	_, err = p.Finish(t.Context(), a, "another", token(key, nil))
+	require.ErrorContains(t, err, "another attempt")
+	_, err = p.Left(t.Context(), token(key, nil))
+	require.Error(t, err, "a token for signing in signs nobody out")
+
+	for name, c := range map[string]Config{"ISSUER": {Issuer: "http://sso.example.cn", ClientID: "us"}, "CLIENT_ID": {Issuer: at.URL},
+		"CREATE": {Issuer: at.URL, ClientID: "us", Create: "no"}} {
+		_, err = New(c)
+		require.ErrorContains(t, err, name)
+	}
+}

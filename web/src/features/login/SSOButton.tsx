@@ -1,0 +1,37 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { Button } from "antd";
+import { api, data } from "../../api/client";
+import { sentenceOf } from "../../api/errors";
+
+/** What the tab remembers while the browser is at the identity provider. */
+export interface Attempt {
+  secret: string;
+  next: string;
+  notice: number;
+}
+
+export const attemptKey = "gongzhi-sso";
+
+/** Leads to the city's identity provider, where there is one. */
+export function SSOButton({ next, notice }: Omit<Attempt, "secret">) {
+  const offer = useQuery({ queryKey: ["sso"], queryFn: () => data(api.GET("/api/v1/sso")) });
+  const begin = useMutation({
+    mutationFn: () => data(api.POST("/api/v1/sso/attempts", {})),
+    onSuccess: ({ url = "", secret = "" }) => {
+      sessionStorage.setItem(attemptKey, JSON.stringify({ secret, next, notice } satisfies Attempt));
+      window.location.assign(url);
+    },
+  });
+  return (
+    offer.data?.on && (
+      <div className="login-sso">
+        <Button type="primary" size="large" block loading={begin.isPending} onClick={() => begin.mutate()}>
+          用统一身份认证登录
+        </Button>
+        <p className={begin.error ? "login-error" : "muted"} aria-live="polite">
+          {begin.error ? sentenceOf(begin.error) : "或者用本系统的账号和密码："}
+        </p>
+      </div>
+    )
+  );
+}

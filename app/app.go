@@ -146,9 +146,6 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := s.SealWith(ctx, v.secret); err != nil {
-		return err
-	}
 	if err := s.WipeFormer(ctx); err != nil { // the disk may be full: the next start tries again
 		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)
 	}

@@ -50,25 +50,29 @@ func checkPayloadKey(ctx context.Context, key string, s fingerprints, input func
 			return err
 		}
 	}
-	return hasAllThatWrote(ctx, strings.Split(key, ","), s)
+	var prints []string
+	for one := range strings.SplitSeq(key, ",") {
+		prints = append(prints, fingerprint(one))
+	}
+	return hasAllThatWrote(ctx, payloadSetting, prints, s, errOtherPayloadKey)
 }
 
 // hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
-func hasAllThatWrote(ctx context.Context, keys []string, s fingerprints) error {
+func hasAllThatWrote(ctx context.Context, setting string, prints []string, s fingerprints, refusal error) error {
 	noted := false
-	for n, name := 2, payloadSetting; ; n, name = n+1, payloadSetting+"."+strconv.Itoa(n) {
+	for n, name := 2, setting; ; n, name = n+1, setting+"."+strconv.Itoa(n) {
 		wrote, there, err := s.Setting(ctx, name)
 		if err != nil || !there && noted {
 			return err
 		}
 		if !there {
-			if wrote, err = s.KeepSetting(ctx, name, fingerprint(keys[0])); err != nil {
+			if wrote, err = s.KeepSetting(ctx, name, prints[0]); err != nil {
 				return err
 			}
 		}
-		at := slices.IndexFunc(keys, func(key string) bool { return fingerprint(key) == wrote })
+		at := slices.Index(prints, wrote)
 		if at < 0 {
-			return errOtherPayloadKey
+			return refusal
 		}
 		noted = noted || at == 0
 	}

@@ -179,7 +179,7 @@ func (c Config) Check(server, worker bool) error {
 		errs = append(errs, errors.New("没有设置 GONGZHI_BALLOT_KEY"))
 	}
 	if c.BallotKey != "" {
-		if _, err := ballotKey(c.BallotKey); err != nil {
+		if _, _, err := ballotKeys(c.BallotKey); err != nil {
 			errs = append(errs, err)
 		}
 	}

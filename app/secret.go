@@ -8,9 +8,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 
 	"gongzhi/internal/ballot"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/seal"
+	"gongzhi/store"
 )
 
 // ballotSetting keeps the public half of the votes' secret, by which another secret is noticed: with it every personal code that was
@@ -19,51 +23,82 @@ const ballotSetting = "ballot.key"
 
 // secrets is what the votes' secret is checked against.
 type secrets interface {
-	Setting(ctx context.Context, name string) (string, bool, error)
+	fingerprints
 	SaveSetting(ctx context.Context, name, value string) error
 	// HasSealed tells whether the database has what only its own secret opens.
 	HasSealed(ctx context.Context) (bool, error)
 }
 
-func ballotKey(text string) (ballot.Secret, error) {
-	key, err := hex.DecodeString(text)
-	if err != nil || len(key) != len(ballot.Secret{}) {
-		return ballot.Secret{}, errors.New("GONGZHI_BALLOT_KEY 须为 64 位十六进制数")
+// ballotKeys reads keys with commas between them, and gives their public halves too.
+func ballotKeys(text string) (keys []seal.Key, publics []string, _ error) {
+	for one := range strings.SplitSeq(text, ",") {
+		key, err := hex.DecodeString(strings.TrimSpace(one))
+		if err != nil || len(key) != len(seal.Key{}) {
+			return nil, nil, errors.New("GONGZHI_BALLOT_KEY 须为 64 位十六进制数；有几个的，用逗号分隔")
+		}
+		public, err := ballot.Secret(key).Verifier("gongzhi")
+		if err != nil {
+			return nil, nil, err
+		}
+		keys, publics = append(keys, seal.Key(key)), append(publics, public)
 	}
-	return ballot.Secret(key), nil
+	return keys, publics, nil
 }
 
-// ballotSecret gives the secret of the votes, from the setting or from its file, which is created once. A database that has something sealed
-// refuses every other secret than its own.
-func ballotSecret(ctx context.Context, cfg Config, s secrets) (ballot.Secret, error) {
-	known, isKnown, err := s.Setting(ctx, ballotSetting)
+var errOtherBallotKey = errors.New("表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。" +
+	"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面（ballot.key_wrong）")
+
+// ballotSecret gives the secrets of the installation, from the setting or from its file, which is created once. A database that has
+// something sealed, or has changed its secret, asks for every one that has written.
+func ballotSecret(ctx context.Context, cfg Config, s secrets) (ring seal.Ring, _ error) {
+	first, isKnown, err := s.Setting(ctx, ballotSetting)
 	if err != nil {
-		return ballot.Secret{}, err
+		return ring, err
+	}
+	_, changed, err := s.Setting(ctx, ballotSetting+".2")
+	if err != nil {
+		return ring, err
 	}
 	sealed, err := s.HasSealed(ctx)
 	if err != nil {
-		return ballot.Secret{}, err
+		return ring, err
 	}
 	text := cfg.BallotKey
 	if text == "" {
-		if text, err = ballotFile(cfg.BallotKeyFile, sealed); err != nil {
-			return ballot.Secret{}, err
+		if text, err = ballotFile(cfg.BallotKeyFile, sealed || changed); err != nil {
+			return ring, err
 		}
 	}
-	secret, err := ballotKey(text)
+	keys, publics, err := ballotKeys(text)
 	if err != nil {
-		return secret, err
+		return ring, err
 	}
-	public, err := secret.Verifier("gongzhi")
-	switch {
-	case err != nil:
-		return secret, err
-	case isKnown && known == public:
-		return secret, nil
-	case isKnown && sealed:
-		return secret, errors.New("表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动（ballot.key_wrong）")
+	at := slices.Index(publics, first)
+	if at < 0 {
+		if isKnown && (sealed || changed) {
+			return ring, errOtherBallotKey
+		}
+		if at, err = 0, s.SaveSetting(ctx, ballotSetting, publics[0]); err != nil {
+			return ring, err
+		}
 	}
-	return secret, s.SaveSetting(ctx, ballotSetting, public)
+	return seal.Ring{Keys: keys, First: keys[at]}, hasAllThatWrote(ctx, ballotSetting, publics, s, errOtherBallotKey)
+}
+
+// pollSecrets and offerKeys ask the store under which secret a case was filed.
+type (
+	pollSecrets struct{ *store.Store }
+	offerKeys   struct{ *store.Store }
+)
+
+func (s pollSecrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
+	secret, err := s.CaseSecret(ctx, number)
+	return ballot.Secret(secret), err
+}
+
+func (s offerKeys) Of(ctx context.Context, number string) (bidding.Key, error) {
+	secret, err := s.CaseSecret(ctx, number)
+	return bidding.NewKey(secret), err
 }
 
 // ballotFile reads the file of the secret, or creates it where nothing is sealed yet.

@@ -76,3 +76,20 @@ func TestBallotSecretOfACluster(t *testing.T) {
 	_, err = ballotSecret(t.Context(), Config{BallotKey: "short"}, db)
 	require.ErrorContains(t, err, "GONGZHI_BALLOT_KEY")
 }
+
+// TestBallotSecretChanges: a key is asked for from the moment when it stands first.
+func TestBallotSecretChanges(t *testing.T) {
+	t.Parallel()
+	db := &fakeSecrets{settings: map[string]string{}}
+	whole := strings.NewReplacer("a", strings.Repeat("0a", 32), "b", strings.Repeat("0b", 32))
+	for i, step := range []string{"a", "a,b", "a", "b, a", "a,b", "!a", "!b"} {
+		keys, wrong := strings.CutPrefix(step, "!")
+		ring, err := ballotSecret(t.Context(), Config{BallotKey: whole.Replace(keys)}, db)
+		if wrong {
+			require.ErrorIs(t, err, errOtherBallotKey, i)
+			continue
+		}
+		require.NoError(t, err, i)
+		require.Equal(t, keys[0] == 'a', ring.ID(ring.Keys[0]) == "", i)
+	}
+}

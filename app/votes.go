@@ -17,17 +17,21 @@ import (
 type votes struct {
 	periods personal.Periods
 	store   *store.Store
-	secret  ballot.Secret
+	secret  ballot.Secrets
 	clock   *clock
 	keeper  *ballot.Keeper
 	box     *ballot.Box
 }
 
 func (a *App) votes(ctx context.Context, cfg Config, s *store.Store, k *clock) (*votes, error) {
-	secret, err := ballotSecret(ctx, cfg, s)
+	ring, err := ballotSecret(ctx, cfg, s)
 	if err != nil {
 		return nil, err
 	}
+	if err := s.SealWithRing(ctx, ring); err != nil {
+		return nil, err
+	}
+	secret := pollSecrets{s}
 	v := &votes{store: s, secret: secret, clock: k}
 	if v.periods, err = cfg.periods(); err != nil {
 		return nil, err
@@ -49,7 +53,7 @@ func (v *votes) caseTime(t time.Time) time.Time { return v.clock.Mapping().Case(
 // safe takes and opens the offers of suppliers. Their key comes from the secret of the votes, which lies outside of the database.
 func (v *votes) safe(files bidding.Blobs) (bidding.Safe, error) {
 	keep, err := bidding.Keep()
-	return bidding.Safe{Store: v.store, Blobs: files, Key: bidding.NewKey(v.secret), Clock: v.caseTime, Keep: keep}, err
+	return bidding.Safe{Store: v.store, Blobs: files, Key: offerKeys{v.store}, Clock: v.caseTime, Keep: keep}, err
 }
 
 // conductor does what workflows ask for.

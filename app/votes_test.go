@@ -126,7 +126,6 @@ func newVoting(t *testing.T) (voting, *votes) {
 	a := &App{log: log}
 	v, err := a.votes(ctx, Config{BallotKey: strings.Repeat("0d", 32)}, s, k)
 	require.NoError(t, err)
-	require.NoError(t, s.SealWith(ctx, v.secret))
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	bucket, err := blob.OpenBucket(ctx, "file://"+t.TempDir()+"?no_tmp_dir=true")
 	require.NoError(t, err)
@@ -268,7 +267,6 @@ func TestOlderCopy(t *testing.T) {
 		t.Cleanup(func() { require.NoError(t, a.Close()) })
 		v, err := a.votes(ctx, cfg, s, &clock{mapping: procedure.RealClock(), store: s})
 		require.NoError(t, err)
-		require.NoError(t, s.SealWith(ctx, v.secret))
 		return v
 	}
 	require.NoError(t, store.Migrate(ctx, "sqlite:"+filepath.Join(folder, "now.db")))
@@ -276,7 +274,9 @@ func TestOlderCopy(t *testing.T) {
 	options := rules.RollOptions{Counting: rules.ByHousehold}
 	require.NoError(t, now.store.PreparePoll(ctx, ballot.Terms{Number: votesCase, Options: options, Sealed: true}))
 	lines := []ballot.Line{{Code: "1-1-101", Building: "1"}, {Code: "1-1-102", Building: "1"}, {Code: "1-1-103", Building: "1"}}
-	_, total, _, err := ballot.BuildVoters(votesCase, lines, options, now.secret)
+	secret, err := now.secret.Of(ctx, "")
+	require.NoError(t, err)
+	_, total, _, err := ballot.BuildVoters(votesCase, lines, options, secret)
 	require.NoError(t, err)
 	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: total})
 	require.NoError(t, err)

@@ -213,7 +213,10 @@ func (s *Server) correctElectorate(ctx context.Context, in *correctRollInput) (*
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
 		return nil, rest.Invalid("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
 	}
-	o := s.occasion(f)
+	o, err := s.occasion(ctx, f)
+	if err != nil {
+		return nil, err
+	}
 	var add []electorate.Elector
 	for _, e := range in.Body.Add {
 		voter, err := e.Voter(o)

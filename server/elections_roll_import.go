@@ -68,9 +68,10 @@ type ElectorateReport struct {
 	Fingerprint string                     `json:"fingerprint"`
 }
 
-// occasion is what a roll is judged by.
-func (s *Server) occasion(f franchise) electorate.Occasion {
-	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: s.Polling.Secret.People("elections of " + f.at.District)}
+// occasion is what a roll is judged by. People are found on two rolls only under one key, so it is that of no case.
+func (s *Server) occasion(ctx context.Context, f franchise) (electorate.Occasion, error) {
+	secret, err := s.Polling.Secret.Of(ctx, "")
+	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: secret.People("elections of " + f.at.District)}, err
 }
 
 // mostReported is how many people of a kind a report lists.
@@ -93,7 +94,10 @@ func (s *Server) readElectorate(ctx context.Context, f franchise, file huma.Form
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	o := s.occasion(f)
+	o, err := s.occasion(ctx, f)
+	if err != nil {
+		return electorate.Report{}, err
+	}
 	if o.Answers, err = s.Polling.Store.TableAnswers(ctx, f.at.Community); err != nil {
 		return electorate.Report{}, err
 	}

@@ -79,5 +79,5 @@ func (v *vault) nameOf(address string) string {
 	if v == nil {
 		return ""
 	}
-	return hex.EncodeToString(v.digest(address))
+	return hex.EncodeToString(v.digests(address)[0])
 }

@@ -118,7 +118,7 @@ func (s *Store) setRecoveries(tx *gorm.DB, user string, recoveries []string) err
 	}
 	rows := make([]recoveryRow, len(recoveries))
 	for i, code := range recoveries {
-		rows[i] = recoveryRow{user, s.recoveryDigest(user, code)}
+		rows[i] = recoveryRow{user, s.recoveryDigests(user, code)[0]}
 	}
 	if err := tx.Create(&rows).Error; err != nil {
 		return fmt.Errorf("keep the recovery codes: %w", err)
@@ -126,8 +126,11 @@ func (s *Store) setRecoveries(tx *gorm.DB, user string, recoveries []string) err
 	return nil
 }
 
-func (s *Store) recoveryDigest(user, code string) string {
-	return hex.EncodeToString(s.vault.digest("recovery " + user + " " + code))
+func (s *Store) recoveryDigests(user, code string) (all []string) {
+	for _, d := range s.vault.digests("recovery " + user + " " + code) {
+		all = append(all, hex.EncodeToString(d))
+	}
+	return all
 }
 
 // TakeStep accepts the code of a step, unless it or a later one was accepted before.
@@ -141,7 +144,7 @@ func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, er
 
 // TakeRecovery accepts a recovery code, which is used up by it.
 func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, error) {
-	result := s.db.Write(ctx).Where("user_id = ? AND digest = ?", user, s.recoveryDigest(user, code)).Delete(&recoveryRow{})
+	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
 	if result.Error != nil {
 		return false, fmt.Errorf("accept the recovery code: %w", result.Error)
 	}

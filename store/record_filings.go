@@ -21,6 +21,7 @@ type filingRow struct {
 	Reapplies  string
 	Files      string
 	At         int64
+	KeyID      string
 }
 
 func (filingRow) TableName() string { return "filings" }

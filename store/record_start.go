@@ -41,6 +41,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err != nil {
 			return err
 		}
+		filing.KeyID = s.safe.KeyID()
 		if err := mayFollow(tx, *stored.Filing); err != nil {
 			return err
 		}

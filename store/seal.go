@@ -18,12 +18,16 @@ import (
 // vault seals what people entrust to us, so that whoever reads the database, or a copy of it, cannot use it.
 type vault struct {
 	lock seal.Lock
-	key  seal.Key
+	keys []seal.Key // the first writes
 }
 
-func newVault(secret seal.Key) *vault {
-	key := secret.For("gongzhi notify choices 1")
-	return &vault{key.Lock(), key}
+func newVault(ring seal.Ring) *vault {
+	const purpose = "gongzhi notify choices 1"
+	v := &vault{lock: ring.Lock(purpose)}
+	for _, k := range ring.Keys {
+		v.keys = append(v.keys, k.For(purpose))
+	}
+	return v
 }
 
 // seal binds the text to its owner: moved to somebody else's row, it cannot be opened.
@@ -42,8 +46,13 @@ func (v *vault) open(sealed, owner string) (text string, ok bool) {
 	return v.lock.OpenText(owner, sealed)
 }
 
-// digest stands for a text: only with the key can another one be tried against it.
-func (v *vault) digest(text string) []byte { return v.key.Digest("digest " + text) }
+// digests stand for a text, one for each key: only with that can another text be tried against it.
+func (v *vault) digests(text string) (all [][]byte) {
+	for _, k := range v.keys {
+		all = append(all, k.Digest("digest "+text))
+	}
+	return all
+}
 
 // choiceDoc is a choice as it is stored. What opens a person's robot to others is sealed: its secret, and its address, whose query is
 // often all that a robot asks for.
@@ -97,9 +106,19 @@ func (v *vault) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
 // SealWith gives the store the secret of the installation, before anything is read or written: what people entrust to it, and who is on the
 // rolls, is sealed with keys that come from it. Rows that hold it in plain text are sealed now.
 func (s *Store) SealWith(ctx context.Context, secret [32]byte) error {
-	v := newVault(secret)
+	return s.SealWithRing(ctx, seal.Only(secret))
+}
+
+// CaseSecret is the secret under which a case was filed; without a case, the installation's first.
+func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error) {
+	return s.safe.Secret(s.db.Read(ctx), number)
+}
+
+// SealWithRing is SealWith for an installation that may have changed its secret.
+func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
+	v := newVault(ring)
 	s.vault = v
-	s.safe.Unlock(secret)
+	s.safe.Unlock(ring)
 	err := rolls.SealFormer(ctx, s.db, func(tx *gorm.DB, number string) error {
 		return errors.Join(s.pollWriter.SealFormer(tx, number), s.rollWriter.SealFormer(tx, number), s.bidWriter.SealFormer(tx, number))
 	})

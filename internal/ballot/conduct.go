@@ -19,7 +19,7 @@ import (
 // passes through it.
 type Conductor struct {
 	Store  Store
-	Secret Secret
+	Secret Secrets
 	// Calendar gives the calendar in force.
 	Calendar func(ctx context.Context) (*calendar.Calendar, error)
 	// Clock turns the database's time into case time.
@@ -138,7 +138,11 @@ func (c *Conductor) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	if err != nil {
 		return err
 	}
-	return c.Store.FreezeRoll(ctx, p.Number, buildVoters(p.Number, lines, roll, c.Secret), roll.Total)
+	secret, err := c.Secret.Of(ctx, p.Number)
+	if err != nil {
+		return err
+	}
+	return c.Store.FreezeRoll(ctx, p.Number, buildVoters(p.Number, lines, roll, secret), roll.Total)
 }
 
 // rollLines reads a version of the roll, a page at a time; version 0 is the newest.

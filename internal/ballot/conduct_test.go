@@ -84,7 +84,7 @@ func (k *kept) VoidPoll(context.Context, string) error   { k.voided = true; retu
 func (k *kept) FinishPoll(context.Context, string) error { k.finished = true; return nil }
 
 func conduct(k *kept) *ballot.Conductor {
-	return &ballot.Conductor{Store: k, Now: func() time.Time { return time.Unix(0, 0).UTC() }}
+	return &ballot.Conductor{Secret: ballot.Secret{}, Store: k, Now: func() time.Time { return time.Unix(0, 0).UTC() }}
 }
 
 func households(yes int64) rules.Totals {

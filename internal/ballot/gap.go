@@ -90,7 +90,7 @@ func (k *Keeper) whole(ctx context.Context, number string) (Poll, []Checkpoint, 
 	}
 	var kept []Checkpoint
 	for _, signed := range notes {
-		c, err := k.own(number, signed)
+		c, err := k.own(ctx, number, signed)
 		if err != nil {
 			return poll, nil, err
 		}
@@ -115,8 +115,8 @@ func (k *Keeper) whole(ctx context.Context, number string) (Poll, []Checkpoint, 
 }
 
 // own reads a checkpoint that this installation has signed.
-func (k *Keeper) own(number, signed string) (Checkpoint, error) {
-	key, err := k.Secret.Verifier(Origin(number))
+func (k *Keeper) own(ctx context.Context, number, signed string) (Checkpoint, error) {
+	key, err := VerifierOf(ctx, k.Secret, number)
 	if err != nil {
 		return Checkpoint{}, err
 	}

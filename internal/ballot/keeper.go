@@ -39,7 +39,7 @@ type keeperStore interface {
 // Keeper keeps the ledgers: it signs checkpoints and proves receipts.
 type Keeper struct {
 	Store  keeperStore
-	Secret Secret
+	Secret Secrets
 	Now    func() time.Time // case time
 	// Copies keeps the newest checkpoints outside of the database too; nil: nowhere.
 	Copies Copies
@@ -142,7 +142,11 @@ func (k *Keeper) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	if err != nil {
 		return Checkpoint{}, err
 	}
-	c, err := signCheckpoint(k.Secret, number, size, root, k.Now())
+	secret, err := k.Secret.Of(ctx, number)
+	if err != nil {
+		return Checkpoint{}, err
+	}
+	c, err := signCheckpoint(secret, number, size, root, k.Now())
 	if err != nil {
 		return Checkpoint{}, err
 	}

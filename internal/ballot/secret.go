@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -18,6 +19,23 @@ import (
 // Secret is the secret of an installation: pseudonyms, personal codes and the key that signs checkpoints come from it, so that none
 // of them has to be stored.
 type Secret [32]byte
+
+// Secrets are those of an installation. A poll keeps the one under which it was filed.
+type Secrets interface {
+	Of(ctx context.Context, number string) (Secret, error)
+}
+
+// Of implements Secrets where there is only one.
+func (s Secret) Of(context.Context, string) (Secret, error) { return s, nil }
+
+// VerifierOf is the public key of a poll's checkpoints.
+func VerifierOf(ctx context.Context, all Secrets, number string) (string, error) {
+	s, err := all.Of(ctx, number)
+	if err != nil {
+		return "", err
+	}
+	return s.Verifier(Origin(number))
+}
 
 // Pseudonym stands for a voter in the public ledger of one poll. Without the secret nobody can tell whose it is, nor join two polls.
 func (s Secret) Pseudonym(number, voter string) string {

@@ -45,7 +45,10 @@ func (k Key) sealFiles(bidder string, files []File) ([]byte, error) {
 
 // Formers are the offers of a supplier that no longer stand, by the place of the round in the list.
 func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map[int][]Former, error) {
-	at, bidders := s.bidders(rounds, supplier)
+	at, bidders, err := s.bidders(ctx, rounds, supplier)
+	if err != nil {
+		return nil, err
+	}
 	list, err := s.Store.FormerOffers(ctx, bidders)
 	all := map[int][]Former{}
 	for _, f := range list {
@@ -56,7 +59,11 @@ func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map
 
 // Replaced are all offers of a round that no longer stood when it ended. Before its end it refuses.
 func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
-	round := s.Key.name(r, "")
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return nil, err
+	}
+	round := key.name(r, "")
 	if _, err := s.Store.EndRound(ctx, round, r.Until, s.Clock); err != nil {
 		return nil, err
 	}
@@ -69,8 +76,12 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	if err != nil {
 		return 0, err
 	}
+	key, err := s.Key.Of(ctx, "")
+	if err != nil {
+		return 0, err
+	}
 	for _, f := range due {
-		text, err := s.Key.open(Round{}, "files "+f.Bidder, f.Files)
+		text, err := key.open(Round{}, "files "+f.Bidder, f.Files)
 		if err != nil {
 			return n, err
 		}

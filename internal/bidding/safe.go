@@ -24,7 +24,7 @@ type Blobs interface {
 type Safe struct {
 	Store Store
 	Blobs Blobs // of the files; a safe without them hands out none
-	Key   Key
+	Key   Keys
 	Clock func(time.Time) time.Time // the time of cases, by that of the database
 	Keep  time.Duration             // see Keep
 }
@@ -34,14 +34,22 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
 	}
-	round, bidder := s.Key.name(r, ""), s.Key.name(r, o.Supplier.ID)
-	files, err := s.Key.sealFiles(bidder, o.Files)
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return Receipt{}, err
+	}
+	common, err := s.Key.Of(ctx, "")
+	if err != nil {
+		return Receipt{}, err
+	}
+	round, bidder := key.name(r, ""), key.name(r, o.Supplier.ID)
+	files, err := common.sealFiles(bidder, o.Files)
 	if err != nil {
 		return Receipt{}, err
 	}
 	kept, err := s.Store.PutOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: s.Keep}, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
-		return s.Key.sealOffer(r, bidder, o)
+		return key.sealOffer(r, bidder, o)
 	})
 	if err != nil && procedure.AsError(err) == nil {
 		return Receipt{}, err // it may be kept all the same
@@ -58,13 +66,20 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 
 // Drop takes the offer of a supplier back.
 func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
-	round, bidder := s.Key.name(r, ""), s.Key.name(r, supplier)
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return err
+	}
+	round, bidder := key.name(r, ""), key.name(r, supplier)
 	return s.Store.DropOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Keep: s.Keep}, s.Clock)
 }
 
 // Receipts are those of a supplier, by the place of the round in the list.
 func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (map[int]Receipt, error) {
-	at, bidders := s.bidders(rounds, supplier)
+	at, bidders, err := s.bidders(ctx, rounds, supplier)
+	if err != nil {
+		return nil, err
+	}
 	kept, err := s.Store.SealedOffers(ctx, bidders)
 	all := map[int]Receipt{}
 	for _, k := range kept {
@@ -75,14 +90,18 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 
 // Open opens the offers of a round, in the order in which they came. Before its end it refuses.
 func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
-	round := s.Key.name(r, "")
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return nil, err
+	}
+	round := key.name(r, "")
 	kept, err := s.Store.EndRound(ctx, round, r.Until, s.Clock)
 	if err != nil {
 		return nil, err
 	}
 	offers := make([]Offer, len(kept))
 	for i, k := range kept {
-		if offers[i], err = s.Key.openOffer(r, k.Bidder, k.Body); err != nil {
+		if offers[i], err = key.openOffer(r, k.Bidder, k.Body); err != nil {
 			return nil, err
 		}
 	}
@@ -91,7 +110,11 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 
 // PutFile seals a file of an offer and keeps it.
 func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string, content []byte) (File, error) {
-	sealed := s.Key.lock(r).Seal("file "+supplier, content)
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return File{}, err
+	}
+	sealed := key.lock(r).Seal("file "+supplier, content)
 	sum := sha256.Sum256(sealed)
 	f := File{Name: name, Type: kind, Size: len(content), Key: hex.EncodeToString(sum[:])}
 	if err := s.Blobs.Put(ctx, f.Key, sealed, "application/octet-stream"); err != nil {
@@ -111,15 +134,23 @@ func (s Safe) File(ctx context.Context, r Round, o Offer, f File) ([]byte, error
 	if err != nil {
 		return nil, fmt.Errorf("read a file of an offer: %w", err)
 	}
-	return s.Key.open(r, "file "+o.Supplier.ID, content)
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return nil, err
+	}
+	return key.open(r, "file "+o.Supplier.ID, content)
 }
 
 // bidders are the names that stand for a supplier in some rounds, and the places of these in the list.
-func (s Safe) bidders(rounds []Round, supplier string) (at map[string]int, bidders []string) {
+func (s Safe) bidders(ctx context.Context, rounds []Round, supplier string) (at map[string]int, bidders []string, _ error) {
 	at, bidders = map[string]int{}, make([]string, len(rounds))
 	for i, r := range rounds {
-		bidders[i] = s.Key.name(r, supplier)
+		key, err := s.Key.Of(ctx, r.Case)
+		if err != nil {
+			return nil, nil, err
+		}
+		bidders[i] = key.name(r, supplier)
 		at[bidders[i]] = i
 	}
-	return at, bidders
+	return at, bidders, nil
 }

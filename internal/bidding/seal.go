@@ -2,6 +2,7 @@ package bidding
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -13,6 +14,14 @@ import (
 
 // Key is what offers are sealed with: whoever reads the database, or a copy of it, learns neither what was offered nor by whom.
 type Key seal.Key
+
+// Keys are those of an installation. A purchase keeps the one under which it was filed; the empty number has one too.
+type Keys interface {
+	Of(ctx context.Context, number string) (Key, error)
+}
+
+// Of implements Keys where there is only one.
+func (k Key) Of(context.Context, string) (Key, error) { return k, nil }
 
 // NewKey derives the key from the secret of the installation.
 func NewKey(secret [32]byte) Key { return Key(seal.Key(secret).For("gongzhi offers 1")) }

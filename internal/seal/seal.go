@@ -33,7 +33,10 @@ func (k Key) Digest(text string) []byte {
 }
 
 // Lock seals and opens with one key, by AES-256-GCM. The nonces are random: one key is for no more than some thousand million contents.
-type Lock struct{ aead cipher.AEAD }
+type Lock struct {
+	aead   cipher.AEAD
+	others []cipher.AEAD // they only open: see Ring
+}
 
 // Lock is the one of the key.
 func (k Key) Lock() Lock {
@@ -45,7 +48,7 @@ func (k Key) Lock() Lock {
 	if err != nil {
 		panic(err) // only of another cipher
 	}
-	return Lock{aead}
+	return Lock{aead: aead}
 }
 
 // Seal binds a content to whose it is: moved to somebody else's row, it cannot be opened.
@@ -62,6 +65,9 @@ func (l Lock) Open(whose string, sealed []byte) ([]byte, bool) {
 		return nil, false
 	}
 	content, err := l.aead.Open(nil, sealed[:n], sealed[n:], []byte(whose))
+	for i := 0; err != nil && i < len(l.others); i++ {
+		content, err = l.others[i].Open(nil, sealed[:n], sealed[n:], []byte(whose))
+	}
 	return content, err == nil
 }
 

@@ -17,7 +17,7 @@ type Options struct {
 	Store  Store
 	Box    *ballot.Box    // takes the ballots that come in on the web
 	Keeper *ballot.Keeper // proves receipts
-	Secret ballot.Secret
+	Secret ballot.Secrets
 	// Periods are how long the people on rolls are kept; the zero value: for ever.
 	Periods personal.Periods
 	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address under
@@ -31,7 +31,7 @@ type Options struct {
 func (o Options) Missing() error {
 	var errs []error
 	for name, absent := range map[string]bool{
-		"Store": o.Store == nil, "Box": o.Box == nil, "Keeper": o.Keeper == nil, "Secret": o.Secret == ballot.Secret{},
+		"Store": o.Store == nil, "Box": o.Box == nil, "Keeper": o.Keeper == nil, "Secret": o.Secret == nil,
 	} {
 		if absent {
 			errs = append(errs, fmt.Errorf("server: option Polling.%s is missing", name))

@@ -54,7 +54,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	for i := range v.Gaps {
 		v.Gaps[i].By = "" // an official's name is nobody's business here
 	}
-	if v.Verifier, err = h.Secret.Verifier(ballot.Origin(number)); err != nil {
+	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
 		return v, err
 	}
 	if p.Result != nil {
@@ -101,6 +101,10 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	if !exportable(p) {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
 	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
 	select {
 	case h.exports <- struct{}{}:
 	default:
@@ -109,7 +113,7 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	return &rest.Stream{Body: func(hc huma.Context) {
 		defer func() { <-h.exports }()
 		out := &exportWriter{hc: hc, name: in.Number + ".ndjson"}
-		err := ballot.Export(ctx, out, h.Store, h.Secret, in.Number)
+		err := ballot.Export(ctx, out, h.Store, secret, in.Number)
 		switch {
 		case err != nil && !out.begun:
 			rest.Explain(ctx, h.Log, err).Write(humagin.Unwrap(hc).Writer)

@@ -77,8 +77,12 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if err != nil {
 		return ballot.Report{}, err
 	}
+	secret, err := h.Secret.Of(ctx, p.Number)
+	if err != nil {
+		return ballot.Report{}, err
+	}
 	return ballot.ReadRoll(name, content, ballot.Occasion{
-		Counting: p.Options.Counting, Answers: answers, Key: h.Secret.People(p.Number), Day: calendar.DateOf(h.now()), Before: before,
+		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.now()), Before: before,
 	}, ballot.DefaultLimits())
 }
 
@@ -95,7 +99,11 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	r := RollReport{Rows: file.Rows, Good: len(file.Lines), Bad: file.Bad[:min(len(file.Bad), maxReported)], BadRows: file.BadRows, Unused: file.Unused, Notes: file.Notes,
 		Questions: file.Questions[:min(len(file.Questions), maxReported)]}
 	if len(file.Lines) > 0 {
-		voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, h.Secret) // as the freezing of the roll will
+		secret, err := h.Secret.Of(ctx, in.Number)
+		if err != nil {
+			return nil, err
+		}
+		voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret) // as the freezing of the roll will
 		if err != nil {
 			return nil, err
 		}
@@ -133,7 +141,11 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	case len(file.Lines) == 0:
 		return nil, rest.Invalid("roll.empty", "文件里没有可用的行，没有导入。")
 	}
-	voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, h.Secret)
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret)
 	if err != nil {
 		return nil, err
 	}

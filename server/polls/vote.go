@@ -52,7 +52,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 		return nil, err
 	}
 	o.MayVote = mayVote(p, now, o.Ballots)
-	o.Verifier, err = h.Secret.Verifier(ballot.Origin(p.Number))
+	o.Verifier, err = ballot.VerifierOf(ctx, h.Secret, p.Number)
 	return rest.Answer(o), err
 }
 

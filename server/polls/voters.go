@@ -99,9 +99,13 @@ func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[L
 	if out.Poll, err = h.pollHead(ctx, m.poll); err != nil {
 		return nil, err
 	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
 	base := h.baseURL(ctx)
 	for _, v := range voters.Items {
-		code := h.Secret.Code(in.Number, v.No)
+		code := secret.Code(in.Number, v.No)
 		if ballot.CodeHash(code) != v.CodeHash {
 			return nil, fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", in.Number)
 		}

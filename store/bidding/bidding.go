@@ -61,7 +61,7 @@ func (r *supplierRow) reached() map[string]*string {
 }
 
 func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
-	people, err := safe.Roll(suppliers)
+	people, err := safe.Standing(suppliers)
 	if err != nil {
 		return bidding.Supplier{}, err
 	}
@@ -75,7 +75,7 @@ func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
 
 // seal seals whom one reaches there.
 func (r *supplierRow) seal(safe *rolls.Safe) error {
-	people, err := safe.Roll(suppliers)
+	people, err := safe.Standing(suppliers)
 	if err != nil {
 		return err
 	}

@@ -155,7 +155,7 @@ func groups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 
 // RollVoters implements electorate.Reader.
 func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Filter, after string, limit int) ([]electorate.Elector, error) {
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
@@ -214,7 +214,7 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 
 // Unlisted implements electorate.Reader.
 func (r *Reader) Unlisted(ctx context.Context, number string, names []string) ([]string, error) {
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,7 @@ import (
 
 // EraseNames leaves of each voter what is counted: group and traits.
 func (w *Writer) EraseNames(tx *gorm.DB, number string) error {
-	people, err := w.rolls.Roll(number)
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
 	}

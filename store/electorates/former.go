@@ -12,7 +12,7 @@ import (
 
 // SealFormer seals who is on the roll of an election from before there was a key for it.
 func (w *Writer) SealFormer(tx *gorm.DB, number string) error {
-	people, err := w.rolls.Roll(number)
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
 	}

@@ -116,7 +116,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 		if last.Turn > 0 && last.BackAt == 0 {
 			first := last.handout()
 			if first.Station != h.Station || first.By != h.By {
-				people, err := w.rolls.Roll(number)
+				people, err := w.rolls.Roll(tx, number)
 				if err != nil {
 					return err
 				}

@@ -30,7 +30,7 @@ func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorat
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read objections: %w", err)
 	}
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 		if row.Settled {
 			return settled()
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
@@ -79,7 +79,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		if err != nil {
 			return fmt.Errorf("read the objection: %w", err)
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}

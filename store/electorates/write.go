@@ -80,7 +80,7 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 		if err := tx.Model(&voterRow{}).Where("case_number = ? AND until = 0", number).Update("until", v.Version).Error; err != nil {
 			return fmt.Errorf("end the former version: %w", err)
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
@@ -153,7 +153,7 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 		if err := tx.Where("case_number = ? AND until = 0", number).Order("no").Find(&rows).Error; err != nil {
 			return fmt.Errorf("read the voters' roll: %w", err)
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}

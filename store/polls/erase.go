@@ -11,7 +11,7 @@ import (
 
 // ErasePhones takes the telephones out of every version of a roll.
 func (w *Writer) ErasePhones(tx *gorm.DB, number string) error {
-	people, err := w.rolls.Roll(number)
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (w *Writer) ErasePhones(tx *gorm.DB, number string) error {
 
 // EraseNames leaves of each voter what was published. Nothing that the ledger proves is touched: exports and receipts verify as before.
 func (w *Writer) EraseNames(tx *gorm.DB, number string) error {
-	people, err := w.rolls.Roll(number)
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return err
 	}

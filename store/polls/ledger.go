@@ -83,7 +83,7 @@ func (w *Writer) lockBallots(tx *gorm.DB, casts []ballot.Cast, clock func(time.T
 			row: row, at: row.since(now), voters: map[string]*voterRow{}, before: map[string]int{}, given: map[string]leafRow{},
 			agents: map[string]map[string]bool{}, listed: map[string]bool{}, sums: map[string]*sumRow{},
 		}
-		if p.people, err = w.rolls.Roll(row.Number); err != nil {
+		if p.people, err = w.rolls.Roll(tx, row.Number); err != nil {
 			return nil, err
 		}
 		if p.terms, err = row.terms(); err != nil {

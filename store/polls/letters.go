@@ -87,7 +87,7 @@ func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ball
 	if err != nil {
 		return nil, fmt.Errorf("read the papers of a voter's ballots: %w", err)
 	}
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}

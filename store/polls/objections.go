@@ -67,7 +67,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 		if o.ID == "" {
 			o.ID = strconv.FormatInt(n+1, 10)
 		}
-		body, err := w.sealObjection(number, o)
+		body, err := w.sealObjection(tx, number, o)
 		if err != nil {
 			return err
 		}
@@ -91,8 +91,8 @@ func sameObjection(old ballot.Objection, o *ballot.Objection) error {
 
 func objectionOf(id string) string { return "objection " + id }
 
-func (w *Writer) sealObjection(number string, o ballot.Objection) (string, error) {
-	people, err := w.rolls.Roll(number)
+func (w *Writer) sealObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return "", err
 	}
@@ -108,7 +108,7 @@ func (w *Writer) objection(tx *gorm.DB, number, id string) (ballot.Objection, bo
 	if err != nil {
 		return ballot.Objection{}, false, fmt.Errorf("read the objection: %w", err)
 	}
-	people, err := w.rolls.Roll(number)
+	people, err := w.rolls.Roll(tx, number)
 	if err != nil {
 		return ballot.Objection{}, false, err
 	}
@@ -140,7 +140,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		old.Upheld = o.Upheld
 		old.Answered = db.CleanPtr(o.Answered)
 		old.By = o.By
-		body, err := w.sealObjection(number, old)
+		body, err := w.sealObjection(tx, number, old)
 		if err != nil {
 			return err
 		}
@@ -163,7 +163,7 @@ func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot
 	if err := q.Order("n").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read objections: %w", err)
 	}
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}

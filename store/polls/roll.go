@@ -83,7 +83,7 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the roll: %w", err)
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
@@ -139,7 +139,7 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2
 		if err != nil {
 			return err
 		}
-		people, err := w.rolls.Roll(number)
+		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}

@@ -213,7 +213,7 @@ func (r *Reader) Sheets(
 	if err := q.Order("voter").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sheets: %w", err)
 	}
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}

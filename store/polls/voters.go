@@ -108,7 +108,7 @@ func pageOf(limit int) int {
 
 // Voters lists voters in the order of their numbers, after a number.
 func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) ([]ballot.Voter, error) {
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
@@ -151,12 +151,12 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	if err != nil {
 		return ballot.Voter{}, err
 	}
-	return r.opened(row)
+	return r.opened(ctx, row)
 }
 
 // opened is a voter of whom it is known which roll it is.
-func (r *Reader) opened(row knownVoter) (ballot.Voter, error) {
-	people, err := r.rolls.Roll(row.Row.Poll)
+func (r *Reader) opened(ctx context.Context, row knownVoter) (ballot.Voter, error) {
+	people, err := r.rolls.Roll(r.db.Read(ctx), row.Row.Poll)
 	if err != nil {
 		return ballot.Voter{}, err
 	}
@@ -185,7 +185,7 @@ func (r *Reader) VoterByCode(ctx context.Context, hash string) (string, ballot.V
 	if err != nil {
 		return "", ballot.Voter{}, err
 	}
-	v, err := r.opened(row)
+	v, err := r.opened(ctx, row)
 	return row.Row.Poll, v, err
 }
 
@@ -218,7 +218,7 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 	if err := q().Where("(place, code) > (?, ?)", place, after).Order("place, code").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the roll: %w", err)
 	}
-	people, err := r.rolls.Roll(number)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}

@@ -2,33 +2,17 @@
 package rolls
 
 import (
-	"errors"
 	"fmt"
 
 	"gongzhi/internal/seal"
 	"gongzhi/store/db"
 )
 
-// Safe seals rolls. It gets its secret after the database was opened, which says whether it is the right one; until then it refuses.
-type Safe struct{ secret *seal.Key }
-
-// Unlock gives the safe the secret of the installation.
-func (s *Safe) Unlock(secret seal.Key) { s.secret = &secret }
-
 // Roll seals what lies on one roll.
 type Roll struct {
 	number string
 	key    seal.Key
 	lock   seal.Lock
-}
-
-// Roll is the one of a case. Each has a key of its own: two cannot be joined.
-func (s *Safe) Roll(number string) (Roll, error) {
-	if s.secret == nil {
-		return Roll{}, errors.New("store: there is no key for the people on rolls")
-	}
-	key := s.secret.For("gongzhi roll 1 " + number)
-	return Roll{number, key, key.Lock()}, nil
 }
 
 // Seal seals a value for a row. Whose it is names the row within the roll.

@@ -126,6 +126,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Electorate/Handouts":     testHandouts,
 		"Electorate/Former":       testFormerRoll,
 		"SecretBallot":            testSecretBallot,
+		"Rolls/SecretChanges":     testSecretChanges,
 		"Rolls/Sealed":            testRollsSealed,
 		"Rolls/Erased":            testErasure,
 		"Rolls/Held":              testErasureWaits,

@@ -3,9 +3,12 @@ package system
 import (
 	crand "crypto/rand"
 	"encoding/json"
+	"fmt"
 	"log/slog"
 	"math/rand/v2"
 	"net/http"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -131,12 +134,18 @@ func (v *voting) all(ballots []given, clients int) {
 }
 
 // TestKilledWhilePeopleVote kills the program under load. Every receipt that was given is in the count, whoever got no answer tries
-// again with the same key, and nobody is counted twice.
+// again with the same key, and nobody is counted twice. Every start has a new secret, and the vote keeps the one under which it was filed.
 func TestKilledWhilePeopleVote(t *testing.T) {
 	t.Parallel()
 	r := random(t)
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo")
+	var secrets []string
+	start := func() *program {
+		secrets = slices.Insert(secrets, 0, fmt.Sprintf("%x", ballot.Secret{byte(len(secrets) + 1)}))
+		return up(t, []string{"GONGZHI_BALLOT_KEY=" + strings.Join(secrets, ",")}, dir, "--demo")
+	}
+	start().stop(t)
+	p := start()
 	number, codes, err := demo.OpenVote(t.Context(), p.url, t.Output())
 	require.NoError(t, err)
 	choices := []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}
@@ -172,10 +181,15 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 		if round < 3 {
 			require.NotEmpty(t, v.unknown, "the program did not die under load: the round proves nothing")
 			<-p.exited
-			p = up(t, nil, dir, "--demo")
+			p = start()
 		}
 	}
 	require.Len(t, receipts, len(codes))
+	var public struct{ Verifier string }
+	stranger(p.url).get(t, "/public/polls/"+number, &public)
+	second, err := ballot.Secret{2}.Verifier(ballot.Origin(number))
+	require.NoError(t, err)
+	require.Equal(t, second, public.Verifier)
 
 	var board struct {
 		Poll   ballot.Poll

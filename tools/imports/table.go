@@ -68,7 +68,7 @@ var Table = []Rule{
 	{Folder: "store/electorates", Ours: join(pure, []string{"internal/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
 	{Folder: "store/contracts", Ours: join(pure, []string{"internal/contracts", "store/db"}), Never: []string{temporal, gin}},
 	{Folder: "store/bidding", Ours: join(pure, []string{"internal/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/notify", "internal/ops", "internal/personal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/identity", "internal/table"}), Never: join(frameworks, effects)},

@@ -1,0 +1,69 @@
+package rolls
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/seal"
+)
+
+// Safe seals rolls. It gets its secrets after the database was opened, which says whether they are the right ones; until then it refuses.
+type Safe struct {
+	ring seal.Ring
+	ids  sync.Map // by the number of a case, the id of its secret, which never changes
+}
+
+const purpose = "gongzhi roll 1 "
+
+var errLocked = errors.New("store: there is no key for the people on rolls")
+
+// Unlock gives the safe the secrets of the installation.
+func (s *Safe) Unlock(ring seal.Ring) { s.ring = ring }
+
+// KeyID names the secret of a case that is filed now.
+func (s *Safe) KeyID() string {
+	if len(s.ring.Keys) == 0 {
+		return ""
+	}
+	return s.ring.ID(s.ring.Keys[0])
+}
+
+// Secret is the one under which a case was filed; for what is no case, the installation's first.
+func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
+	if len(s.ring.Keys) == 0 {
+		return seal.Key{}, errLocked
+	}
+	id, known := s.ids.Load(number)
+	if !known {
+		var filed []string
+		if err := tx.Raw("SELECT key_id FROM filings WHERE case_number = ?", number).Scan(&filed).Error; err != nil || len(filed) == 0 {
+			return s.ring.First, err
+		}
+		id = filed[0]
+		s.ids.Store(number, id)
+	}
+	for _, k := range s.ring.Keys {
+		if s.ring.ID(k) == id {
+			return k, nil
+		}
+	}
+	return seal.Key{}, fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, id)
+}
+
+// Roll is the one of a case. Each has a key of its own: two cannot be joined.
+func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
+	secret, err := s.Secret(tx, number)
+	key := secret.For(purpose + number)
+	return Roll{number, key, key.Lock()}, err
+}
+
+// Standing is a roll that belongs to no case: each row has the secret that was writing at its time.
+func (s *Safe) Standing(name string) (Roll, error) {
+	if len(s.ring.Keys) == 0 {
+		return Roll{}, errLocked
+	}
+	return Roll{name, s.ring.First.For(purpose + name), s.ring.Lock(purpose + name)}, nil
+}

@@ -117,3 +117,22 @@ func schemaOf(t *testing.T, url string) string {
 	slices.Sort(lines)
 	return fmt.Sprintln(strings.Join(lines, "\n"))
 }
+
+// TestTheSchemaOnlyGrows: the oldest programs that the database says it serves find every column, and can leave out every new one.
+func TestTheSchemaOnlyGrows(t *testing.T) {
+	t.Parallel()
+	old, now := pgtest.Schema(t), pgtest.Schema(t)
+	oldest, _, err := storetest.OpenURL(t, now).Setting(t.Context(), "schema.oldest")
+	require.NoError(t, err)
+	require.NoError(t, db.Migrate(t.Context(), old, through(t, fmt.Sprintf("%04s", oldest))))
+	column := regexp.MustCompile(`(?m)^(column (\w+)\.(\w+): \w+) (true|false) \S* ?(.*)$`)
+	before, after := schemaOf(t, old), schemaOf(t, now)
+	var breaks []string
+	for _, c := range column.FindAllStringSubmatch(before+after, -1) {
+		needed := strings.Contains(before, "column "+c[2]+".") && !strings.Contains(before, c[1]) && c[4] == "true" && c[5] == ""
+		if needed || !strings.Contains(after, c[1]) {
+			breaks = append(breaks, c[2]+"."+c[3])
+		}
+	}
+	require.ElementsMatch(t, []string{"poll_persons.search", "poll_lines.place"}, breaks, "on purpose: schema 11 does not seal rolls")
+}

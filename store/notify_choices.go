@@ -93,7 +93,7 @@ func editedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 		Kind, Subject, Text, ByUser, ByName string
 		At                                  int64
 	}
-	err := tx.Table("notify_templates").Select("notify_templates.*, coalesce(users.name, '') AS by_name").
+	err := tx.Table("notify_templates").Select(templateColumns + ", coalesce(users.name, '') AS by_name").
 		Joins("LEFT JOIN users ON users.id = notify_templates.by_user").Order("kind").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the templates: %w", err)
@@ -160,3 +160,5 @@ func (r *Reader) NotifyWords(ctx context.Context, k notify.Kind) (notify.Words, 
 	words, err := allWords(r.db.Read(ctx))
 	return words[k], err
 }
+
+const templateColumns = `notify_templates.kind, notify_templates.subject, notify_templates.text, notify_templates.by_user, notify_templates.at`

@@ -81,7 +81,7 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 			return db.NotFound(CodeDelegation, "委托不存在或已撤销")
 		}
 		var row delegationRow
-		if err := tx.Where("id = ?", id).Take(&row).Error; err != nil {
+		if err := tx.Select(delegationColumns).Where("id = ?", id).Take(&row).Error; err != nil {
 			return fmt.Errorf("read the delegation: %w", err)
 		}
 		return noteDelegation(tx, "收回委托", row)
@@ -102,7 +102,7 @@ func (r *Reader) Delegation(ctx context.Context, id string) (record.Delegation, 
 }
 
 func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
-	return r.db.Read(ctx).Select("delegations.*, a.name AS from_name, b.name AS to_name").
+	return r.db.Read(ctx).Select(delegationColumns + ", a.name AS from_name, b.name AS to_name").
 		Joins("JOIN users AS a ON a.id = delegations.from_user").
 		Joins("JOIN users AS b ON b.id = delegations.to_user").Order("begin_day DESC, delegations.id")
 }
@@ -131,3 +131,6 @@ func delegations(q *gorm.DB) ([]record.Delegation, error) {
 	}
 	return db.Convert(rows, delegationRow.delegation)
 }
+
+const delegationColumns = `delegations.id, delegations.from_user, delegations.to_user, delegations.kinds, delegations.begin_day,
+	delegations.end_day, delegations.revoked`

@@ -53,7 +53,7 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 		return nil, 0, fmt.Errorf("find people: %w", err)
 	}
 	var rows []postRow
-	err = posts().Select("posts.*, units.name AS unit_name, users.name AS user_name").Where("posts.user_id IN ?", ids).
+	err = posts().Select(postColumns+", units.name AS unit_name, users.name AS user_name").Where("posts.user_id IN ?", ids).
 		Order("posts.unit, posts.role, posts.id").Scan(&rows).Error
 	if err != nil {
 		return nil, 0, fmt.Errorf("read the posts of people: %w", err)

@@ -62,7 +62,7 @@ func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
 	}
 	day := calendar.DateOf(now).String()
 	var posts []postRow
-	if err := valid(tx, day).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
+	if err := valid(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
 	for _, p := range posts {
@@ -83,7 +83,7 @@ func apart(tx *gorm.DB, p postRow) error {
 		q = q.Where("from_day <= ?", p.ToDay)
 	}
 	var others []postRow
-	if err := q.Limit(1).Find(&others).Error; err != nil {
+	if err := q.Select(postColumns).Limit(1).Find(&others).Error; err != nil {
 		return fmt.Errorf("read the other posts: %w", err)
 	}
 	if len(others) == 0 {

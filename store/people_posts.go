@@ -38,7 +38,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		return err
 	}
 	var old postRow
-	if err := tx.Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
+	if err := tx.Select(postColumns).Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the post: %w", err)
 	}
 	if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
@@ -104,7 +104,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 		return err
 	}
 	var old postRow
-	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&old).Error
+	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Select(postColumns).Where("id = ?", id).Take(&old).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return db.NotFound(CodePost, "岗位不存在")
 	}
@@ -126,7 +126,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 }
 
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
-	return r.db.Read(ctx).Select("posts.*, units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
+	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
 		Order("posts.unit, posts.role, posts.id")
 }
 
@@ -159,3 +159,5 @@ func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
 func (r *Reader) PostsOf(ctx context.Context, user, day string) ([]record.Post, error) {
 	return r.posts(valid(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
 }
+
+const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.from_day, posts.to_day`

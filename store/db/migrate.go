@@ -75,7 +75,7 @@ func provider(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 	return p, nil
 }
 
-// checkSchema refuses a database whose schema is not exactly the one that the files make.
+// checkSchema refuses a database whose schema is not the one that the files make, or a later one that still serves it.
 func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error {
 	p, err := provider(d, db, files)
 	if err != nil {
@@ -91,10 +91,16 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 		return unmigrated()
 	case have < want:
 		return Conflict(CodeOlder, "数据库结构（第 %d 版）旧于本程序（第 %d 版），请先运行 gongzhi migrate", have, want)
-	case have > want:
+	case have > want && !serves(ctx, d, db, want):
 		return Conflict(CodeNewer, "数据库结构（第 %d 版）新于本程序（第 %d 版），请使用更新的程序", have, want)
 	}
 	return nil
+}
+
+// serves tells whether a later schema has all that an earlier one had. Only the programs of a cluster work side by side.
+func serves(ctx context.Context, d database, db *sql.DB, earlier int64) bool {
+	var oldest int64
+	return d.kind == postgresKind && db.QueryRowContext(ctx, "SELECT value FROM settings WHERE id = 'schema.oldest'").Scan(&oldest) == nil && oldest <= earlier
 }
 
 func unmigrated() error {

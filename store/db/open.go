@@ -192,8 +192,9 @@ func (d database) gorm(pool *sql.DB) (*gorm.DB, error) {
 	if d.kind == postgresKind {
 		dialect = postgres.New(postgres.Config{Conn: pool})
 	}
-	// Writes open their transactions themselves. Errors reach the caller, who logs them once.
-	db, err := gorm.Open(dialect, &gorm.Config{SkipDefaultTransaction: true, Logger: logger.Discard})
+	// Writes open their transactions themselves. Errors reach the caller, who logs them once. Columns are named: PostgreSQL fails a prepared
+	// «SELECT *» when the next release adds one.
+	db, err := gorm.Open(dialect, &gorm.Config{QueryFields: true, SkipDefaultTransaction: true, Logger: logger.Discard})
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}

@@ -19,7 +19,7 @@ type watchedRow struct {
 // OpenVotes implements ops.Votes.
 func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	var rows []watchedRow
-	err := r.db.Read(ctx).Table("polls").Select("polls.*, coalesce(units.name, '') AS unit_name").
+	err := r.db.Read(ctx).Table("polls").Select(pollColumns + ", coalesce(units.name, '') AS unit_name").
 		Joins("LEFT JOIN units ON units.code = polls.unit").Where("polls.state = 'open'").Order("polls.number").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read open votes: %w", err)
@@ -43,3 +43,8 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 		return v, err
 	})
 }
+
+const pollColumns = `polls.number, polls.district, polls.unit, polls.terms, polls.prepared, polls.state, polls.roll, polls.frozen,
+	polls.opens, polls.closes, polls.extended, polls.heads, polls.area, polls.voters, polls.leaves, polls.ballots,
+	polls.web, polls.paper, polls.door, polls.last_at, polls.result, polls.certified, polls.held, polls.gaps,
+	polls.anonymous`

@@ -53,7 +53,7 @@ type knownVoter struct {
 
 // known chooses voters with their persons.
 func known(q *gorm.DB) *gorm.DB {
-	return q.Table("poll_voters").Select("poll_voters.*, poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
+	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
 }
 
 func personOf(no string) string { return "person " + no }
@@ -226,3 +226,7 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 		return rolls.Open[ballot.Line](people, row.whose(), row.Body)
 	})
 }
+
+const voterColumns = `poll_voters.poll, poll_voters.no, poll_voters.pseudonym, poll_voters.masked, poll_voters.building, poll_voters.heads,
+	poll_voters.area, poll_voters.code_hash, poll_voters.choice, poll_voters.channel, poll_voters.n, poll_voters.leaf,
+	poll_voters.proxy, poll_voters.signed`

@@ -336,6 +336,10 @@ func testMigrateRefusals(t *testing.T, b Bundle) {
 	open("")
 	_, err := raw.ExecContext(ctx, "INSERT INTO gongzhi_schema (version_id, is_applied) VALUES (9999, true)")
 	require.NoError(t, err)
+	if b.Postgres() {
+		open("") // it has only grown
+		require.NoError(t, b.SaveSetting(ctx, "schema.oldest", "9998"))
+	}
 	open(db.CodeNewer)
 	_, err = raw.ExecContext(ctx, "DELETE FROM gongzhi_schema WHERE version_id > 0")
 	require.NoError(t, err)

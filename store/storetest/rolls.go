@@ -207,3 +207,16 @@ func testRollsSealed(t *testing.T, b Bundle) {
 	require.NoError(t, b.SealWith(ctx, [32]byte{9}))
 	require.ErrorContains(t, (&people{}).read(ctx, b), "another key")
 }
+
+// testSchemaGrows: statements that are prepared go on working when the next release adds columns.
+func testSchemaGrows(t *testing.T, b Bundle) {
+	saveRolls(t, b)
+	var before, after people
+	require.NoError(t, before.read(t.Context(), b))
+	for _, table := range append([]string{"polls"}, sealedTables...) {
+		_, err := b.Raw(t).ExecContext(t.Context(), "ALTER TABLE "+table+" ADD COLUMN later TEXT")
+		require.NoError(t, err)
+	}
+	require.NoError(t, after.read(t.Context(), b))
+	require.Equal(t, before, after)
+}

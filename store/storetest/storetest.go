@@ -127,6 +127,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Electorate/Former":       testFormerRoll,
 		"SecretBallot":            testSecretBallot,
 		"Rolls/SecretChanges":     testSecretChanges,
+		"Schema/Grows":            testSchemaGrows,
 		"Rolls/Sealed":            testRollsSealed,
 		"Rolls/Erased":            testErasure,
 		"Rolls/Held":              testErasureWaits,

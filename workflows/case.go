@@ -35,6 +35,7 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	if f.clock.Speed == 0 {
 		f.clock = procedure.RealClock()
 	}
+	f.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
 	c := Case{ctx: ctx, lane: &lane{name: "1"}, file: f}
 	f.move(c.lane)
 	f.signals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
@@ -112,6 +113,7 @@ func (c Case) Together(work ...func(Case)) {
 				c.move(c.lane)
 			}
 			c.rest(side)
+			c.index(ctx)
 		})
 	}
 	c.rest(c.lane)
@@ -279,6 +281,7 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	c.record(ctx) // the last line depends on no sender: nobody speaks to a closed case again
 	c.finished = true
 	c.rest(c.lane)
+	c.index(ctx)
 	c.tellFamily(ctx, early)
 	err := workflow.Await(ctx, func() bool { return workflow.AllHandlersFinished(ctx) })
 	return *c.outcome, err
@@ -308,6 +311,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		jumps := c.jumps
 		wake := func() bool { return enough() || c.over() || c.jumps != jumps }
 		c.rest(c.lane)
+		c.index(c.ctx)
 		if until == nil {
 			c.fail(workflow.Await(c.ctx, wake))
 		} else {

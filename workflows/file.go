@@ -60,6 +60,9 @@ type file struct {
 	seen    map[string]procedure.Receipt
 	sent    []string // ids of the commands carried out, in order
 
+	searched bool // it was started with search attributes
+	indexed  whereabouts
+
 	family
 
 	complaints []string // commands by which a community reported 加码, not yet examined

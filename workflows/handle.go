@@ -56,6 +56,7 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 	if len(c.pending) > batchSize {
 		h.record(ctx)
 	}
+	c.index(ctx)
 	r.Seq = c.seq
 	c.seen[cmd.ID] = r
 	c.sent = append(c.sent, cmd.ID)

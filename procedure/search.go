@@ -1,0 +1,9 @@
+package procedure
+
+// The search attributes by which Temporal's own console finds cases. The engine does not encrypt them: none names a person.
+const (
+	SearchUnit    = "GongzhiUnit"    // code of the unit that filed it; a case that was started with it keeps the others up to date
+	SearchHolders = "GongzhiHolders" // codes of the units that have open tasks
+	SearchStages  = "GongzhiStages"  // titles of their stages
+	SearchDue     = "GongzhiDue"     // the first of their last days: 2026-09-10
+)

@@ -125,6 +125,20 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 		$(PGSTART) -- $(GO_TEST) ./test/system -run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
 	done
 
+# The last release, whose programs the drill of an upgrade begins with.
+FORMER := 2805cae
+DRILL ?= .
+KILLS ?= 40
+
+.PHONY: drill
+drill: need-postgres web $(PGSTART) bin/former/$(FORMER) ## before a release: Upgrade, Proxies, Kills, and as root Disk; DRILL=Kills KILLS=1000 chooses
+	$(PGSTART) -- $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v ./test/system -run '^TestDrill($(DRILL))' -args -kills=$(KILLS)
+
+bin/former/$(FORMER):
+	set -e; from=$$(mktemp -d); trap 'rm -rf "$$from"' EXIT; git archive $(FORMER) | tar -x -C "$$from"; \
+	cd "$$from"; $(GO_BUILD) -o '$(CURDIR)/bin/former/' ./cmd/gongzhi-server ./cmd/gongzhi-worker
+	touch $@
+
 .PHONY: browser
 browser: need-chromium build ## the console in Chromium
 	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
@@ -175,7 +189,7 @@ lint-format:
 # The checks of go vet, staticcheck and our own. A process for each package: it ends before collecting garbage would pay.
 .PHONY: lint-vet
 lint-vet: $(TOOLS)
-	GOGC=400 go vet -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
+	GOGC=400 go vet -tags=nomsgpack,drill -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
 
 .PHONY: lint-workflows
 lint-workflows: $(TOOLS)

@@ -11,6 +11,8 @@ name: gongzhi
 services:
   postgres:
     image: postgres:16.10-bookworm
+    # Temporal alone holds some fifty of the default hundred.
+    command: [postgres, -c, max_connections=200]
     restart: unless-stopped
     environment:
       POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password
@@ -132,6 +134,8 @@ services:
         GONGZHI_BALLOT_KEY_FILE: /run/secrets/gongzhi_ballot_key
         GONGZHI_TEMPORAL_ADDRESS: temporal:7233
         GONGZHI_TEMPORAL_NAMESPACE: gongzhi
+        # yes: Temporal's console finds new cases by unit, stage and last day.
+        GONGZHI_TEMPORAL_SEARCH: ${GONGZHI_TEMPORAL_SEARCH:-}
         GONGZHI_BLOB_URL: file:///var/lib/gongzhi
         # How this place numbers the notices of an election, where it does so differently: result=17,leaders=17-1.
         GONGZHI_NOTICE_NUMBERS: ${GONGZHI_NOTICE_NUMBERS:-}
@@ -194,6 +198,24 @@ services:
       timeout: 5s
       retries: 12
       start_period: 30s
+
+  # Runs only when it is asked for: docs/handbook/backup.md.
+  backup:
+    profiles: [backup]
+    build:
+      <<: *build
+      target: backup
+    entrypoint: [/bin/sh, /deploy/backup.sh]
+    depends_on:
+      postgres: { condition: service_healthy }
+    environment:
+      GONGZHI_DATABASE_URL_FILE: /run/secrets/gongzhi_database_url
+      GONGZHI_BLOB_URL: file:///var/lib/gongzhi
+    secrets: [gongzhi_database_url, temporal_db_password]
+    volumes:
+      - blobs:/var/lib/gongzhi
+      - ./deploy/temporal:/deploy:ro
+    networks: [data]
 
 # Passwords have no defaults: without .env, Compose says which is missing and starts nothing.
 secrets:

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Housekeeping is what runs on a schedule of the engine; there is no loop of our own.
+// Housekeeping is what runs on a schedule of the engine.
 type Housekeeping struct {
 	Commands  Commands
 	Engine    Engine

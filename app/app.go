@@ -13,20 +13,13 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
-	"go.temporal.io/sdk/client"
-	"go.temporal.io/sdk/interceptor"
-	sdkworker "go.temporal.io/sdk/worker"
 
-	"gongzhi/activities"
 	"gongzhi/app/faults"
-	"gongzhi/internal/electorate"
 	"gongzhi/internal/engine"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/store"
 	"gongzhi/web"
-	"gongzhi/worker"
-	"gongzhi/workflows"
 )
 
 // SweepsNamespace is the namespace of the housekeeping beside that of the cases: how long histories are kept is said for a namespace.
@@ -126,6 +119,11 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	eng := engine.New(cases, s)
+	if cfg.TemporalSearch == "yes" {
+		if err := eng.Search(ctx, cfg.TemporalNamespace); err != nil {
+			return err
+		}
+	}
 	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
 	if p.Demo != nil {
 		if err := p.Demo.Seed(ctx, s); err != nil {
@@ -154,6 +152,11 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	m := repairer{machine, s, eng.Tell}
+	if p.Demo == nil { // its cases have a time of their own
+		if err := m.passOverLost(ctx); err != nil {
+			a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
+		}
+	}
 	hands := &workers{}
 	if p.Demo != nil {
 		a.faults = faults.New(plant{hands, cases})
@@ -182,58 +185,6 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	}
 	return nil
 }
-
-// clients are the connections to the two namespaces.
-type clients struct{ cases, sweeps client.Client }
-
-// work starts the workers.
-func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, hands *workers, eng *engine.Engine, v *votes, m repairer) error {
-	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
-		return err
-	}
-	acts := &activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}
-	chores := &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Terms: s, Contracts: s, Now: time.Now, Clock: v.clock.Mapping}
-	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m)}
-	batches, err := a.batches(s, v.clock, eng, m, c.sweeps)
-	if err != nil {
-		return err
-	}
-	family, err := a.family(cfg, s, v.clock, eng)
-	if err != nil {
-		return err
-	}
-	around := []interceptor.WorkerInterceptor{worker.Noting(s, time.Now, a.log)}
-	if a.faults != nil {
-		around = append(around, a.faults.Interceptor())
-	}
-	hands.make = func() ([]sdkworker.Worker, error) {
-		w := worker.Cases(c.cases, engine.TaskQueue,
-			sdkworker.Options{WorkerStopTimeout: stopLimit / 2, Interceptors: around, OnFatalError: a.fail, MaxConcurrentWorkflowTaskPollers: pollers},
-			acts, v.conductor(), a.counter(s, v.clock), &electorate.Conductor{Store: s}, family)
-		a.kinds.carry(w)
-		h := worker.Housekeeping(c.sweeps, chores, watch, sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail})
-		worker.Batches(h, batches)
-		return []sdkworker.Worker{w, h}, a.postman(h, cfg, s, v.clock)
-	}
-	if err := hands.Start(); err != nil {
-		return fmt.Errorf("workers: %w", err)
-	}
-	a.onClose("workers", func(context.Context) error { hands.Stop(); return nil })
-	if err := worker.Schedule(ctx, c.sweeps, workflows.MessagesWorkflow, tellEvery); err != nil {
-		return err
-	}
-	for _, name := range []string{worker.Chores, worker.Sweep} {
-		if err := worker.Schedule(ctx, c.sweeps, name, sweepEvery); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same
-// morning lie waiting to be asked for: what a worker has not taken within five seconds is replayed by another, for nothing, and what a
-// person does waits behind it. With enough the timers wait instead, each until its case can be worked on at once.
-const pollers = 32
 
 // serve starts the API and the console.
 func (a *App) serve(

@@ -2,11 +2,14 @@ package app
 
 import (
 	"bytes"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	commonpb "go.temporal.io/api/common/v1"
+	"go.temporal.io/sdk/converter"
 )
 
 func TestSealer(t *testing.T) {
@@ -38,4 +41,26 @@ func TestSealer(t *testing.T) {
 	through, err := a.Decode([]*commonpb.Payload{plain})
 	require.NoError(t, err)
 	require.Equal(t, plain.Data, through[0].Data, "what was never sealed passes")
+}
+
+// TestCodecServer asks with the SDK's own client, as Temporal's command line does.
+func TestCodecServer(t *testing.T) {
+	t.Parallel()
+	cfg := Config{PayloadKey: strings.Repeat("0a", 32), TemporalUIURL: "http://console.example:8233/ui"}
+	h, err := cfg.codecHandler()
+	require.NoError(t, err)
+	at := httptest.NewServer(h)
+	defer at.Close()
+	data, _, err := converters(cfg.PayloadKey)
+	require.NoError(t, err)
+	sealed, err := data.ToPayloads("摸底登记")
+	require.NoError(t, err)
+	for origin, may := range map[string]bool{"": true, "http://console.example:8233": true, "http://other.example": false} {
+		remote := converter.NewRemotePayloadCodec(converter.RemotePayloadCodecOptions{Endpoint: at.URL,
+			ModifyRequest: func(r *http.Request) error { r.Header.Set("Origin", origin); return nil }})
+		opened, err := remote.Decode(sealed.Payloads)
+		require.Equal(t, may, err == nil && string(opened[0].Data) == `"摸底登记"`, origin)
+		_, err = remote.Encode(sealed.Payloads)
+		require.Error(t, err)
+	}
 }

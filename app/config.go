@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,6 +22,8 @@ type Config struct {
 	TemporalAddress   string // GONGZHI_TEMPORAL_ADDRESS
 	TemporalNamespace string // GONGZHI_TEMPORAL_NAMESPACE
 	TemporalUIURL     string // GONGZHI_TEMPORAL_UI_URL: where operators' browsers reach Temporal's own console; empty: there is none
+	TemporalSearch    string // GONGZHI_TEMPORAL_SEARCH: "yes" gives new cases search attributes
+	WorkerVersions    string // GONGZHI_WORKER_VERSIONS: "yes": only the workers of one version get work
 	Listen            string // GONGZHI_LISTEN
 	MetricsListen     string // GONGZHI_METRICS_LISTEN: host:port of /metrics, /healthz, /readyz; empty: none
 	BlobURL           string // GONGZHI_BLOB_URL: file:///path or s3://bucket
@@ -35,6 +38,9 @@ type Config struct {
 
 	TemporalAccess TemporalAccess
 	OIDC           sso.Config // GONGZHI_OIDC_…; without an issuer there are only passwords
+
+	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup and restore only.
+	TemporalDatabaseURL, TemporalVisibilityURL string
 
 	RecordDays string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
 	PhoneDays  string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
@@ -71,6 +77,10 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_TEMPORAL_KEY", &c.TemporalAccess.Key, ""},
 		{"GONGZHI_TEMPORAL_API_KEY", &c.TemporalAccess.APIKey, ""},
 		{"GONGZHI_TEMPORAL_UI_URL", &c.TemporalUIURL, ""},
+		{"GONGZHI_TEMPORAL_SEARCH", &c.TemporalSearch, ""},
+		{"GONGZHI_TEMPORAL_DATABASE_URL", &c.TemporalDatabaseURL, ""},
+		{"GONGZHI_TEMPORAL_VISIBILITY_URL", &c.TemporalVisibilityURL, ""},
+		{"GONGZHI_WORKER_VERSIONS", &c.WorkerVersions, ""},
 		{"GONGZHI_LISTEN", &c.Listen, "127.0.0.1:8080"},
 		{"GONGZHI_METRICS_LISTEN", &c.MetricsListen, ""},
 		{"GONGZHI_BLOB_URL", &c.BlobURL, ""},
@@ -167,8 +177,10 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := c.identityProvider(); err != nil {
 		errs = append(errs, err)
 	}
-	if c.PlainHTTP != "" && c.PlainHTTP != "yes" {
-		errs = append(errs, errors.New("GONGZHI_PLAIN_HTTP 只能是 yes"))
+	for _, v := range c.variables() {
+		if slices.Contains([]*string{&c.PlainHTTP, &c.TemporalSearch, &c.WorkerVersions}, v.value) && *v.value != "" && *v.value != "yes" {
+			errs = append(errs, errors.New(v.name+" 只能是 yes"))
+		}
 	}
 	if c.PayloadKey != "" {
 		if _, err := newSealer(c.PayloadKey); err != nil {

@@ -19,6 +19,8 @@ type fallbackSweep struct {
 	run    func(ctx context.Context) error
 	runs   func(ctx context.Context) ([]ops.Run, error)
 	log    *slog.Logger
+	ping   func(ctx context.Context) error // of the engine; optional
+	down   bool                            // at the last one
 
 	ctx  context.Context // ends when the program closes
 	stop context.CancelFunc
@@ -61,10 +63,10 @@ func (l *fallbackSweep) start() {
 	})
 }
 
-// round looks if nobody else has looked for too long.
+// round looks if nobody else has looked for too long, and when the engine goes or comes back.
 func (l *fallbackSweep) round(w *watchman) {
 	at, err := l.lastLook()
-	if err != nil || !w.due(at, time.Now()) { // a database that does not answer is seen by readyz
+	if err != nil || !l.engineChanged() && !w.due(at, time.Now()) { // a database that does not answer is seen by readyz
 		return
 	}
 	l.log.WarnContext(l.ctx, "no worker has looked for what stands still: this server does")
@@ -74,6 +76,14 @@ func (l *fallbackSweep) round(w *watchman) {
 	if at, err = l.lastLook(); err == nil {
 		w.looked(at, time.Now())
 	}
+}
+
+func (l *fallbackSweep) engineChanged() bool {
+	ctx, cancel := context.WithTimeout(l.ctx, watchEvery/2)
+	defer cancel()
+	was := l.down
+	l.down = l.ping != nil && l.ping(ctx) != nil && l.ctx.Err() == nil
+	return l.down != was
 }
 
 // lastLook is when anybody has looked last, in case time.

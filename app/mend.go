@@ -1,9 +1,9 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"gongzhi/internal/engine"
@@ -33,7 +33,7 @@ func (m repairer) Reconcile(ctx context.Context, number string, by record.Hand) 
 	err := m.store.Refold(ctx, number)
 	var refusal *procedure.Error
 	if errors.As(err, &refusal) && refusal.Code == store.CodeCase {
-		return m.refile(ctx, number, refusal)
+		return m.unrecorded(ctx, number, by, refusal)
 	}
 	if err != nil {
 		return err
@@ -52,17 +52,41 @@ func (m repairer) Reconcile(ctx context.Context, number string, by record.Hand) 
 	return m.close(ctx, number, by)
 }
 
-// refile lets a case begin of which nothing is on record, because the engine ended it at once: the engine forgets it, and its application,
-// which is still kept, is sent again within a minute.
-func (m repairer) refile(ctx context.Context, number string, none error) error {
-	pending, err := m.store.PendingCommands(ctx, time.Now(), mostUnconfirmed)
+// unrecorded mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
+// the application is sent again. Otherwise the record is an older copy, and form and opinions are gone: the case is ended.
+func (m repairer) unrecorded(ctx context.Context, number string, by record.Hand, none error) error {
+	in, known, err := m.Inside(ctx, number)
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(pending, func(c record.Command) bool { return c.Case == number && c.Filing != nil }) {
+	waits, err := m.store.Awaited(ctx, number)
+	switch {
+	case err != nil:
+		return err
+	case waits:
+		return m.Forget(ctx, number)
+	case !known:
 		return none
 	}
-	return m.Forget(ctx, number)
+	if state, err := m.store.Standing(ctx, number); err != nil || state != "" { // it has begun meanwhile
+		return err
+	}
+	return errors.Join(m.store.PassOver(ctx, number), m.Terminate(ctx, in, by))
+}
+
+// passOverLost keeps an older copy of the record from giving numbers again that the engine knows.
+func (m repairer) passOverLost(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, namespaceLimit)
+	defer cancel()
+	last, err := m.store.LastStart(ctx)
+	if err != nil {
+		return err
+	}
+	numbers, err := m.BegunSince(ctx, last.Add(-time.Second))
+	for _, number := range numbers {
+		err = cmp.Or(err, m.store.PassOver(ctx, number))
+	}
+	return err
 }
 
 // close writes the end of a case that its workflow did not write: it is gone, so nobody else gives numbers to events any more.

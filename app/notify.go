@@ -7,15 +7,12 @@ import (
 	"strings"
 	"time"
 
-	sdkworker "go.temporal.io/sdk/worker"
-
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/ops"
 	"gongzhi/server"
 	"gongzhi/store"
-	"gongzhi/worker"
 )
 
 // tellEvery is how often what was recorded is told to people.
@@ -47,19 +44,18 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 	return senders, allowed, errors.Join(errs...)
 }
 
-// postman lets a worker of the sweeps tell people what was recorded.
-func (a *App) postman(w sdkworker.Worker, cfg Config, s *store.Store, k *clock) error {
+// postman tells people what was recorded.
+func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman, error) {
 	senders, _, err := cfg.senders()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if a.faults != nil {
 		a.faults.Senders(senders)
 	}
-	worker.Messages(w, &activities.Postman{
+	return &activities.Postman{
 		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"),
-	})
-	return nil
+	}, nil
 }
 
 // notifying is what the routes of messages stand on.

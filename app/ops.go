@@ -32,6 +32,7 @@ func (a *App) sweep(s *store.Store, k *clock, m repairer) *ops.Sweep {
 // fallbackSweep lets the server look itself where no worker does.
 func (a *App) fallbackSweep(s *store.Store, k *clock, m repairer, sweeps client.Client) *fallbackSweep {
 	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), a.sweep(s, k, m).Run, s.Runs, a.log)
+	l.ping = m.Ping
 	a.onClose("fallbackSweep", func(context.Context) error { l.close(); return nil })
 	l.start()
 	return l
@@ -45,9 +46,10 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 		return []record.Queue{q}, err
 	}
 	return []ops.Detector{
+		ops.Unreachable{Ping: m.Ping},
 		ops.Failing{Machine: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
-		ops.Differing{Machine: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r)},
+		ops.Differing{Machine: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited},
 		ops.Repeating{Faults: s, Machine: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
 		ops.UnmannedDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},

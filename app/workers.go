@@ -5,19 +5,24 @@ import (
 	"sync"
 
 	"go.temporal.io/sdk/client"
-	sdkworker "go.temporal.io/sdk/worker"
 
 	"gongzhi/app/faults"
 	"gongzhi/procedure"
 )
 
+// runner is a worker, or what runs as long as the workers do.
+type runner interface {
+	Start() error
+	Stop()
+}
+
 // workers are the workers of a program. A worker that was stopped cannot be started again, so that each time they are made anew; only a
 // demonstration stops them before its end.
 type workers struct {
-	make func() ([]sdkworker.Worker, error) // the last one is stopped first
+	make func() ([]runner, error) // the last one is stopped first
 
 	mu   sync.Mutex
-	team []sdkworker.Worker
+	team []runner
 }
 
 // Start implements faults.Plant.

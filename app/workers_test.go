@@ -5,12 +5,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	sdkworker "go.temporal.io/sdk/worker"
 )
 
 // hand is a worker that says what it does.
 type hand struct {
-	sdkworker.Worker
 	name  string
 	said  *[]string
 	fails error
@@ -25,9 +23,9 @@ func TestCrew(t *testing.T) {
 	var said []string
 	hired := 0
 	var fails error
-	c := &workers{make: func() ([]sdkworker.Worker, error) {
+	c := &workers{make: func() ([]runner, error) {
 		hired++
-		return []sdkworker.Worker{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}, nil
+		return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}, nil
 	}}
 	require.NoError(t, c.Start())
 	require.NoError(t, c.Start(), "they work already")

@@ -19,6 +19,13 @@ COPY --from=console /src/web/dist ./web/dist
 ARG VERSION
 RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/app.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
 
+# For backup and restore: pg_dump has to be of the database's own version.
+FROM postgres:16.10-bookworm AS backup
+RUN useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongzhi
+COPY --from=build /out/gongzhi-server /usr/local/bin/
+USER 10001
+ENTRYPOINT ["gongzhi-server"]
+
 FROM debian:bookworm-slim
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates \

@@ -56,6 +56,13 @@ func TestServices(t *testing.T) {
 
 	require.Empty(t, problems(load(t, composeFile, "compose.sso.yml")))
 
+	saving, err := project.WithProfiles([]string{"backup"})
+	require.NoError(t, err)
+	require.Empty(t, problems(saving))
+	dockerfile, err := os.ReadFile("Dockerfile")
+	require.NoError(t, err)
+	require.Contains(t, string(dockerfile), "FROM "+project.Services["postgres"].Image+" AS "+saving.Services["backup"].Build.Target)
+
 	watched := load(t, composeFile, observeFile)
 	require.Empty(t, problems(watched))
 	require.Contains(t, watched.Services["worker"].Networks, "watch", "or nobody can ask it")
@@ -112,7 +119,7 @@ func problems(project *types.Project) []string {
 			if port.HostIP != "127.0.0.1" {
 				complain(name, "port %s is published beyond loopback", port.Published)
 			}
-			if name != "server" && name != "temporal-ui" && name != "prometheus" {
+			if name != "server" && name != "temporal-ui" && name != "codec" && name != "prometheus" {
 				complain(name, "publishes port %s", port.Published)
 			}
 		}

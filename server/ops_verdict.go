@@ -128,7 +128,7 @@ func machineIncidents(c ops.Counts) []Condition {
 			continue
 		}
 		level := LevelDegraded
-		if k.Kind == ops.NoWorker {
+		if k.Kind == ops.NoWorker || k.Kind == ops.NoEngine {
 			level = LevelDown
 		}
 		all = append(all, Condition{level, fmt.Sprintf("%s：%d 件未解决", k.Title, k.Count)})

@@ -99,7 +99,7 @@ func (r entryRow) entry() (ops.Entry, error) {
 const kindSpan = 10_000_000_000_000_000
 
 func place(i ops.Incident) int64 {
-	return int64(slices.Index(ops.Kinds(), i.Kind))*kindSpan + db.Micros(i.Since)
+	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
 }
 
 func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow, error) {

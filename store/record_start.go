@@ -87,38 +87,6 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	return nil
 }
 
-func caseNumber(district, prefix string, year int, n int64) string {
-	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
-}
-
-// next counts without gaps: the counter's row stays locked until the transaction ends, and goes back with it.
-func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
-	var n int64
-	err := tx.Raw(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, 1)
-		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + 1 RETURNING n`,
-		district, prefix, year).Scan(&n).Error
-	if err != nil {
-		return 0, fmt.Errorf("count: %w", err)
-	}
-	return n, nil
-}
-
-// SetCounter makes n the last number given, for a district that numbered cases before. It never goes back.
-func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
-			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
-			district, prefix, year, n)
-		if result.Error != nil {
-			return fmt.Errorf("set the counter: %w", result.Error)
-		}
-		if result.RowsAffected == 0 {
-			return db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n)
-		}
-		return nil
-	})
-}
-
 func newFilingRow(c record.Command, title string, form []byte) (filingRow, error) {
 	files, err := db.Encode(append([]string{}, c.Files...))
 	return filingRow{

@@ -60,4 +60,18 @@ func TestSchedule(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, d.Schedule.State.Paused)
 	require.Equal(t, time.Second, d.Schedule.Spec.Intervals[0].Every, "what is there is left as it is")
+
+	require.NoError(t, Retime(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
+	var due atomic.Bool
+	p := &Prompter{Client: c, Name: Sweep, Former: time.Second, Rarely: 1000 * time.Hour, Every: 50 * time.Millisecond, Log: slog.New(slog.DiscardHandler),
+		Due: func(context.Context) (bool, error) { return due.Load(), nil }}
+	require.NoError(t, p.Start())
+	defer p.Stop()
+	require.Eventually(t, func() bool {
+		d, err := handle.Describe(t.Context())
+		return err == nil && d.Schedule.Spec.Intervals[0].Every == p.Rarely
+	}, time.Minute, 50*time.Millisecond)
+	before := l.count.Load()
+	due.Store(true)
+	require.Eventually(t, func() bool { return l.count.Load() > before+1 }, time.Minute, 10*time.Millisecond, "it runs when there is work")
 }

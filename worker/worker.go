@@ -2,14 +2,9 @@
 package worker
 
 import (
-	"context"
-	"errors"
 	"slices"
-	"time"
 
-	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/sdk/client"
-	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
@@ -48,20 +43,4 @@ func Housekeeping(c client.Client, chores *activities.Housekeeping, watch *activ
 	w.RegisterActivity(chores)
 	w.RegisterActivity(watch)
 	return w
-}
-
-// Schedule creates the schedule of a workflow where it does not exist, and runs it once now: what was left over when the program
-// last stopped does not wait for the next time.
-func Schedule(ctx context.Context, c client.Client, name string, every time.Duration) error {
-	_, err := c.ScheduleClient().Create(ctx, client.ScheduleOptions{
-		ID:            name,
-		Spec:          client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}},
-		Action:        &client.ScheduleWorkflowAction{ID: name, Workflow: name, TaskQueue: Sweeps, WorkflowExecutionTimeout: 10 * time.Minute},
-		Overlap:       enumspb.SCHEDULE_OVERLAP_POLICY_SKIP,
-		CatchupWindow: time.Minute,
-	})
-	if err != nil && !errors.Is(err, temporal.ErrScheduleAlreadyRunning) {
-		return err
-	}
-	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
 }

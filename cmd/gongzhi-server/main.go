@@ -32,5 +32,16 @@ func main() {
 			return a.Run(c.Context())
 		}}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
+	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	program.Main(root)
+}
+
+func codecCommand(cfg app.Config) *cobra.Command {
+	var listen string
+	c := &cobra.Command{Use: "codec", Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员", Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			return app.ServeCodec(c.Context(), c.OutOrStdout(), cfg, listen)
+		}}
+	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8234", "监听地址")
+	return c
 }

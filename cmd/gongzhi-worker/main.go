@@ -14,8 +14,22 @@ import (
 )
 
 func main() {
-	program.Main(&cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.Settings(),
-		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }})
+	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.Settings(),
+		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }}
+	root.AddCommand(&cobra.Command{Use: "take-over", Short: "把工作交回给本版本的办理程序；退回旧版本时用", Args: cobra.NoArgs, RunE: takeOver})
+	program.Main(root)
+}
+
+func takeOver(c *cobra.Command, _ []string) error {
+	cfg, err := app.Load(os.Getenv)
+	if err != nil {
+		return err
+	}
+	if err := app.TakeOver(c.Context(), cfg); err != nil {
+		return fmt.Errorf("没有交接：%w", err)
+	}
+	fmt.Fprintln(c.OutOrStdout(), "已交接：办件的下一步由版本和设置与本程序相同的办理程序处理")
+	return nil
 }
 
 func run(ctx context.Context) error {

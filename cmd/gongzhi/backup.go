@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app"
 	"gongzhi/cmd/internal/records"
 	"gongzhi/internal/embedded"
 	"gongzhi/store"
@@ -26,9 +27,6 @@ func backupCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := isDataFolder(os.DirFS(data), data); err != nil {
 				return err
-			}
-			if _, err := os.Lstat(args[0]); err == nil {
-				return fmt.Errorf("%s 已经存在，没有覆盖", args[0])
 			}
 			if err := embedded.Stopped(data, func() error { return pack(c.Context(), os.DirFS(data), args[0]) }); err != nil {
 				return err
@@ -93,27 +91,16 @@ func copyKept(ctx context.Context, from fs.FS, put func(name string, content io.
 	return nil
 }
 
-// pack writes a backup, which only its owner reads. It gets its name when it is whole.
 func pack(ctx context.Context, folder fs.FS, to string) error {
-	f, err := os.CreateTemp(filepath.Dir(to), ".unfinished-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	archive := zip.NewWriter(f)
-	err = copyKept(ctx, folder, func(name string, content io.Reader) error {
-		h := &zip.FileHeader{Name: name, Method: zip.Store} // not compressed: people wait meanwhile
-		h.SetMode(0o600)
-		w, err := archive.CreateHeader(h)
-		if err == nil {
-			_, err = io.Copy(w, content)
-		}
-		return err
+	return app.WriteBackup(to, func(create func(string) (io.Writer, error)) error {
+		return copyKept(ctx, folder, func(name string, content io.Reader) error {
+			w, err := create(name)
+			if err == nil {
+				_, err = io.Copy(w, content)
+			}
+			return err
+		})
 	})
-	if err := errors.Join(err, archive.Close(), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), to)
 }
 
 // unpack makes a data folder of a backup, in the schema of this program. It gets its name when it is whole.

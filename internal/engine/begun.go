@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
+	"time"
 
 	commonpb "go.temporal.io/api/common/v1"
 	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/api/serviceerror"
+	workflowpb "go.temporal.io/api/workflow/v1"
 	"go.temporal.io/api/workflowservice/v1"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -57,4 +61,23 @@ func (m *Machine) Forget(ctx context.Context, number string) error {
 		return fmt.Errorf("forget %s: %w", number, err)
 	}
 	return nil
+}
+
+// BegunSince are the numbers of the cases that began in the engine after a moment, whether or not they have ended.
+func (m *Machine) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
+	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) error {
+		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
+		return nil
+	})
+	return numbers, err
+}
+
+// Terminate ends a case in the engine alone. Its history stays.
+func (m *Machine) Terminate(ctx context.Context, in record.Inside, by record.Hand) error {
+	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
+		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: identity(by), Reason: by.Reason})
+	if errors.As(err, new(*serviceerror.NotFound)) { // it has ended
+		return nil
+	}
+	return err
 }

@@ -27,8 +27,9 @@ type Recorder interface {
 
 // Engine sends commands through a Temporal client, and records what comes of them.
 type Engine struct {
-	client client.Client
-	record Recorder
+	client   client.Client
+	record   Recorder
+	searched bool // see Search
 }
 
 // New makes an engine on a connected client.
@@ -39,6 +40,12 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 // that is not a *procedure.Error is unknown: repeat.
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	handle, err := e.deliver(ctx, c)
+	if errors.As(err, new(*serviceerror.NotFound)) { // the engine says the same of a case that has ended
+		if _, err := e.client.DescribeWorkflowExecution(ctx, procedure.WorkflowID(c.Case), ""); errors.As(err, new(*serviceerror.NotFound)) {
+			return procedure.Receipt{}, procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code,
+				"流程引擎里没有这件办件，可能恢复过较早的备份。请运行监控「校正」，然后重新发起。")
+		}
+	}
 	if err != nil {
 		return procedure.Receipt{}, translate(err)
 	}
@@ -63,7 +70,7 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 		return e.client.UpdateWorkflow(ctx, update)
 	}
 	start := e.client.NewWithStartWorkflowOperation(client.StartWorkflowOptions{
-		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case,
+		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case, TypedSearchAttributes: e.attributes(*c.Filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE,
 	}, string(c.Filing.Kind), *c.Filing)

@@ -94,6 +94,12 @@ func (m *Machine) Version(ctx context.Context) (string, error) {
 	return r.GetServerVersion(), nil
 }
 
+// Ping tells whether the engine answers.
+func (m *Machine) Ping(ctx context.Context) error {
+	_, err := m.Version(ctx)
+	return err
+}
+
 // Retention is for how long the engine keeps what has ended in the namespace.
 func (m *Machine) Retention(ctx context.Context) (time.Duration, error) {
 	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})

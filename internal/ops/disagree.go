@@ -31,8 +31,10 @@ type Differing struct {
 	}
 	// Unconfirmed are cases that were filed a while ago and are not known to have begun; nil: none.
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
-	Titles      Titles
-	Case        func(engine time.Time) time.Time
+	// Awaited tells whether the application of a case still waits for a worker; nil: none does.
+	Awaited func(ctx context.Context, number string) (bool, error)
+	Titles  Titles
+	Case    func(engine time.Time) time.Time
 }
 
 // Kind implements Detector.
@@ -163,6 +165,11 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	in, known, err := d.Machine.Inside(ctx, number)
 	if err != nil {
 		return Finding{}, agreed, err
+	}
+	if d.Awaited != nil { // before the record is asked: it may begin in between
+		if waits, err := d.Awaited(ctx, number); err != nil || waits {
+			return Finding{}, agreed, err
+		}
 	}
 	state, err := d.Record.Standing(ctx, number)
 	if err != nil {

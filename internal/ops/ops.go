@@ -16,6 +16,7 @@ type Kind string
 
 // The kinds, the most harmful first: this is the order of the list.
 const (
+	NoEngine    Kind = "no_engine"   // the engine does not answer
 	Code        Kind = "code"        // workflow code fails
 	NoWorker    Kind = "no_worker"   // nobody takes work from a queue
 	Disagree    Kind = "disagree"    // engine and record disagree
@@ -32,11 +33,11 @@ const (
 
 // Kinds lists all kinds in the order of the list.
 func Kinds() []Kind {
-	return []Kind{Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, Clock, Lost, Overdue, Silent, Circling, Undelivered}
+	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, Clock, Lost, Overdue, Silent, Circling, Undelivered}
 }
 
 var titles = map[Kind]string{
-	Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
+	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
 	Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
 }
 
@@ -45,7 +46,7 @@ func (k Kind) Title() string { return titles[k] }
 
 // OfMachine tells whether the machine itself is in trouble, and not people with their work.
 func (k Kind) OfMachine() bool {
-	return k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying
+	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying
 }
 
 // patience is how long trouble of a kind must last before it is an incident, and how long it must be gone before the incident is

@@ -38,15 +38,21 @@ func (s *Sweep) Run(ctx context.Context) error {
 	}
 	var failed []Finding
 	var errs []error
+	noEngine := false
 	for _, d := range s.Detectors {
+		if noEngine && d.Kind().OfMachine() {
+			errs = append(errs, s.Keeper.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, unchanged))
+			continue
+		}
 		began := s.Watch()
 		found, err := s.look(ctx, d, now)
+		noEngine = noEngine || d.Kind() == NoEngine && len(found) > 0
 		run := Run{Kind: d.Kind(), At: now, Took: s.Watch().Sub(began), Found: len(found)}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
 			failed = append(failed, failure(d.Kind(), err, now))
-			errs = append(errs, s.Keeper.Fold(ctx, d.Kind(), now, run, func([]Incident) []Change { return nil }))
+			errs = append(errs, s.Keeper.Fold(ctx, d.Kind(), now, run, unchanged))
 			continue
 		}
 		errs = append(errs, s.fold(ctx, run, found, now))
@@ -54,6 +60,8 @@ func (s *Sweep) Run(ctx context.Context) error {
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
 	return errors.Join(append(errs, s.fold(ctx, run, failed, now))...)
 }
+
+func unchanged([]Incident) []Change { return nil }
 
 func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Time) error {
 	err := s.Keeper.Fold(ctx, run.Kind, now.Add(-flap), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })

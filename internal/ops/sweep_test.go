@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -105,4 +107,19 @@ func TestKinds(t *testing.T) {
 	for _, k := range Kinds() {
 		require.NotEmpty(t, k.Title())
 	}
+}
+
+// Without the engine that is the one thing said of the machine, and people's work is looked at as ever.
+func TestSweep_NoEngine(t *testing.T) {
+	t.Parallel()
+	k, gone := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}, errors.New("refused")
+	s := Sweep{Keeper: k, Now: func(context.Context) (time.Time, error) { return nine, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler),
+		Detectors: []Detector{Unreachable{func(context.Context) error { return gone }}, looking{Disagree, func() ([]Finding, error) { return nil, gone }},
+			looking{Overdue, func() ([]Finding, error) { return []Finding{{Cause: "a"}}, nil }}}}
+	require.NoError(t, s.Run(t.Context()))
+	require.ElementsMatch(t, []Kind{NoEngine, Overdue}, slices.Collect(maps.Keys(k.known)))
+	gone = nil
+	require.NoError(t, s.Run(t.Context()))
+	require.Equal(t, Resolved, k.known[NoEngine][0].State)
+	require.Empty(t, k.runs[Disagree].Error)
 }

@@ -1,4 +1,3 @@
-// Package compose starts what docker-compose.yml starts, without Docker: the same code with the same configuration.
 package compose
 
 import (
@@ -23,12 +22,6 @@ import (
 	"go.temporal.io/server/common/config"
 	"go.temporal.io/server/common/dynamicconfig"
 	"go.temporal.io/server/common/log"
-	"go.temporal.io/server/common/metrics"
-	"go.temporal.io/server/common/persistence/sql"
-	"go.temporal.io/server/common/persistence/sql/sqlplugin"
-	_ "go.temporal.io/server/common/persistence/sql/sqlplugin/postgresql" // the plugin that the file names
-	"go.temporal.io/server/common/resolver"
-	"go.temporal.io/server/schema"
 	postgres "go.temporal.io/server/schema/postgresql/v12"
 	"go.temporal.io/server/temporal"
 
@@ -89,10 +82,10 @@ func place(t *testing.T) string {
 		t.Setenv("POSTGRES_USER", dsn.User.Username())
 		t.Setenv("POSTGRES_PWD", password)
 		t.Setenv(variable, strings.TrimPrefix(dsn.Path, "/"))
-		tables(t, &config.SQL{
+		require.NoError(t, Tables(&config.SQL{
 			PluginName: os.Getenv("DB"), ConnectAddr: dsn.Host, ConnectProtocol: "tcp", User: dsn.User.Username(), Password: password,
 			DatabaseName: os.Getenv(variable),
-		}, part.schema, part.version)
+		}, part.version, part.schema))
 	}
 	t.Setenv("BIND_ON_IP", "127.0.0.1")
 	t.Setenv("NUM_HISTORY_SHARDS", "1") // each is taken over with a write of its own: hundreds only cost time here
@@ -118,19 +111,6 @@ func listen(t *testing.T) net.Listener {
 	}
 	t.Fatal("no free port")
 	return nil
-}
-
-// tables makes Temporal's tables, as deploy/temporal/schema.sh does.
-func tables(t *testing.T, c *config.SQL, name, version string) {
-	t.Helper()
-	db, err := sql.NewSQLAdminDB(sqlplugin.DbKindUnknown, c, resolver.NewNoopResolver(), log.NewNoopLogger(), metrics.NoopMetricsHandler)
-	require.NoError(t, err)
-	defer func() { require.NoError(t, db.Close()) }()
-	text, err := fs.ReadFile(schema.Assets(), "postgresql/v12/"+name+"/schema.sql")
-	require.NoError(t, err)
-	require.NoError(t, db.Exec(string(text)))
-	require.NoError(t, db.CreateSchemaVersionTables())
-	require.NoError(t, db.UpdateSchemaVersion(c.DatabaseName, version, version))
 }
 
 // start does what the command of the image does, on the files that the container would see.

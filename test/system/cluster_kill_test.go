@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/ops"
 	"gongzhi/procedure/admission"
 	"gongzhi/test/pgtest"
 )
@@ -40,6 +41,11 @@ func TestClusterOutlivesWhatItStandsOn(t *testing.T) {
 	for name, cut := range map[string]func(){
 		"engine": func() {
 			eng.kill()
+			eventually(t, "the list names the engine, unasked", sweepLimit, func() bool {
+				var list struct{ Items []ops.Incident }
+				w.as(t, "ops.bai").get(t, "/incidents", &list)
+				return len(list.Items) > 0 && list.Items[0].Kind == ops.NoEngine
+			})
 			eng = engine()
 		},
 		"PostgreSQL": func() {

@@ -56,7 +56,7 @@ type program struct {
 // launch starts a program. It is killed at the test's end if it still runs; its output is kept when the test failed.
 func launch(t *testing.T, env []string, name string, args ...string) *program {
 	t.Helper()
-	p := &program{name: name, out: &output{}, exited: make(chan struct{})}
+	p := &program{name: filepath.Base(name), out: &output{}, exited: make(chan struct{})}
 	p.cmd = command(context.Background(), env, name, args...)
 	p.cmd.Stdout, p.cmd.Stderr = p.out, p.out
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // nothing outlives a test process that is killed
@@ -74,7 +74,10 @@ func launch(t *testing.T, env []string, name string, args ...string) *program {
 
 // command is a program with an environment without settings of the machine, and without its programs.
 func command(ctx context.Context, env []string, name string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, filepath.Join(binaries, name), args...)
+	if !filepath.IsAbs(name) {
+		name = filepath.Join(binaries, name)
+	}
+	cmd := exec.CommandContext(ctx, name, args...)
 	for _, e := range os.Environ() {
 		if !strings.HasPrefix(e, "GONGZHI_") && !strings.HasPrefix(e, "PATH=") {
 			cmd.Env = append(cmd.Env, e)

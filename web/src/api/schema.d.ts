@@ -3617,7 +3617,7 @@ export interface components {
             /** @description of this one incident only */
             id?: string;
             /** @enum {string} */
-            kind: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             /** @enum {string} */
             state?: "open" | "acknowledged" | "assigned";
             text?: string;
@@ -5684,7 +5684,7 @@ export interface components {
             how?: string;
             id: string;
             /** @enum {string} */
-            kind: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             kind_title: string;
             may: components["schemas"]["IncidentRights"];
             /** Format: date-time */
@@ -6406,7 +6406,7 @@ export interface components {
             /** Format: int64 */
             count: number;
             /** @enum {string} */
-            kind: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             title: string;
         };
         OpsStateSum: {
@@ -7426,7 +7426,7 @@ export interface components {
             /** Format: int64 */
             found: number;
             /** @enum {string} */
-            kind: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             /** Format: date-time */
             last_ok?: string;
             title: string;
@@ -8249,7 +8249,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description of incidents; empty: of cases */
-                kind?: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             };
             header?: never;
             path?: never;
@@ -11186,7 +11186,7 @@ export interface operations {
                 /** @description cursor of the previous page */
                 after?: string;
                 limit?: number;
-                kind?: "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
                 /** @description empty: what is not over */
                 state?: "open" | "acknowledged" | "assigned" | "resolved" | "all";
                 /** @description in the court of this unit, or of one below it */

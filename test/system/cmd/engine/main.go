@@ -1,6 +1,9 @@
 // Command engine is a Temporal of its own, as an installation has one: a process that can be killed apart from those that use it.
 //
 //	engine FOLDER 127.0.0.1:PORT NAMESPACE…
+//
+// With postgres://… in place of the folder it is the server of a cluster, and takes the settings of Temporal's image from the environment:
+// DYNAMIC_CONFIG_FILE_PATH, NUM_HISTORY_SHARDS.
 package main
 
 import (
@@ -8,6 +11,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 	"time"
 
@@ -24,6 +28,9 @@ func main() {
 }
 
 func run(ctx context.Context, dir, listen string, beside []string) error {
+	if strings.HasPrefix(dir, "postgres://") {
+		return onPostgres(ctx, dir, listen, append(beside, embedded.DefaultNamespace))
+	}
 	namespaces := map[string]time.Duration{}
 	for _, name := range beside {
 		namespaces[name] = 24 * time.Hour

@@ -1,0 +1,60 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"time"
+
+	"go.temporal.io/sdk/converter"
+)
+
+// codecHandler opens payloads for Temporal's console and command line. It seals none: whoever reaches it can read a history that he has, and
+// forge nothing. Of web pages only that console may ask.
+func (c Config) codecHandler() (http.Handler, error) {
+	s, err := newSealer(c.PayloadKey)
+	if err != nil {
+		return nil, err
+	}
+	console, err := url.Parse(c.TemporalUIURL)
+	if err != nil {
+		return nil, fmt.Errorf("GONGZHI_TEMPORAL_UI_URL：%w", err)
+	}
+	mux := http.NewServeMux()
+	mux.Handle("POST /decode", http.MaxBytesHandler(converter.NewPayloadCodecHTTPHandler(s), 64<<20))
+	mux.HandleFunc("OPTIONS /decode", func(http.ResponseWriter, *http.Request) {})
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if origin := r.Header.Get("Origin"); origin != "" {
+			if origin != console.Scheme+"://"+console.Host {
+				http.Error(w, "只回答 GONGZHI_TEMPORAL_UI_URL 的页面", http.StatusForbidden)
+				return
+			}
+			w.Header().Set("Access-Control-Allow-Origin", origin)
+			w.Header().Set("Access-Control-Allow-Headers", "Content-Type, X-Namespace")
+		}
+		mux.ServeHTTP(w, r)
+	}), nil
+}
+
+// ServeCodec runs the codec server until the context ends.
+func ServeCodec(ctx context.Context, out io.Writer, cfg Config, address string) error {
+	h, err := cfg.codecHandler()
+	if err != nil {
+		return err
+	}
+	l, err := net.Listen("tcp", address)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "解码服务：http://%s\n", l.Addr())
+	s := &http.Server{Handler: h, ReadTimeout: time.Minute}
+	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
+	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+		return err
+	}
+	return nil
+}

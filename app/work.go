@@ -1,0 +1,145 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/interceptor"
+	sdkworker "go.temporal.io/sdk/worker"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/engine"
+	"gongzhi/store"
+	"gongzhi/worker"
+	"gongzhi/workflows"
+)
+
+// clients are the connections to the two namespaces.
+type clients struct{ cases, sweeps client.Client }
+
+// work starts the workers.
+func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, hands *workers, eng *engine.Engine, v *votes, m repairer) error {
+	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
+		return err
+	}
+	acts := &activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}
+	chores := &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Terms: s, Contracts: s, Now: time.Now, Clock: v.clock.Mapping}
+	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m)}
+	batches, err := a.batches(s, v.clock, eng, m, c.sweeps)
+	if err != nil {
+		return err
+	}
+	family, err := a.family(cfg, s, v.clock, eng)
+	if err != nil {
+		return err
+	}
+	around := []interceptor.WorkerInterceptor{worker.Noting(s, time.Now, a.log)}
+	if a.faults != nil {
+		around = append(around, a.faults.Interceptor())
+	}
+	postman, err := a.postman(cfg, s, v.clock)
+	if err != nil {
+		return err
+	}
+	messagesDue := func(ctx context.Context) (bool, error) {
+		f, err := postman.FanOutMessages(ctx)
+		return f.More || f.Due, err
+	}
+	hands.make = func() ([]runner, error) {
+		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.workerVersion())}
+		h := worker.Housekeeping(c.sweeps, chores, watch, o)
+		worker.Batches(h, batches)
+		worker.Messages(h, postman)
+		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, pollers
+		w := worker.Cases(c.cases, engine.TaskQueue, o, acts, v.conductor(), a.counter(s, v.clock), &electorate.Conductor{Store: s}, family)
+		a.kinds.carry(w)
+		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) runner {
+			return &worker.Prompter{Client: c.sweeps, Name: name, Former: former, Rarely: rarely, Every: tellEvery, Due: due, Log: a.log}
+		}
+		return []runner{w, h, prompter(workflows.MessagesWorkflow, tellEvery, messagesDue), prompter(worker.Chores, sweepEvery, choresDue(s, v.clock))}, nil
+	}
+	if err := hands.Start(); err != nil {
+		return fmt.Errorf("workers: %w", err)
+	}
+	a.onClose("workers", func(context.Context) error { hands.Stop(); return nil })
+	if err := a.arrive(ctx, cfg, c); err != nil {
+		return err
+	}
+	for name, every := range map[string]time.Duration{workflows.MessagesWorkflow: rarely, worker.Chores: rarely, worker.Sweep: sweepEvery} {
+		if err := worker.Schedule(ctx, c.sweeps, name, every); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same
+// morning lie waiting to be asked for: what a worker has not taken within five seconds is replayed by another, for nothing, and what a
+// person does waits behind it. With enough the timers wait instead, each until its case can be worked on at once.
+const pollers = 32
+
+// rarely is the interval of schedules that are prompted when they have something to do.
+const rarely = 10 * time.Minute
+
+// choresDue tells when housekeeping cannot wait: for a command that nobody has confirmed, a batch, or the reminders of a new day.
+func choresDue(s *store.Store, k *clock) func(context.Context) (bool, error) {
+	day := calendar.DateOf(k.Now())
+	return func(ctx context.Context) (bool, error) {
+		before := day
+		day = calendar.DateOf(k.Now())
+		n, oldest, err := s.CommandBacklog(ctx)
+		if err != nil || day != before || n > 0 && time.Since(oldest) > tellEvery {
+			return true, err
+		}
+		batches, err := s.RunningBatches(ctx)
+		return len(batches) > 0, err
+	}
+}
+
+// workerVersion is empty where workers carry none.
+func (c Config) workerVersion() string {
+	if c.WorkerVersions == "" {
+		return ""
+	}
+	return Version()
+}
+
+// arrive has the work of both namespaces move to a new version.
+func (a *App) arrive(ctx context.Context, cfg Config, c clients) error {
+	if cfg.workerVersion() == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*namespaceLimit)
+	defer cancel()
+	for namespace, c := range map[string]client.Client{cfg.TemporalNamespace: c.cases, SweepsNamespace(cfg.TemporalNamespace): c.sweeps} {
+		current, err := worker.Arrive(ctx, c, namespace, Version())
+		if err != nil {
+			return fmt.Errorf("GONGZHI_WORKER_VERSIONS：%w", err)
+		}
+		if !current {
+			a.log.WarnContext(ctx, "another version has the work; gongzhi-worker take-over gives it to this one", "version", Version())
+		}
+	}
+	return nil
+}
+
+// TakeOver gives all work to the workers that are this program with these settings.
+func TakeOver(ctx context.Context, cfg Config) error {
+	a := &App{log: slog.Default()}
+	for _, namespace := range []string{cfg.TemporalNamespace, SweepsNamespace(cfg.TemporalNamespace)} {
+		c, err := a.dial(cfg, namespace)
+		if err == nil {
+			err = worker.TakeOver(ctx, c, cfg.workerVersion())
+		}
+		if err != nil {
+			return errors.Join(err, a.Close())
+		}
+	}
+	return a.Close()
+}

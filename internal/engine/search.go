@@ -1,0 +1,53 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	enumspb "go.temporal.io/api/enums/v1"
+	"go.temporal.io/api/operatorservice/v1"
+	"go.temporal.io/api/serviceerror"
+	"go.temporal.io/api/workflowservice/v1"
+	"go.temporal.io/sdk/temporal"
+
+	"gongzhi/procedure"
+)
+
+// Search gives the cases that are started from now on search attributes. Those that the namespace lacks are made; where its operator has
+// made them, no right to do so is needed.
+func (e *Engine) Search(ctx context.Context, namespace string) error {
+	ctx, cancel := context.WithTimeout(ctx, 90*time.Second) // its servers hear of new ones within a minute
+	defer cancel()
+	const word, words = enumspb.INDEXED_VALUE_TYPE_KEYWORD, enumspb.INDEXED_VALUE_TYPE_KEYWORD_LIST
+	missing := map[string]enumspb.IndexedValueType{procedure.SearchUnit: word, procedure.SearchDue: word, procedure.SearchHolders: words, procedure.SearchStages: words}
+	known := func(name string, _ enumspb.IndexedValueType) bool {
+		_, err := e.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Query: name + " = '-'"})
+		return err == nil
+	}
+	maps.DeleteFunc(missing, known)
+	if len(missing) > 0 {
+		_, err := e.client.OperatorService().AddSearchAttributes(ctx, &operatorservice.AddSearchAttributesRequest{Namespace: namespace, SearchAttributes: missing})
+		if err != nil && !errors.As(err, new(*serviceerror.AlreadyExists)) {
+			return fmt.Errorf("建不了检索属性 %v，请 Temporal 的管理员用 temporal operator search-attribute create 建立：%w", missing, err)
+		}
+	}
+	for again := time.Tick(200 * time.Millisecond); len(missing) > 0; maps.DeleteFunc(missing, known) {
+		select {
+		case <-again:
+		case <-ctx.Done():
+			return fmt.Errorf("检索属性 %v 还不能用：%w", missing, ctx.Err())
+		}
+	}
+	e.searched = true
+	return nil
+}
+
+func (e *Engine) attributes(f procedure.Filing) temporal.SearchAttributes {
+	if !e.searched {
+		return temporal.SearchAttributes{}
+	}
+	return temporal.NewSearchAttributes(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit).ValueSet(f.Initiator.Unit))
+}

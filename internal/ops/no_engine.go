@@ -1,0 +1,31 @@
+package ops
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Unreachable finds that the engine does not answer. It looks first: the other detectors of the machine would only wait for it, and fail.
+type Unreachable struct {
+	Ping func(ctx context.Context) error
+}
+
+// answersWithin is long enough for an engine that is only busy.
+const answersWithin = 8 * time.Second
+
+// Kind implements Detector.
+func (Unreachable) Kind() Kind { return NoEngine }
+
+// Detect implements Detector.
+func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
+	asking, cancel := context.WithTimeout(ctx, answersWithin)
+	defer cancel()
+	err := u.Ping(asking)
+	if err == nil || ctx.Err() != nil {
+		return nil, err
+	}
+	return []Finding{{Cause: "engine", Court: technicians, Facts: map[string]string{"error": err.Error()},
+		Sentence: words("流程引擎不通。办件停在原处，新的操作存着，引擎恢复以后自动接着办。", procedure.ToneRed)}}, nil
+}

@@ -1,0 +1,132 @@
+// Package dump copies the PostgreSQL databases of a cluster as they were at one moment, while it works, and brings them back. pg_dump and
+// pg_restore do the copying.
+package dump
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"os"
+	"os/exec"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+)
+
+// Moment holds a snapshot of each of some databases until it is closed.
+type Moment struct {
+	snapshots map[string]string // by address
+	conns     []*pgx.Conn
+}
+
+// Take takes snapshots, in their order, while the engine's database holds still; it is empty where there is none. Temporal changes a workflow
+// only under a shared lock on the row of its shard (txExecuteShardLocked), so the snapshots are what a crash in that moment would have left.
+func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
+	m.snapshots = map[string]string{}
+	for _, address := range all {
+		conn, err := pgx.Connect(ctx, address)
+		if err != nil {
+			return err
+		}
+		m.conns = append(m.conns, conn)
+		if _, err := conn.Exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0"); err != nil {
+			return err
+		}
+	}
+	if engine != "" {
+		conn, err := pgx.Connect(ctx, engine)
+		if err != nil {
+			return err
+		}
+		defer conn.Close(ctx)
+		_, err = conn.Exec(ctx, `BEGIN; SET LOCAL lock_timeout = '3s'; SET LOCAL idle_in_transaction_session_timeout = '3s';
+			LOCK TABLE shards IN EXCLUSIVE MODE`)
+		if err != nil {
+			return fmt.Errorf("没能让流程引擎的数据库停一瞬：%w", err)
+		}
+		return errors.Join(m.export(ctx, all), conn.Ping(ctx)) // the lock has held until now
+	}
+	return m.export(ctx, all)
+}
+
+func (m *Moment) export(ctx context.Context, all []string) error {
+	for i, address := range all {
+		var id string
+		if err := m.conns[i].QueryRow(ctx, "SELECT pg_export_snapshot()").Scan(&id); err != nil {
+			return err
+		}
+		m.snapshots[address] = id
+	}
+	return nil
+}
+
+// Close gives the snapshots up.
+func (m *Moment) Close() {
+	for _, conn := range m.conns {
+		_ = conn.Close(context.Background()) // it has only read
+	}
+}
+
+// Write dumps one of the databases. Which servers Temporal had stays out: a copy would join them.
+func (m *Moment) Write(ctx context.Context, address string, w io.Writer) error {
+	return run(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
+}
+
+// Empty refuses a database that has tables.
+func Empty(ctx context.Context, address string) error {
+	conn, err := pgx.Connect(ctx, address)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	var n int
+	if err := conn.QueryRow(ctx, "SELECT count(*) FROM pg_stat_user_tables").Scan(&n); err != nil || n == 0 {
+		return err
+	}
+	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
+}
+
+// Read fills a database from a dump, wholly or not at all. It all belongs to whoever connects.
+func Read(ctx context.Context, address string, r io.Reader) error {
+	if err := run(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
+		return err
+	}
+	conn, err := pgx.Connect(ctx, address)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	// Temporal keeps the version of its schema under the name of the database, and does not start without it.
+	_, err = conn.Exec(ctx, `DO $$ BEGIN IF to_regclass('schema_version') IS NOT NULL THEN
+		UPDATE schema_version SET db_name = current_database(); END IF; END $$; ANALYZE`)
+	return err
+}
+
+// run keeps the password out of the list of processes, and leaves out of the address what only our driver understands.
+func run(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
+	config, err := pgx.ParseConfig(address)
+	u, wrong := url.Parse(address)
+	if err != nil || wrong != nil || u.Scheme == "" {
+		return errors.New("数据库的地址应写作 postgres://…")
+	}
+	q := url.Values{}
+	for name, values := range u.Query() {
+		if _, setting := config.RuntimeParams[name]; !setting && name != "password" && name != "default_query_exec_mode" && !strings.HasSuffix(name, "_capacity") {
+			q[name] = values
+		}
+	}
+	u.User, u.RawQuery = url.User(config.User), q.Encode()
+	var said bytes.Buffer
+	cmd := exec.CommandContext(ctx, program, append(args, "--no-password", "--dbname="+u.String())...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.Env = in, out, &said, append(os.Environ(), "PGPASSWORD="+config.Password)
+	switch err := cmd.Run(); {
+	case errors.Is(err, exec.ErrNotFound):
+		return fmt.Errorf("找不到 %s，请安装与数据库同一版本的 postgresql-client", program)
+	case err != nil:
+		return fmt.Errorf("%s：%w：%s", program, err, &said)
+	}
+	return nil
+}

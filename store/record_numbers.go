@@ -1,0 +1,70 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"regexp"
+	"strconv"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+func caseNumber(district, prefix string, year int, n int64) string {
+	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
+}
+
+// next counts without gaps: the counter's row stays locked until the transaction ends, and goes back with it.
+func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
+	var n int64
+	err := tx.Raw(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, 1)
+		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + 1 RETURNING n`,
+		district, prefix, year).Scan(&n).Error
+	if err != nil {
+		return 0, fmt.Errorf("count: %w", err)
+	}
+	return n, nil
+}
+
+// SetCounter makes n the last number given, for a district that numbered cases before. It never goes back.
+func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
+			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
+			district, prefix, year, n)
+		if result.Error != nil {
+			return fmt.Errorf("set the counter: %w", result.Error)
+		}
+		if result.RowsAffected == 0 {
+			return db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n)
+		}
+		return nil
+	})
+}
+
+var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
+
+// PassOver makes sure that a number is not given again: a record that was restored alone has forgotten it.
+func (s *Store) PassOver(ctx context.Context, number string) error {
+	part := numberParts.FindStringSubmatch(number)
+	if part == nil {
+		return nil // none that would be given
+	}
+	year, _ := strconv.Atoi(part[3])
+	n, _ := strconv.ParseInt(part[4], 10, 64)
+	if err := s.SetCounter(ctx, part[1], part[2], year, n); procedure.AsError(err) == nil {
+		return err
+	}
+	return nil // the counter is further
+}
+
+// LastStart is when the newest case on record began; 1970 without one.
+func (r *Reader) LastStart(ctx context.Context) (time.Time, error) {
+	var last sql.NullInt64
+	err := r.db.Read(ctx).Raw("SELECT max(started_at) FROM cases").Row().Scan(&last)
+	return time.UnixMicro(last.Int64), err
+}

@@ -1,0 +1,40 @@
+// Package compose starts what docker-compose.yml starts, without Docker: the same code with the same configuration.
+package compose
+
+import (
+	"io/fs"
+
+	"go.temporal.io/server/common/config"
+	"go.temporal.io/server/common/log"
+	"go.temporal.io/server/common/metrics"
+	"go.temporal.io/server/common/persistence/sql"
+	"go.temporal.io/server/common/persistence/sql/sqlplugin"
+	_ "go.temporal.io/server/common/persistence/sql/sqlplugin/postgresql" // the plugin that the file names
+	"go.temporal.io/server/common/resolver"
+	"go.temporal.io/server/schema"
+)
+
+// Tables makes Temporal's tables in an empty database, as deploy/temporal/schema.sh does. Its parts are "temporal" and "visibility".
+func Tables(c *config.SQL, version string, parts ...string) error {
+	db, err := sql.NewSQLAdminDB(sqlplugin.DbKindUnknown, c, resolver.NewNoopResolver(), log.NewNoopLogger(), metrics.NoopMetricsHandler)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	if has, err := db.ListTables(c.DatabaseName); err != nil || len(has) > 0 {
+		return err
+	}
+	for _, name := range parts {
+		text, err := fs.ReadFile(schema.Assets(), "postgresql/v12/"+name+"/schema.sql")
+		if err == nil {
+			err = db.Exec(string(text))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := db.CreateSchemaVersionTables(); err != nil {
+		return err
+	}
+	return db.UpdateSchemaVersion(c.DatabaseName, version, version)
+}

@@ -1,0 +1,145 @@
+package system
+
+import (
+	"cmp"
+	crand "crypto/rand"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.temporal.io/api/workflowservice/v1"
+	"go.temporal.io/sdk/client"
+
+	"gongzhi/app"
+	"gongzhi/internal/embedded"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/test/pgtest"
+)
+
+// temporalOn starts Temporal as a cluster has it, on PostgreSQL.
+func temporalOn(t *testing.T, dsn, listen string) *program {
+	t.Helper()
+	return launch(t, []string{"DYNAMIC_CONFIG_FILE_PATH=../../deploy/temporal/dynamicconfig.yaml"}, "engine", dsn, listen,
+		app.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+}
+
+// with is the cluster with other settings, and with another database if one is given.
+func (c cluster) with(dsn string, env ...string) *cluster {
+	c.dsn = cmp.Or(dsn, c.dsn)
+	c.env = slices.Concat(c.env, env, []string{"GONGZHI_DATABASE_URL=" + c.dsn})
+	return &c
+}
+
+// busy lets a crowd work until it is stopped.
+func busy(t *testing.T, w *town) (k *crowd, stop func()) {
+	var over atomic.Bool
+	var working sync.WaitGroup
+	k = &crowd{town: w, over: over.Load, strike: func() {}, form: soon}
+	seed := random(t).Uint64()
+	working.Go(func() { k.work(seed) })
+	stop = func() { over.Store(true); working.Wait() }
+	t.Cleanup(stop)
+	return k, stop
+}
+
+// more waits until so many further writes are acknowledged, and gives all so far.
+func (c *crowd) more(t *testing.T, n int) (written []acknowledged) {
+	t.Helper()
+	count := func() int { c.mu.Lock(); defer c.mu.Unlock(); written = c.written; return len(written) }
+	n += count()
+	eventually(t, "the crowd works on", sweepLimit, func() bool { return count() >= n })
+	return written
+}
+
+// fileAtLength files an application with a cluster that has just started, and may only promise it at first.
+func (w *town) fileAtLength(t *testing.T, title string) string {
+	t.Helper()
+	var r result
+	q := request{method: "POST", path: "/cases", body: filing(admission.Kind, soon(title)), key: crand.Text()}
+	eventually(t, "it is filed", sweepLimit, func() bool {
+		got := w.as(t, "tjj.sun").do(t, q)
+		require.Less(t, got.status, 300, "%s", got)
+		got.read(t, &r)
+		return got.status == http.StatusCreated
+	})
+	return r.Number
+}
+
+// TestClusterIsRestored: a backup that is taken while people work goes on in another place. One of the record alone, put under an engine that
+// is further, gives no number twice, and what it has lost can be cleared.
+func TestClusterIsRestored(t *testing.T) {
+	t.Parallel()
+	tools, err := pgtest.FindBinaries()
+	require.NoError(t, err)
+	place := func(c *cluster, dsn string) (at *cluster, engineDSN, listen string) {
+		engineDSN, listen = pgtest.Schema(t), freeAddress(t)
+		return c.with(dsn, "PATH="+tools+":"+os.Getenv("PATH"), "GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN, "GONGZHI_TEMPORAL_ADDRESS="+listen, "GONGZHI_BLOB_URL=file://"+t.TempDir()), engineDSN, listen
+	}
+	refuses := func(c *cluster, why string, args ...string) {
+		out, err := command(t.Context(), c.env, "gongzhi-server", args...).CombinedOutput()
+		require.Error(t, err)
+		require.Contains(t, string(out), why)
+	}
+	c, engineDSN, listen := place(clusterOn(t, pgtest.Schema(t), "").with("", "GONGZHI_TEMPORAL_SEARCH=yes"), "")
+	programs := []*program{temporalOn(t, engineDSN, listen), c.worker(t), c.server(t)}
+	w := newTown(programs[2].url, c.password)
+	direct, err := client.Dial(client.Options{HostPort: listen, Namespace: embedded.DefaultNamespace})
+	require.NoError(t, err)
+	defer direct.Close()
+	finds := func(n int64, query string) {
+		eventually(t, query, settleLimit, func() bool {
+			r, err := direct.CountWorkflow(t.Context(), &workflowservice.CountWorkflowExecutionsRequest{Query: query})
+			return err == nil && r.Count == n
+		})
+	}
+	first := w.fileAtLength(t, leftAlone)
+	finds(1, "GongzhiUnit = 'XW-TJJ' AND GongzhiStages = '形式审查' AND GongzhiDue = '"+w.task(t, first, "formal-review", "office.qian").Day+"'")
+	w.answer(t, "office.qian", first, "formal-review", procedure.Accept, "", w.attach(t, "office.qian"))
+	finds(1, "GongzhiHolders = '0202'")
+	finds(0, "GongzhiStages = '形式审查'")
+
+	whole, alone := filepath.Join(t.TempDir(), "whole.zip"), filepath.Join(t.TempDir(), "alone.zip")
+	c.command(t, "", "backup", alone, "--record-only")
+	k, stop := busy(t, w)
+	written := k.more(t, 10)
+	c.command(t, "", "backup", whole)
+	stop()
+	require.Empty(t, k.failures)
+	refuses(c, "不覆盖任何东西", "restore", whole)
+	given := column(t, c.open(t), "SELECT number FROM cases ORDER BY number")
+	finds(1, "WorkflowId = '"+procedure.WorkflowID(given[len(given)-1])+"'")
+	programs[1].stop(t)
+	programs[2].stop(t)
+
+	older := c.with(pgtest.Schema(t), "GONGZHI_TEMPORAL_DATABASE_URL=")
+	require.Contains(t, older.command(t, "", "restore", alone), "备份里没有 temporal.dump")
+	older.worker(t)
+	behind := newTown(older.server(t).url, c.password)
+	require.NotContains(t, given, behind.fileAtLength(t, "恢复以后的"))
+
+	there, engineDSN, listen := place(c, pgtest.Schema(t))
+	content, err := os.ReadFile(whole)
+	require.NoError(t, err)
+	content[1000] ^= 1
+	require.NoError(t, os.WriteFile(alone, content, 0o600))
+	refuses(there, "已经损坏", "restore", alone)
+	require.Contains(t, there.command(t, "", "restore", whole), "1 个附件\n记录完整")
+	temporalOn(t, engineDSN, listen)
+	there.worker(t)
+	db := there.open(t)
+	goOn(t, w.moved(there.server(t).url))
+	eventually(t, "what was under way is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
+	require.Empty(t, lost(t, db, written))
+
+	eventually(t, "a lost case is on the list", sweepLimit, func() bool { return len(behind.stuck(t, ops.Disagree)) > 0 })
+	orphan := behind.stuck(t, ops.Disagree)[0]
+	behind.remedy(t, orphan, map[string]any{"remedy": "reconcile"})
+	finds(1, "ExecutionStatus = 'Terminated' AND WorkflowId = '"+procedure.WorkflowID(orphan.Cause)+"'")
+}

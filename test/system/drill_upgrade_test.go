@@ -1,0 +1,129 @@
+//go:build drill
+
+package system
+
+import (
+	"bytes"
+	"flag"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/stretchr/testify/require"
+	"go.temporal.io/sdk/client"
+
+	"gongzhi/internal/embedded"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/test/pgtest"
+)
+
+var formerPrograms = flag.String("former", "../../bin/former", "the folder of the last release's programs")
+
+// balancer gives requests to some servers in turn. When one does not answer it says what a program says whose database is away.
+func balancer(t *testing.T) (base string, to func(...*program)) {
+	var servers atomic.Pointer[[]*program]
+	var n atomic.Int64
+	front := httptest.NewServer(&httputil.ReverseProxy{
+		Transport: &http.Transport{MaxIdleConnsPerHost: 64},
+		Rewrite: func(r *httputil.ProxyRequest) {
+			all := *servers.Load()
+			u, _ := url.Parse(all[int(n.Add(1))%len(all)].url)
+			r.SetURL(u)
+		},
+		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) {
+			http.Error(w, `{"detail":"没有应答"}`, http.StatusServiceUnavailable)
+		}})
+	t.Cleanup(front.Close)
+	return front.URL, func(all ...*program) { servers.Store(&all) }
+}
+
+// TestDrillUpgrade exchanges the programs of the last release for today's as the handbook says, while people work. No request fails.
+func TestDrillUpgrade(t *testing.T) {
+	former, err := filepath.Abs(*formerPrograms)
+	require.NoError(t, err)
+	listen := freeAddress(t)
+	temporalOn(t, pgtest.Schema(t), listen)
+	seeded := clusterOn(t, pgtest.Schema(t), listen)
+	c := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	old := c.with(c.dsn + "&default_query_exec_mode=exec")
+	require.Zero(t, launch(t, old.env, former+"/gongzhi-server", "migrate").ends(t))
+	copyPeople(t, seeded, c)
+	oldWorker, oldServer := launch(t, old.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动"), launch(t, old.env, former+"/gongzhi-server").ready(t, "共治接口")
+	base, to := balancer(t)
+	to(oldServer)
+	w := newTown(base, c.password)
+	idle := w.file(t, "tjj.sun", admission.Kind, soon(leftAlone))
+	k, stop := busy(t, w)
+	var newServer *program
+	for _, step := range []func(){
+		func() {},
+		func() { c.command(t, "", "migrate") },
+		func() { c.worker(t) },
+		func() { newServer = c.server(t); to(oldServer, newServer) },
+		func() { to(newServer) },
+		func() { oldServer.stop(t); oldWorker.stop(t) },
+		func() { c.command(t, "", "rebuild") },
+	} {
+		step()
+		k.more(t, 60)
+	}
+	stop()
+	require.Empty(t, k.failures)
+	require.Empty(t, k.unknown)
+	t.Logf("%d acknowledged, %d of them as promises", len(k.written), len(slices.DeleteFunc(slices.Clone(k.written), func(a acknowledged) bool { return a.status != 202 })))
+	db := c.open(t)
+	eventually(t, "every command is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
+	require.Empty(t, lost(t, db, k.written))
+	goOn(t, w)
+	require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
+	for _, kind := range []ops.Kind{ops.Code, ops.NoWorker, ops.Disagree, ops.Sweeping} {
+		require.Empty(t, w.stuck(t, kind))
+	}
+
+	direct, err := client.Dial(client.Options{HostPort: listen, Namespace: embedded.DefaultNamespace})
+	require.NoError(t, err)
+	defer direct.Close()
+	version := func(number string) string {
+		d, err := direct.DescribeWorkflowExecution(t.Context(), procedure.WorkflowID(number), "")
+		require.NoError(t, err)
+		return d.GetWorkflowExecutionInfo().GetVersioningInfo().GetDeploymentVersion().GetBuildId()
+	}
+	require.Empty(t, version(idle))
+	w.answer(t, "office.qian", idle, "formal-review", procedure.Accept, "")
+	require.NotEmpty(t, version(idle), "a case moves over with its next step")
+
+	// The way back, and a worker that is started again takes nothing by itself.
+	plain := c.with("", "GONGZHI_WORKER_VERSIONS=")
+	plain.worker(t)
+	require.Zero(t, launch(t, plain.env, "gongzhi-worker", "take-over").ends(t))
+	require.Contains(t, c.worker(t).out.String(), "another version has the work")
+	eventually(t, "workers without a version have the work", sweepLimit, func() bool { return version(w.file(t, "tjj.sun", admission.Kind, soon("退回"))) == "" })
+}
+
+// copyPeople settles units, people and lists in a database of an earlier schema, as far as it has columns for them.
+func copyPeople(t *testing.T, from, to *cluster) {
+	source, err := pgx.Connect(t.Context(), from.dsn)
+	require.NoError(t, err)
+	defer source.Close(t.Context())
+	target, err := pgx.Connect(t.Context(), to.dsn)
+	require.NoError(t, err)
+	defer target.Close(t.Context())
+	for _, table := range []string{"units", "users", "posts", "list_versions", "list_items", "list_allocations"} {
+		columns := column(t, to.open(t), "SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)
+		statement := "COPY " + table + " (" + strings.Join(columns, ",") + ")"
+		var rows bytes.Buffer
+		_, err := source.PgConn().CopyTo(t.Context(), &rows, statement+" TO STDOUT")
+		require.NoError(t, err)
+		_, err = target.PgConn().CopyFrom(t.Context(), &rows, statement+" FROM STDIN")
+		require.NoError(t, err)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/url"
 	"slices"
 	"time"
@@ -26,6 +27,9 @@ type ArchivePaper struct {
 	At   time.Time `json:"at"`
 	Link string    `json:"link"`
 	File bool      `json:"file" doc:"the link is a download"`
+
+	content func(context.Context) ([]byte, error) // of a file or a notice
+	by      procedure.Actor                       // whom What names
 }
 
 // caseFile collects papers under the titles of their parts.
@@ -80,7 +84,8 @@ func (s *Server) ownPapers(ctx context.Context, m matter, list *caseFile) error 
 	}
 	notices, err := s.Reader.CaseNotices(ctx, m.kase.Number)
 	for _, n := range notices {
-		list.add("公告", ArchivePaper{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID)})
+		list.add("公告", ArchivePaper{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
+			content: func(context.Context) ([]byte, error) { return []byte(n.Title + "\n\n" + n.Text + "\n"), nil }})
 	}
 	return err
 }
@@ -112,7 +117,15 @@ func (s *Server) papersOf(ctx context.Context, m matter, list *caseFile, part fu
 		stage, _ := m.kind.Stage(p.Stage)
 		text, _ := e.Text()
 		for _, f := range files {
-			list.add(part(stage), ArchivePaper{Name: f.Name, What: text, At: e.At, Link: "/api/v1/attachments/" + url.PathEscape(f.ID), File: true})
+			list.add(part(stage), ArchivePaper{Name: f.Name, What: text, At: e.At, Link: "/api/v1/attachments/" + url.PathEscape(f.ID), File: true, by: e.Actor,
+				content: func(ctx context.Context) ([]byte, error) {
+					r, err := s.Blobs.Open(ctx, f.SHA256)
+					if err != nil {
+						return nil, err
+					}
+					defer r.Close()
+					return io.ReadAll(r)
+				}})
 		}
 	}
 	return nil
@@ -134,7 +147,13 @@ func (s *Server) offerPapers(ctx context.Context, m matter, list *caseFile) erro
 			list.add("响应文件", ArchivePaper{Name: o.Supplier + "的报价和说明", What: "核对码 " + o.Print, At: o.At, Link: casePage(m.kase.Number, "")})
 			for j, f := range o.Files {
 				link := fmt.Sprintf("/api/v1/cases/%s/offers/%d/files/%d?round=%d", url.PathEscape(m.kase.Number), i+1, j+1, at.Round)
-				list.add("响应文件", ArchivePaper{Name: f.Name, What: o.Supplier + "递交", At: o.At, Link: link, File: true})
+				which := &offerFileInput{Offer: i + 1, File: j + 1}
+				which.Number, which.Round = m.kase.Number, at.Round
+				list.add("响应文件", ArchivePaper{Name: f.Name, What: o.Supplier + "递交", At: o.At, Link: link, File: true,
+					content: func(ctx context.Context) ([]byte, error) {
+						_, content, err := s.openOfferFile(ctx, which)
+						return content, err
+					}})
 			}
 		}
 	}

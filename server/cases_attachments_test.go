@@ -23,10 +23,10 @@ import (
 
 func office(t *testing.T, main string) []byte {
 	t.Helper()
-	return archive(t, "[Content_Types].xml", "_rels/.rels", main)
+	return zipped(t, "[Content_Types].xml", "_rels/.rels", main)
 }
 
-func archive(t *testing.T, parts ...string) []byte {
+func zipped(t *testing.T, parts ...string) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
@@ -69,11 +69,11 @@ func TestUpload(t *testing.T) {
 		{"数据.txt", []byte(`{"街道":["一","二"]}`), "数据.txt", ""},
 		{"配置.txt", []byte(`<?xml version="1.0"?><a>1</a>`), "配置.txt", ""},
 		{"脚本.txt", []byte("#!/bin/sh\necho 1\n"), "脚本.txt", ""},
-		{"公文.ofd", archive(t, "OFD.xml", "Doc_0/Document.xml"), "公文.ofd", ""},
-		{"凭证.OFD", archive(t, "Doc_0/Document.xml", "OFD.xml"), "凭证.OFD", ""},
+		{"公文.ofd", zipped(t, "OFD.xml", "Doc_0/Document.xml"), "公文.ofd", ""},
+		{"凭证.OFD", zipped(t, "Doc_0/Document.xml", "OFD.xml"), "凭证.OFD", ""},
 		{"照片.heic", []byte("\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic"), "照片.heic", ""},
 		{"照片.webp", []byte("RIFF\x24\x00\x00\x00WEBPVP8 \x18\x00\x00\x00"), "照片.webp", ""},
-		{"新.wps", archive(t, "docProps/app.xml", "word/document.xml"), "新.wps", ""},
+		{"新.wps", zipped(t, "docProps/app.xml", "word/document.xml"), "新.wps", ""},
 		{`C:\用户\李\说明.txt`, []byte("说明"), "说明.txt", ""},
 		{"../../etc/说明.txt", []byte("说明"), "说明.txt", ""},
 		{"画.svg", []byte(`<svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`), "", "file.type"},
@@ -85,10 +85,10 @@ func TestUpload(t *testing.T) {
 		{"带声明的页.txt", []byte(`<?xml version="1.0"?><html xmlns="http://www.w3.org/1999/xhtml"><script>1</script></html>`), "", "file.mismatch"},
 		{"画.txt", []byte(`<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`), "", "file.mismatch"},
 		{"程序.txt", append([]byte("MZ"), make([]byte, 300)...), "", "file.mismatch"},
-		{"压缩.ofd", archive(t, "any/thing.bin"), "", "file.mismatch"},
+		{"压缩.ofd", zipped(t, "any/thing.bin"), "", "file.mismatch"},
 		{"页.ofd", []byte(`<html><script>1</script></html>`), "", "file.mismatch"},
-		{"压缩.wps", archive(t, "any/thing.bin"), "", "file.mismatch"},
-		{"压缩.et", archive(t, "any/thing.bin"), "", "file.mismatch"},
+		{"压缩.wps", zipped(t, "any/thing.bin"), "", "file.mismatch"},
+		{"压缩.et", zipped(t, "any/thing.bin"), "", "file.mismatch"},
 		{"画.png", []byte(`<svg xmlns="http://www.w3.org/2000/svg"/>`), "", "file.mismatch"},
 		{"预算.docx", office(t, "xl/workbook.xml"), "", "file.mismatch"},
 		{"压缩.docx", office(t, "any/thing.bin"), "", "file.mismatch"},

@@ -40,10 +40,13 @@ func TestPrivateFields(t *testing.T) {
 			all += r.Body.String()
 		}
 		require.Contains(t, all, "路灯不亮")
+		exported := w.as(by).do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
 		if reads {
 			require.Contains(t, all, phone, by)
+			refusedWith(t, exported, 409, "archive.broken") // these hashes are made up
 			continue
 		}
+		refusedWith(t, exported, 403, "archive.hidden")
 		require.NotContains(t, all, phone, by)
 		require.NotContains(t, all, "联系电话", "the page of %s has no empty line", by)
 		require.NotContains(t, all, hash, "who knows the rest could try all numbers there are")

@@ -170,22 +170,7 @@ type offerFileInput struct {
 }
 
 func (s *Server) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {
-	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
-	opened, err := s.openedOffers(ctx, in.Number, in.Round)
-	if err != nil {
-		return nil, err
-	}
-	if opened.state == "sealed" && in.Offer > len(opened.offers) {
-		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // it says why, and since when one may
-			return nil, err
-		}
-	}
-	if opened.state == "none" || in.Offer > len(opened.offers) || in.File > len(opened.offers[in.Offer-1].Files) {
-		return nil, missing
-	}
-	o := opened.offers[in.Offer-1]
-	f := o.Files[in.File-1]
-	content, err := s.Bidding.File(ctx, o.round, o.Offer, f)
+	f, content, err := s.openOfferFile(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -199,4 +184,24 @@ func (s *Server) offerFile(ctx context.Context, in *offerFileInput) (*rest.Strea
 			s.Logger.InfoContext(ctx, "download broke off", "error", err)
 		}
 	}}, nil
+}
+
+func (s *Server) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
+	opened, err := s.openedOffers(ctx, in.Number, in.Round)
+	if err != nil {
+		return f, nil, err
+	}
+	if opened.state == "sealed" && in.Offer > len(opened.offers) {
+		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // it says why, and since when one may
+			return f, nil, err
+		}
+	}
+	if opened.state == "none" || in.Offer > len(opened.offers) || in.File > len(opened.offers[in.Offer-1].Files) {
+		return f, nil, missing
+	}
+	o := opened.offers[in.Offer-1]
+	f = o.Files[in.File-1]
+	content, err := s.Bidding.File(ctx, o.round, o.Offer, f)
+	return f, content, err
 }

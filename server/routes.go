@@ -104,6 +104,8 @@ func (s *Server) routes() []route {
 		{get, "/cases/{number}/offers", "caseOffers", visible, "供应商递交的响应文件", rest.Bind(s.caseOffers), 0},
 		{get, "/cases/{number}/offers/{offer}/files/{file}", "offerFile", opens, "下载响应文件", rest.Bind(s.offerFile), 0},
 		{get, "/cases/{number}/archive", "caseArchive", visible, "办件的全部材料", rest.Bind(s.caseArchive), 0},
+		{post, "/cases/{number}/archive.zip", "exportCase", visible, "导出档案", rest.Bind(s.exportCase), keyExempt},
+		{get, "/public/archive-keys/{number}", "archiveKey", public, "核验档案用的公钥", rest.Bind(s.archiveKey), 0},
 		{get, "/cases/{number}/letters", "caseLetters", visible, "供应商的来函", rest.Bind(s.caseLetters), 0},
 		{post, "/cases/{number}/letters/{letter}", "registerLetter", opens, "登记供应商的来函", rest.Bind(s.registerLetter), 0},
 		{get, "/suppliers", "suppliers", trusts, "供应商", rest.Bind(s.listSuppliers), 0},

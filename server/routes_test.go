@@ -43,6 +43,8 @@ func (w *world) samples() map[string]sample {
 		"caseEvents":     {path: n + "/events", by: "member"},
 		"caseDeadline":   {path: n + "/deadlines/approval", by: "office"},
 		"verifyCase":     {path: n + "/verify", by: "auditor"},
+		"exportCase":     {path: n + "/archive.zip", by: "auditor", body: `{}`, prepare: func(w *world) { clear(w.events) }},
+		"archiveKey":     {path: "/public/archive-keys/XW-ZR-2026-014"},
 		"actOnCase":      {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
 		"tasks":          {path: "/tasks", by: "member"},
 		"counts":         {path: "/tasks/counts", by: "member"},

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -113,6 +114,7 @@ type Server struct {
 	polls     *polls.Handlers
 	hub       *hub
 	checkup   checkup
+	exporting sync.Mutex // an archive is made in memory: one at a time
 	// unnamedProxy is the address of one on this machine that the settings lack.
 	unnamedProxy atomic.Value
 	beat         time.Duration

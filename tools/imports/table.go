@@ -63,7 +63,7 @@ var Table = []Rule{
 	// Who is on a roll is sealed and found in one way, whatever the roll is for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
 	// Votes stand beside cases in the store as they do outside of it. What they need of files is handed in.
-	{Folder: "store/polls", Ours: join(pure, []string{"internal/ballot", "internal/ops", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
+	{Folder: "store/polls", Ours: join(pure, []string{"internal/ballot", "internal/groupcommit", "internal/ops", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
 	// What is counted on paper stands beside the votes whose ballots are cast here: it has no voters.
 	{Folder: "store/counts", Ours: join(pure, []string{"internal/count", "store/db"}), Never: []string{temporal, gin}},
 	{Folder: "store/electorates", Ours: join(pure, []string{"internal/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
@@ -78,6 +78,8 @@ var Table = []Rule{
 	{Folder: "internal/count", Ours: pure, Never: join(frameworks, effects)},
 	// What a contract has come to is reckoned from its entries alone.
 	{Folder: "internal/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
+	// An archive is checked by whoever gets it: it knows files, and no case.
+	{Folder: "internal/archive", Never: join(frameworks, effects)},
 	// There is one way of sealing, whatever is sealed.
 	{Folder: "internal/seal", Never: join(frameworks, effects)},
 	// What suppliers offer is sealed and opened in one place, which is handed where it is kept.
@@ -95,7 +97,7 @@ var Table = []Rule{
 	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "server", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
+	{Folder: "server", Ours: join(pure, []string{"internal/archive", "internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
 	// Votes go beside the engine: their routes know the server by an interface.
 	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
 	// The craft of HTTP does not know what the API is about.

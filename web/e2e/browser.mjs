@@ -41,14 +41,13 @@ export async function launch() {
   });
 }
 
-const root = fileURLToPath(new URL("../../", import.meta.url));
+export const program = fileURLToPath(new URL("../../bin/gongzhi", import.meta.url));
 
 /** The address under test: BASE_URL, or a fresh demonstration of the built program on a free port. */
 export async function target(...flags) {
   if (process.env.BASE_URL) {
     return { url: process.env.BASE_URL.replace(/\/$/, ""), close: () => {} };
   }
-  const program = `${root}bin/gongzhi`;
   if (!existsSync(program)) {
     throw new Error(`${program} is missing: run «make build», or set BASE_URL to a running demonstration`);
   }

@@ -1,11 +1,12 @@
 // A district in the middle of its work, as «make run» opens it: what deciders see, the pictures, what if, and an administrator alone.
 // Every flow is played at 1280 and 390 px.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { seen } from "./access.mjs";
-import { enter, find, go, serving, sizes, told } from "./browser.mjs";
+import { artifacts, enter, find, go, program, serving, sizes, told } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -183,6 +184,40 @@ describe("a district at work", () => {
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
     await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
     await seen(page, "district-rules");
+  });
+
+  visit("lets a case leave as an archive that holds without its names", async (page, wide) => {
+    const gongzhi = (...args) => execFileSync(program, args, { encoding: "utf8" });
+    await enter(page, "audit.dou", `/cases/${numberOf("劳动力")}?tab=archive`);
+    const button = page.getByRole("button", { name: "导出档案" });
+    if (!wide) {
+      await page.getByLabel("涂黑姓名").check();
+      await page.locator("#black-words").fill("槐荫、查无此人");
+      await button.click();
+      await page.getByText("没有「查无此人」").waitFor();
+      await page.locator("#black-words").fill("槐荫");
+    }
+    const saved = page.waitForEvent("download");
+    await button.click();
+    let path = await (await saved).path();
+    const key = await page.getByRole("status").locator("code").innerText();
+    await seen(page, "district-archive");
+    if (wide) {
+      assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 0 个字，抽走 0 份/);
+      gongzhi("black-out", path, `${path}.zip`, "示例-");
+      path += ".zip";
+    } else {
+      assert.throws(() => gongzhi("black-out", path, `${path}.zip`, "示例-"), /没有「示例-」/, "a name is left");
+    }
+    assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 \d{3,} 个字，抽走 1 份/);
+  });
+
+  visit("blacks out who has acted only in a linked case", async (page) => {
+    await enter(page, "audit.dou");
+    const saved = `${artifacts}linked.zip`;
+    const answer = await page.request.post("/api/v1/cases/XW-CG-2026-001/archive.zip", { data: { black_out: true } });
+    writeFileSync(saved, await answer.body());
+    assert.throws(() => execFileSync(program, ["black-out", saved, saved, "邵街"], { stdio: "pipe" }), /没有「邵街」/);
   });
 
   visit("says how long a roll is kept, and lets the auditor hold it", async (page, wide) => {

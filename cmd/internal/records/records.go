@@ -22,7 +22,8 @@ import (
 // Commands returns the commands. url is the database that is used when the command line names none; empty means the folder
 // of --data.
 func Commands(url string) []*cobra.Command {
-	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url)}
+	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
+		blackOutCommand()}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.
@@ -118,7 +119,7 @@ func verifyCommand(url string) *cobra.Command {
 		}}))
 	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
-	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand())
+	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand(), archiveCommand())
 	return verify
 }
 

@@ -427,6 +427,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cases/{number}/archive.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 导出档案 */
+        post: operations["exportCase"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cases/{number}/days": {
         parameters: {
             query?: never;
@@ -2636,6 +2653,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/archive-keys/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 核验档案用的公钥 */
+        get: operations["archiveKey"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{number}": {
         parameters: {
             query?: never;
@@ -3484,6 +3518,9 @@ export interface components {
             /** @description number on the roll; empty: somebody who is missing */
             voter?: string;
             who: string;
+        };
+        ArchiveKey: {
+            key: string;
         };
         ArchivePaper: {
             /** Format: date-time */
@@ -4948,7 +4985,7 @@ export interface components {
             /** @description it covers this line and all before it */
             hash: string;
             /** @enum {string} */
-            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
+            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
             /** @description of that, as it was called then */
             name?: string;
             /** @description unit and post of whoever did it, as they were called then */
@@ -5365,6 +5402,12 @@ export interface components {
             row: number;
             sheet?: string;
             why: string;
+        };
+        ExportInput: {
+            /** @description black out those who have acted, mobile telephones and identity numbers, and take out the papers */
+            black_out?: boolean;
+            /** @description to black out as well; any implies black_out */
+            words?: string[];
         };
         FactorCode: {
             code: string;
@@ -9000,6 +9043,39 @@ export interface operations {
             };
         };
     };
+    exportCase: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExportInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     caseDays: {
         parameters: {
             query?: never;
@@ -10041,7 +10117,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -10083,7 +10159,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -13651,6 +13727,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Standing"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    archiveKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArchiveKey"];
                 };
             };
             /** @description 出错 */

@@ -56,6 +56,7 @@ export const deedKinds: Record<Deed["kind"], string> = {
   supplier: "供应商",
   roll: "查阅名单",
   retention: "保存期限",
+  export: "导出档案",
   record: "管理记录",
 };
 

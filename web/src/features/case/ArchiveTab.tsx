@@ -2,11 +2,13 @@ import { Link } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
 import { useArchive } from "./api";
+import { ExportArchive } from "./ExportArchive";
 
 /** Every paper of the case in one list, from the application to the last payment. */
 export function ArchiveTab({ number }: { number: string }) {
   return (
     <div className="tab-pad stack">
+      <ExportArchive number={number} />
       <Loaded query={useArchive(number)} rows={10}>
         {(parts) =>
           parts.length === 0 ? (

@@ -166,9 +166,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
                   children: <NoticeTab detail={detail} />,
                 },
                 { key: "opinions", label: "意见", children: <OpinionTab detail={detail} /> },
-                ...(detail.procedure.tenders
-                  ? [{ key: "archive", label: "档案", children: <ArchiveTab number={c.number} /> }]
-                  : []),
+                { key: "archive", label: "档案", children: <ArchiveTab number={c.number} /> },
                 ...(watches ? [{ key: "inside", label: "运行", children: <InsideTab detail={detail} /> }] : []),
               ].map((item) => ({ ...item, destroyOnHidden: true }))}
             />

@@ -1,0 +1,73 @@
+package records
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/internal/archive"
+)
+
+// Neither command opens a database: the file is all they need.
+
+func archiveCommand() *cobra.Command {
+	var key string
+	c := &cobra.Command{Use: "archive FILE.zip", Short: "核验一件办件的档案", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			a, err := openArchive(args[0], strings.TrimSpace(key))
+			if err != nil {
+				return err
+			}
+			describe(c.OutOrStdout(), a)
+			if strings.TrimSpace(key) == "" {
+				fmt.Fprintf(c.OutOrStdout(), "还不知道是谁签的：请向出具档案的单位核对公钥 %q，或者加上 --key\n", a.Key())
+			}
+			return nil
+		}}
+	c.Flags().StringVar(&key, "key", "", "出具档案的单位的公钥")
+	return c
+}
+
+func blackOutCommand() *cobra.Command {
+	var keep []string
+	c := &cobra.Command{Use: "black-out FILE.zip NEW.zip [WORD…]", Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效", Args: cobra.MinimumNArgs(2),
+		RunE: func(c *cobra.Command, args []string) error {
+			a, err := openArchive(args[0], "")
+			if err == nil {
+				err = a.BlackOut(args[2:], keep)
+			}
+			if err != nil {
+				return err
+			}
+			content, err := a.Zip()
+			if err != nil {
+				return err
+			}
+			f, err := os.OpenFile(args[1], os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+			if err != nil {
+				return fmt.Errorf("新文件写不了，或者已经存在：%w", err)
+			}
+			if _, err = f.Write(content); err == nil {
+				describe(c.OutOrStdout(), a)
+			}
+			return errors.Join(err, f.Close())
+		}}
+	c.Flags().StringArrayVar(&keep, "keep", nil, "留下这份附件，如 材料/001.pdf；可以给多个")
+	return c
+}
+
+func openArchive(name, key string) (*archive.Archive, error) {
+	content, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	return archive.Open(content, key)
+}
+
+func describe(out io.Writer, a *archive.Archive) {
+	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Files), a.BlackLetters(), len(a.TakenOut()))
+}

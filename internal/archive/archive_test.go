@@ -1,0 +1,111 @@
+package archive
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/mod/sumdb/note"
+	"pgregory.net/rapid"
+)
+
+func made(t require.TestingT, text string) *Archive {
+	private, public, err := note.GenerateKey(bytes.NewReader(make([]byte, 32)), KeyName)
+	require.NoError(t, err)
+	signer, err := note.NewSigner(private)
+	require.NoError(t, err)
+	a, err := Sign("XW-ZR-2026-014", map[string][]byte{"a": []byte(text), People: []byte("孙一\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}}, signer, public)
+	require.NoError(t, err)
+	return a
+}
+
+func sent(t require.TestingT, a *Archive) (*Archive, error) {
+	file, err := a.Zip()
+	require.NoError(t, err)
+	return Open(file, a.Key())
+}
+
+func TestBlackOut(t *testing.T) {
+	t.Parallel()
+	a := made(t, `孙一鸣和孙一说，A\u0026B 不同意：\n138 0013 8000，99010119500101123X `+strings.Repeat("ab", 32))
+	require.ErrorContains(t, a.BlackOut([]string{"王五"}, nil), "王五")
+	require.ErrorContains(t, a.BlackOut(nil, []string{"3"}), "没有 3")
+	require.NoError(t, a.BlackOut([]string{" A&B"}, []string{Papers + "2"}))
+	a, err := sent(t, a)
+	require.NoError(t, err)
+	require.Equal(t, `和说， 不同意：\n， `, strings.ReplaceAll(string(a.Files["a"]), string(Black), ""))
+	require.Equal(t, []string{Papers + "1"}, a.TakenOut())
+}
+
+// However often it is blacked out it holds, no salt of a black letter is left, and no letter can be changed or written back.
+func TestOnlyBlackingOutHolds(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		letter := rapid.RuneFrom([]rune("孙一不同意x😀"))
+		a := made(t, rapid.StringOfN(letter, 1, 70, -1).Draw(t, "text"))
+		for _, word := range rapid.SliceOfN(rapid.StringOfN(letter, 1, 2, -1), 0, 3).Draw(t, "words") {
+			_ = a.BlackOut([]string{word}, nil) // it may stand nowhere
+			require.NotContains(t, string(a.Files["a"]), word)
+			var err error
+			a, err = sent(t, a)
+			require.NoError(t, err)
+		}
+		text := bytes.Runes(a.Files["a"])
+		var walk func(n node, text []rune)
+		walk = func(n node, text []rune) {
+			require.False(t, n.Seed != nil && slices.Contains(text, Black))
+			if n.Halves != nil {
+				walk(n.Halves[0], text[:len(text)/2])
+				walk(n.Halves[1], text[len(text)/2:])
+			}
+		}
+		walk(a.proof.Files["a"], text)
+		at := rapid.IntRange(0, len(text)-1).Draw(t, "at")
+		other := rapid.SliceOfN(rapid.OneOf(letter, rapid.Just(Black)), 0, 2).Filter(func(r []rune) bool { return !slices.Equal(r, text[at:at+1]) }).Draw(t, "other")
+		a.Files["a"] = []byte(string(slices.Replace(text, at, at+1, other...)))
+		_, err := sent(t, a)
+		require.ErrorContains(t, err, "被改动过")
+	})
+}
+
+func TestTampering(t *testing.T) {
+	t.Parallel()
+	for says, change := range map[string]func(*Archive){
+		`1" 缺少`: func(a *Archive) { delete(a.Files, Papers+"1") },
+		`2" 缺少`: func(a *Archive) { _ = a.BlackOut(nil, nil); a.Files[Papers+"2"] = []byte("另一份") },
+		"被改动过":  func(a *Archive) { a.Files[Papers+"1"][0]++ },
+		"证明不全":  func(a *Archive) { delete(a.Files, "a"); delete(a.proof.Files, "a") },
+		"后来加":   func(a *Archive) { a.Files["b"] = nil },
+		"签名不对":  func(a *Archive) { a.proof.Note = strings.Replace(a.proof.Note, "-014", "-015", 1) },
+	} {
+		a := made(t, "同意")
+		change(a)
+		_, err := sent(t, a)
+		require.ErrorContains(t, err, says)
+	}
+	file, err := made(t, "").Zip()
+	require.NoError(t, err)
+	_, err = Open(file, "another")
+	require.ErrorContains(t, err, "公钥")
+	_, err = Open(bytes.ReplaceAll(file, []byte(Papers+"2"), []byte(Papers+"1")), "")
+	require.ErrorContains(t, err, "两份")
+}
+
+func FuzzProof(f *testing.F) {
+	a := made(f, "孙一不同意")
+	require.NoError(f, a.BlackOut(nil, nil))
+	file, _ := a.Zip()
+	files, _ := unzip(file)
+	f.Add(files[proofFile], files["a"])
+	f.Fuzz(func(t *testing.T, proof, text []byte) {
+		files := maps.Clone(files)
+		files[proofFile], files["a"] = proof, text
+		if got, err := check(files, a.Key()); err == nil {
+			require.Equal(t, "██不同意", string(text))
+			require.NoError(t, got.BlackOut([]string{"同"}, nil))
+		}
+	})
+}

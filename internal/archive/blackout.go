@@ -1,0 +1,82 @@
+package archive
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// telling are hashes, against which names could be tried, identity numbers and mobile telephones.
+var telling = regexp.MustCompile(`[0-9a-f]{64}|\d{17}[\dXx]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}`)
+
+// BlackOut blacks out those who have acted, telling numbers and some words more. Papers cannot be searched, so all are taken out but those to
+// keep. A word that stands nowhere is refused: it is mistyped, and the name that was meant would stay.
+func (a *Archive) BlackOut(words, keep []string) error {
+	for _, name := range keep {
+		if _, there := a.Files[name]; !there {
+			return fmt.Errorf("档案里没有 %s", name)
+		}
+	}
+	patterns := []*regexp.Regexp{telling}
+	for _, word := range slices.Concat(words, strings.Split(string(a.Files[People]), "\n")) {
+		if word = strings.TrimSpace(strings.ToValidUTF8(word, "")); allBlack([]rune(word)) {
+			continue
+		}
+		quoted, _ := json.Marshal(word) // as the record has it
+		p, err := regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
+		if err != nil || !a.has(p) {
+			return fmt.Errorf("档案的文字里没有「%.60s」，请核对写法", word)
+		}
+		patterns = append(patterns, p)
+	}
+	for name, content := range a.Files {
+		switch n := a.proof.Files[name]; {
+		case !isPaper(name):
+			after := blacken(content, patterns)
+			a.Files[name], a.proof.Files[name] = []byte(string(after)), n.blacked(bytes.Runes(content), after)
+		case !slices.Contains(keep, name):
+			a.proof.Files[name] = node{Hash: sum(ofPaper, n.Seed, content)}
+			delete(a.Files, name)
+		}
+	}
+	return nil
+}
+
+func (a *Archive) has(p *regexp.Regexp) bool {
+	for name, content := range a.Files {
+		if !isPaper(name) && p.Match(content) {
+			return true
+		}
+	}
+	return false
+}
+
+// blacken looks for each pattern in the text as it was: one name may be a part of another.
+func blacken(text []byte, patterns []*regexp.Regexp) []rune {
+	after := bytes.Runes(text)
+	for _, p := range patterns {
+		letter, end := 0, 0
+		for _, at := range p.FindAllIndex(text, -1) {
+			letter, end = letter+utf8.RuneCount(text[end:at[0]]), at[1]
+			for range utf8.RuneCount(text[at[0]:end]) {
+				after[letter] = Black
+				letter++
+			}
+		}
+	}
+	return after
+}
+
+// BlackLetters counts what cannot be read in the texts.
+func (a *Archive) BlackLetters() (n int) {
+	for name, content := range a.Files {
+		if !isPaper(name) {
+			n += bytes.Count(content, []byte(string(Black)))
+		}
+	}
+	return n
+}

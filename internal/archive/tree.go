@@ -1,0 +1,83 @@
+package archive
+
+import (
+	"crypto/sha256"
+	"errors"
+	"slices"
+)
+
+// A text is signed as a binary hash tree with a salted leaf for each letter. The salts come down the same tree from one seed. To black out a
+// stretch, its seeds are thrown away and its hashes kept: the root stays, and without the salts no name can be tried against it.
+
+// Black stands for a letter that is blacked out.
+const Black = '█'
+
+// node proves a stretch of letters. It has one of the three.
+type node struct {
+	Seed   []byte `json:"seed,omitempty"`   // all can be read
+	Hash   []byte `json:"hash,omitempty"`   // all are black
+	Halves []node `json:"halves,omitempty"` // the first is the shorter one
+}
+
+// What a hash is of.
+const (
+	ofLetter byte = iota
+	ofHalves
+	ofFirstSeed
+	ofSecondSeed
+	ofPaper
+)
+
+var errProof = errors.New("the proof does not fit")
+
+func sum(of byte, a, b []byte) []byte {
+	h := sha256.Sum256(slices.Concat([]byte{of}, a, b))
+	return h[:]
+}
+
+func (n node) open() bool  { return len(n.Seed) == sha256.Size && n.Hash == nil && n.Halves == nil }
+func (n node) black() bool { return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil }
+
+func (n node) halves() []node {
+	if n.open() {
+		return []node{{Seed: sum(ofFirstSeed, n.Seed, nil)}, {Seed: sum(ofSecondSeed, n.Seed, nil)}}
+	}
+	return n.Halves
+}
+
+func allBlack(text []rune) bool {
+	return !slices.ContainsFunc(text, func(r rune) bool { return r != Black })
+}
+
+// root is the hash of a text.
+func (n node) root(text []rune) ([]byte, error) {
+	switch {
+	case n.black() && allBlack(text):
+		return n.Hash, nil
+	case n.open() && len(text) <= 1:
+		return sum(ofLetter, n.Seed, []byte(string(text))), nil
+	}
+	halves, middle := n.halves(), len(text)/2
+	if len(halves) != 2 || middle == 0 {
+		return nil, errProof
+	}
+	first, err := halves[0].root(text[:middle])
+	if err != nil {
+		return nil, err
+	}
+	second, err := halves[1].root(text[middle:])
+	return sum(ofHalves, first, second), err
+}
+
+// blacked is the proof of a text that has more black letters than the one which n is known to prove.
+func (n node) blacked(before, after []rune) node {
+	if slices.Equal(before, after) {
+		return n
+	}
+	if allBlack(after) {
+		hash, _ := n.root(before)
+		return node{Hash: hash}
+	}
+	halves, middle := n.halves(), len(before)/2
+	return node{Halves: []node{halves[0].blacked(before[:middle], after[:middle]), halves[1].blacked(before[middle:], after[middle:])}}
+}

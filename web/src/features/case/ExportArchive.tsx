@@ -1,0 +1,46 @@
+import { useMutation } from "@tanstack/react-query";
+import { Alert, Button, Checkbox, Input } from "antd";
+import { useState } from "react";
+import { api, data } from "../../api/client";
+import { sentenceOf } from "../../api/errors";
+import { saveBlob } from "../../lib/files";
+
+/** The whole case as one signed file, with or without names. */
+export function ExportArchive({ number }: { number: string }) {
+  const [black, setBlack] = useState(false);
+  const [typed, setTyped] = useState("");
+  const save = useMutation({
+    mutationFn: async () => {
+      const params = { path: { number } };
+      const body = { black_out: black, words: black ? typed.split(/[\s,，、;；]+/).filter(Boolean) : [] };
+      const file = await data(api.POST("/api/v1/cases/{number}/archive.zip", { params, body, parseAs: "blob" }));
+      saveBlob(`${number} 档案${black ? "（已涂黑）" : ""}.zip`, file);
+      return data(api.GET("/api/v1/public/archive-keys/{number}", { params }));
+    },
+  });
+  return (
+    <section className="stack" aria-label="导出档案">
+      <div className="row">
+        <Button loading={save.isPending} onClick={() => save.mutate()}>
+          导出档案
+        </Button>
+        <Checkbox checked={black} onChange={(e) => setBlack(e.target.checked)}>
+          涂黑姓名
+        </Checkbox>
+        <span className="muted">一个带签名的文件，收到的人不联网也能核验。</span>
+      </div>
+      {black && (
+        <div>
+          <label htmlFor="black-words">经办人、手机号、证件号会涂黑，附件会抽走。还要涂黑的姓名或者词：</label>
+          <Input id="black-words" value={typed} placeholder="用顿号或者空格分开" onChange={(e) => setTyped(e.target.value)} />
+        </div>
+      )}
+      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {save.data && (
+        <p role="status" style={{ overflowWrap: "anywhere" }}>
+          已导出，交出去以前请读一遍。核验用的公钥请另行告诉对方：<code>{save.data.key}</code>
+        </p>
+      )}
+    </section>
+  );
+}

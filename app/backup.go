@@ -37,7 +37,7 @@ func WriteBackup(to string, fill func(create func(name string) (io.Writer, error
 	if err := errors.Join(err, archive.Close(), f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.Name(), to)
+	return errors.Join(os.Rename(f.Name(), to), syncFolderOf(to))
 }
 
 // dumped is a database of a cluster, and its file in a backup.
@@ -155,7 +155,11 @@ func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error 
 			if there, err := bucket.Exists(ctx, key); err != nil || there {
 				return err
 			}
-			return bucket.Upload(ctx, key, r, &blob.WriterOptions{ContentType: "application/octet-stream"})
+			content, err := io.ReadAll(r)
+			if err != nil {
+				return err
+			}
+			return blobs{bucket}.Put(ctx, key, content, "")
 		}
 		if into[name] == "" {
 			return nil

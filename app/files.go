@@ -2,7 +2,9 @@ package app
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"crypto/md5"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
@@ -10,6 +12,9 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"os"
+	"path/filepath"
+	"syscall"
 	"time"
 
 	"gocloud.dev/blob"
@@ -36,6 +41,7 @@ func openBucket(ctx context.Context, address string) (*blob.Bucket, error) {
 	switch {
 	case u.Scheme == "file":
 		unlessSaid("no_tmp_dir", "true")
+		unlessSaid("metadata", "skip") // the database has the type, and a second file could be torn
 	case u.Scheme == "s3" && q.Has("endpoint"): // other stores than Amazon's refuse its checksums; Open checks every content itself
 		unlessSaid("request_checksum_calculation", "when_required")
 		unlessSaid("response_checksum_validation", "when_required")
@@ -59,9 +65,40 @@ func tryBucket(ctx context.Context, b *blob.Bucket) error {
 // blobs keeps contents in a bucket: a folder or an S3-compatible store.
 type blobs struct{ bucket *blob.Bucket }
 
-// Put implements server.Blobs.
+// Put implements server.Blobs. In a folder the content and its name are on disk when it returns: fileblob sees to neither.
 func (b blobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
-	return b.bucket.WriteAll(ctx, key, content, &blob.WriterOptions{ContentType: contentType})
+	ctx, discard := context.WithCancel(ctx)
+	defer discard()
+	var file *os.File
+	sum := md5.Sum(content) // by which an object store notices what was damaged on the way
+	w, err := b.bucket.NewWriter(ctx, key, &blob.WriterOptions{ContentType: cmp.Or(contentType, "application/octet-stream"), ContentMD5: sum[:],
+		BeforeWrite: func(as func(any) bool) error { as(&file); return nil }})
+	if err != nil {
+		return err
+	}
+	if _, err = w.Write(content); err == nil && file != nil {
+		err = file.Sync()
+	}
+	if err != nil {
+		discard()
+	}
+	if err = cmp.Or(err, w.Close()); err != nil || file == nil {
+		return err
+	}
+	return syncFolderOf(file.Name())
+}
+
+// syncFolderOf puts the name of a file on disk.
+func syncFolderOf(name string) error {
+	folder, err := os.Open(filepath.Dir(name))
+	if err != nil {
+		return err
+	}
+	defer folder.Close()
+	if err := folder.Sync(); !errors.Is(err, syscall.EINVAL) { // some network folders have nothing to do
+		return err
+	}
+	return nil
 }
 
 // Delete implements bidding.Blobs.

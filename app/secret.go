@@ -129,5 +129,5 @@ func keep(name, text string) error {
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return fmt.Errorf("表决密钥：%w", err)
 	}
-	return os.Rename(unfinished, name)
+	return errors.Join(os.Rename(unfinished, name), syncFolderOf(name))
 }

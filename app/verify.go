@@ -74,7 +74,7 @@ func verifyFiles(ctx context.Context, s *store.Store, at string, say func(string
 		switch _, err := (blobs{bucket}).Open(ctx, f.SHA256); {
 		case gcerrors.Code(err) == gcerrors.NotFound:
 			say("%s 缺少附件「%s」", f.Case, f.Name)
-		case errors.As(err, new(*procedure.Error)):
+		case errors.As(err, new(*procedure.Error)), errors.Is(err, io.EOF): // the latter: left empty by a power cut
 			say("%s 的附件「%s」被改动过", f.Case, f.Name)
 		case err != nil:
 			return 0, err

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"gongzhi/procedure"
 )
@@ -110,11 +111,21 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		return NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
 	case errors.Is(err, context.DeadlineExceeded):
 		return NewProblem(http.StatusServiceUnavailable, "server.timeout", "系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
+	case diskFull(err):
+		log.ErrorContext(ctx, "the disk is full", "error", err)
+		return NewProblem(http.StatusServiceUnavailable, "server.disk_full", "服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case unreachable(err):
 		log.WarnContext(ctx, "the database is not there", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.unavailable", "数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
 	}
 	return Fault(ctx, log, err)
+}
+
+// diskFull knows the words of PostgreSQL (disk_full), of SQLite (SQLITE_FULL) and of the system.
+func diskFull(err error) bool {
+	var postgres interface{ SQLState() string }
+	var sqlite interface{ Code() int }
+	return errors.As(err, &postgres) && postgres.SQLState() == "53100" || errors.As(err, &sqlite) && sqlite.Code() == 13 || errors.Is(err, syscall.ENOSPC)
 }
 
 // unreachable tells whether a database could not be asked, as while it starts again: that passes by itself, and nothing is wrong with

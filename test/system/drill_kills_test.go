@@ -5,6 +5,7 @@ package system
 import (
 	"flag"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,42 +15,83 @@ import (
 
 var kills = flag.Int("kills", 40, "how many programs the drill kills")
 
-// TestDrillKills kills servers, workers, Temporal and PostgreSQL under load, in bursts in which each dies once. What was acknowledged is there,
-// and nothing is done twice.
+// TestDrillKills kills two servers, two workers, Temporal and PostgreSQL under load: in each round some of them, at once. What was
+// acknowledged is there, and nothing is done twice.
 func TestDrillKills(t *testing.T) {
 	r, pg, listen := random(t), pgtest.Private(t), freeAddress(t)
 	engineDSN := pg.Schema(t)
 	engine := temporalOn(t, engineDSN, listen)
 	c := clusterOn(t, pg.Schema(t), listen)
-	db, server, worker := c.open(t), c.server(t), c.worker(t)
+	db, ours := c.open(t), []*program{c.server(t), c.server(t), c.worker(t), c.worker(t)}
 	base, to := balancer(t)
-	to(server)
+	to(ours[0], ours[1])
 	w := newTown(base, c.password)
 	for _, login := range append(workers, "tjj.sun") {
 		w.as(t, login)
 	}
 	k, stop := busy(t, w)
-	deaths := []func(){
-		func() { server.kill(); server = c.server(t); to(server) },
-		func() { worker.kill(); worker = c.worker(t) },
-		func() { engine.kill(); engine = temporalOn(t, engineDSN, listen) },
-		func() { require.NoError(t, pg.Kill()); require.NoError(t, pg.Start(t.Context())) },
-	}
-	for range *kills / len(deaths) {
-		k.more(t, 8+r.IntN(16))
-		for _, i := range r.Perm(len(deaths)) {
-			deaths[i]()
+	dead, all := map[string]int{}, 0
+	dies := func(name string, percent int) bool {
+		if r.IntN(100) >= percent {
+			return false
 		}
+		dead[name]++
+		all++
+		return true
+	}
+	for all < *kills {
+		k.more(t, 8+r.IntN(16))
+		noEngine, noDatabase := dies("Temporal", 50), dies("PostgreSQL", 35)
+		if noDatabase {
+			require.NoError(t, pg.Kill())
+		}
+		if noEngine {
+			engine.kill()
+		}
+		for _, p := range ours {
+			if dies(p.name, 85) {
+				p.kill()
+			}
+		}
+		if noDatabase {
+			require.NoError(t, pg.Start(t.Context()))
+		}
+		if noEngine {
+			engine = temporalOn(t, engineDSN, listen)
+		}
+		c.supervise(t, ours)
+		to(ours[0], ours[1])
 	}
 	k.more(t, 10)
 	stop()
 	require.Empty(t, k.failures)
 	written := append(k.written, k.repeat(t)...)
-	t.Logf("%d kills, %d writes acknowledged, %d sent again for want of an answer", *kills, len(written), len(k.unknown))
+	t.Logf("%d kills %v, %d writes acknowledged, %d sent again for want of an answer", all, dead, len(written), len(k.unknown))
 	eventually(t, "every command is settled", 3*sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, written))
 	require.Empty(t, column(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
 	goOn(t, w)
 	require.Contains(t, c.command(t, "", "verify", "all"), strconv.Itoa(len(column(t, db, "SELECT case_number FROM filings")))+" 件办件")
 	noticesLoss(t, c, written)
+}
+
+// supervise starts what has ended until all work, as systemd does: a program that finds the engine not ready ends again.
+func (c *cluster) supervise(t *testing.T, all []*program) {
+	eventually(t, "all programs work", 3*sweepLimit, func() bool {
+		working := 0
+		for i, p := range all {
+			select {
+			case <-p.exited:
+				all[i] = launch(t, c.env, p.name)
+			default:
+				if p.url == "" {
+					p.url = address.FindString(p.out.String())
+				}
+				if p.url != "" || strings.Contains(p.out.String(), "已启动") {
+					working++
+				}
+			}
+		}
+		return working == len(all)
+	})
 }

@@ -76,12 +76,14 @@ func (c *crowd) loop(login string, r *rand.Rand, next func(*person, *rand.Rand) 
 		c.note(login + ": " + err.Error())
 		return
 	}
+	again := time.Tick(50 * time.Millisecond) // whoever has nothing to do leaves the machine to the programs
 	for c.over == nil || !c.over() {
 		path, body, ok := next(p, r)
 		if !ok {
 			if _, err := p.send(request{method: "GET", path: "/session"}); err != nil {
 				return
 			}
+			<-again
 			continue
 		}
 		if c.sent.Add(1) >= c.after && c.promised() {
@@ -91,6 +93,7 @@ func (c *crowd) loop(login string, r *rand.Rand, next func(*person, *rand.Rand) 
 			return
 		}
 		for c.over != nil && !c.over() && away(p) { // one write each is enough to lose
+			<-again
 		}
 	}
 }

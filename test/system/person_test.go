@@ -141,7 +141,7 @@ func (p *person) do(t *testing.T, q request) reply {
 	r, err := p.send(q)
 	require.NoError(t, err, "%s %s", q.method, q.path)
 	if fault := r.fault(); fault != "" {
-		t.Fatalf("%s %s %.2000v: %s", q.method, q.path, q.body, fault)
+		t.Fatalf("%s %s %.2000s: %s", q.method, q.path, fmt.Sprint(q.body), fault)
 	}
 	return r
 }

@@ -28,7 +28,8 @@ type Postman struct {
 	Now     func() time.Time                 // engine time
 	Clock   func() procedure.Clock
 	// PublicURL is where people reach the platform; empty: letters have no link.
-	PublicURL string
+	PublicURL      string
+	MailsPerMinute int // 0: as many as there are
 }
 
 const (
@@ -215,10 +216,14 @@ func (p *Postman) deliver(ctx context.Context, l *load) (results []notify.Result
 	} else {
 		sending, cancel := context.WithTimeout(ctx, stationLimit)
 		defer cancel()
-		if l.deliveries[0][0].Channel == notify.Webhook {
+		switch l.deliveries[0][0].Channel {
+		case notify.Webhook:
 			l.urgentFirst()
 			errs = SendToRobot(sending, p.Outbox, l.sender, l.parcels, p.Now)
-		} else {
+		case notify.Mail:
+			l.urgentFirst()
+			errs = pace{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, l.sender, l.parcels, p.Now())
+		default:
 			errs = l.sender.Send(sending, l.parcels)
 		}
 	}

@@ -233,3 +233,18 @@ func TestRobotRefuses(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"], "no answer says nothing about the robot")
 }
+
+func TestMailPace(t *testing.T) {
+	t.Parallel()
+	d := &drawer{results: map[string]notify.Result{}}
+	for _, who := range []string{"li", "sun", "wang"} {
+		d.waiting = append(d.waiting, delivery(who, who, notify.Mail, notify.Choice{}))
+	}
+	d.waiting[2].Kind = notify.Red
+	p := postman(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{}})
+	p.MailsPerMinute = 2
+	posted, err := p.SendDeliveries(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, Posted{Sent: 2, Again: 1}, posted)
+	require.Equal(t, monday.Add(time.Minute), d.results["sun"].Next)
+}

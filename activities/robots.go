@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sort"
 	"time"
 
@@ -16,33 +17,39 @@ type Robots interface {
 	NoteRobot(ctx context.Context, address, refusal string, now time.Time) error
 }
 
-// SendToRobot sends parcels to one robot, no more than it takes in a minute. The others are postponed, each to the minute in which its
-// turn comes. What the robot says is kept for its owner.
+// SendToRobot sends parcels to one robot, no more than it takes in a minute. What the robot says is kept for its owner.
 func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
-	errs := make([]error, len(parcels))
 	choice := parcels[0].Choice
-	granted := len(parcels)
-	if most := choice.Form.PerMinute(); most > 0 && choice.URL != "" {
-		n, free, err := robots.ReserveRobot(ctx, choice.URL, len(parcels), most, now())
-		if err != nil {
-			for i := range errs {
-				errs[i] = errors.New("数据库没有回答，没有发出")
-			}
-			return errs
-		}
-		granted = n
-		for i := range errs[granted:] {
-			errs[granted+i] = &notify.Postponed{
-				Reason: fmt.Sprintf("机器人每分钟至多收 %d 条，按次序发出", most), Until: free.Add(time.Duration(i/most) * time.Minute),
-			}
-		}
-	}
-	if granted == 0 {
-		return errs
-	}
-	copy(errs, sender.Send(ctx, parcels[:granted]))
-	if refusal, known := lastWord(errs[:granted]); known && choice.URL != "" {
+	errs := pace{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
+	if refusal, known := lastWord(errs); known && choice.URL != "" {
 		_ = robots.NoteRobot(context.WithoutCancel(ctx), choice.URL, refusal, now()) // the next message says it again
+	}
+	return errs
+}
+
+// pace is how much a station takes in a minute, from all programs together; 0: anything.
+type pace struct {
+	title, address string
+	most           int
+}
+
+// send postpones what is too much, each to the minute in which its turn comes.
+func (p pace) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
+	if p.most == 0 || p.address == "" {
+		return sender.Send(ctx, parcels)
+	}
+	granted, free, err := robots.ReserveRobot(ctx, p.address, len(parcels), p.most, now)
+	if err != nil {
+		return slices.Repeat([]error{errors.New("数据库没有回答，没有发出")}, len(parcels))
+	}
+	var errs []error
+	if granted > 0 {
+		errs = sender.Send(ctx, parcels[:granted])
+	}
+	for i := range parcels[granted:] {
+		errs = append(errs, &notify.Postponed{
+			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.most), Until: free.Add(time.Duration(i/p.most) * time.Minute),
+		})
 	}
 	return errs
 }

@@ -52,6 +52,7 @@ type Config struct {
 	SMTPFrom     string // GONGZHI_SMTP_FROM: 共治 <gongzhi@example.cn>
 	SMTPTLS      string // GONGZHI_SMTP_TLS: starttls, tls, none
 	SMTPHello    string // GONGZHI_SMTP_HELO: a name of this machine that resolves
+	SMTPPace     string // GONGZHI_SMTP_PER_MINUTE: empty: no limit
 	WebhookHosts string // GONGZHI_WEBHOOK_HOSTS: hosts that robots may be at, and inner networks that may be reached
 	SMSFile      string // GONGZHI_SMS_FILE: where text messages are written; empty: none
 
@@ -107,6 +108,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_SMTP_FROM", &c.SMTPFrom, ""},
 		{"GONGZHI_SMTP_TLS", &c.SMTPTLS, "starttls"},
 		{"GONGZHI_SMTP_HELO", &c.SMTPHello, ""},
+		{"GONGZHI_SMTP_PER_MINUTE", &c.SMTPPace, ""},
 		{"GONGZHI_WEBHOOK_HOSTS", &c.WebhookHosts, ""},
 		{"GONGZHI_SMS_FILE", &c.SMSFile, ""},
 	}

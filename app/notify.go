@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -31,6 +32,9 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 		}
 		senders[notify.Mail] = m
 	}
+	if c.SMTPPace != "" && c.mailsPerMinute() < 1 {
+		errs = append(errs, errors.New("GONGZHI_SMTP_PER_MINUTE 须为正整数"))
+	}
 	allowed, err := channel.ParseAllowed(c.WebhookHosts)
 	if err != nil {
 		errs = append(errs, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err))
@@ -44,6 +48,8 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 	return senders, allowed, errors.Join(errs...)
 }
 
+func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
+
 // postman tells people what was recorded.
 func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman, error) {
 	senders, _, err := cfg.senders()
@@ -54,7 +60,7 @@ func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman
 		a.faults.Senders(senders)
 	}
 	return &activities.Postman{
-		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"),
+		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"), MailsPerMinute: cfg.mailsPerMinute(),
 	}, nil
 }
 

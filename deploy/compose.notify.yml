@@ -11,6 +11,7 @@ services:
       GONGZHI_SMTP_FROM: ${GONGZHI_SMTP_FROM:-}
       GONGZHI_SMTP_TLS: ${GONGZHI_SMTP_TLS:-starttls}
       GONGZHI_SMTP_HELO: ${GONGZHI_SMTP_HELO:-}
+      GONGZHI_SMTP_PER_MINUTE: ${GONGZHI_SMTP_PER_MINUTE:-}
       GONGZHI_WEBHOOK_HOSTS: ${GONGZHI_WEBHOOK_HOSTS:-}
     secrets: [gongzhi_smtp_password]
   worker:

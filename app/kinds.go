@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"sync"
 
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
@@ -21,9 +22,12 @@ type Procedure struct {
 // kinds are the procedures that a program has of its own.
 type kinds []Procedure
 
+// catalogue is made once: every request asks for it, and nobody changes it.
+var catalogue = sync.OnceValue(catalog.All)
+
 // all are the procedures of the program, those of the catalogue first.
 func (k kinds) all() []procedure.Procedure {
-	list := catalog.All()
+	list := slices.Clip(catalogue())
 	for _, own := range k {
 		list = append(list, own.Procedure)
 	}

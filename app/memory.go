@@ -34,6 +34,9 @@ func KeepMemory(ctx context.Context) {
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(300) // the limit holds the heap; sweeping whenever a small one has doubled was a fifth of the work
+	}
 	sdkworker.SetStickyWorkflowCacheSize(int(min(l.most/3/keptCase, mostCases)))
 	go l.watch(ctx)
 }

@@ -1,15 +1,19 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 )
 
 // Script is a transaction with a part that only writes. PostgreSQL is sent its statements together and answers them together:
@@ -62,6 +66,59 @@ func (c *Script) Add(text string, args ...any) error {
 	return dry.Error
 }
 
+// ErrRows is the fault of a statement that has changed more or fewer rows than it must.
+var ErrRows = errors.New("the rows were changed by somebody who does not hold their lock")
+
+// Change is Add for a statement that changes exactly so many rows.
+func (c *Script) Change(rows int, text string, args ...any) error {
+	exactly := func(n int64) error {
+		if n != int64(rows) {
+			return ErrRows
+		}
+		return nil
+	}
+	if c.conn == nil {
+		result := c.TX.Exec(text, args...)
+		return cmp.Or(result.Error, exactly(result.RowsAffected))
+	}
+	if err := c.Add(text, args...); err != nil {
+		return err
+	}
+	c.queued.QueuedQueries[c.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error { return exactly(tag.RowsAffected()) })
+	return nil
+}
+
+// Copy writes very many rows at once, in the fastest way that the database has.
+func Copy[R any](c *Script, table string, names []string, rows []R, values func(R) []any) error {
+	if c.conn == nil {
+		for piece := range Pieces(rows) {
+			list := make([][]any, len(piece))
+			for i, row := range piece {
+				list[i] = values(row)
+			}
+			if err := c.TX.Exec("INSERT INTO ? ?", clause.Table{Name: table}, clause.Values{Columns: columns(names), Values: list}).Error; err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return c.raw(func(conn *pgx.Conn) error {
+		_, err := conn.CopyFrom(c.TX.Statement.Context, pgx.Identifier{table}, names,
+			pgx.CopyFromSlice(len(rows), func(i int) ([]any, error) { return values(rows[i]), nil }))
+		return err
+	})
+}
+
+func (c *Script) raw(use func(*pgx.Conn) error) error {
+	return c.conn.Raw(func(raw any) error {
+		driver, ok := raw.(*stdlib.Conn)
+		if !ok {
+			return fmt.Errorf("the driver of the database is a %T", raw)
+		}
+		return use(driver.Conn())
+	})
+}
+
 // Run sends what was added, and returns the first error.
 func (c *Script) Run() error {
 	if c.queued.Len() == 0 {
@@ -69,13 +126,7 @@ func (c *Script) Run() error {
 	}
 	size := trace.WithAttributes(attribute.Int("db.operation.batch.size", c.queued.Len()))
 	ctx, span := c.db.Follow(c.TX.Statement.Context, "sql script", size)
-	err := c.conn.Raw(func(raw any) error {
-		driver, ok := raw.(*stdlib.Conn)
-		if !ok {
-			return fmt.Errorf("the driver of the database is a %T", raw)
-		}
-		return driver.Conn().SendBatch(ctx, &c.queued).Close()
-	})
+	err := c.raw(func(conn *pgx.Conn) error { return conn.SendBatch(ctx, &c.queued).Close() })
 	Finish(span, err)
 	c.queued = pgx.Batch{}
 	return err

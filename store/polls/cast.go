@@ -6,8 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongzhi/internal/ballot"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -18,8 +16,11 @@ import (
 // has the fault as its error.
 func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.Time) time.Time) []ballot.Accepted {
 	ends := make([]ballot.Accepted, len(casts))
-	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		b, err := w.lockBallots(tx, casts, clock)
+	// The request of a voter's first ballot is not looked for in the ledger, which takes the longer the less PostgreSQL knows of a young poll.
+	// Should it be another voter's, the ledger's key refuses it, and the second try says so.
+	hopeful := true
+	cast := func(script *db.Script) error {
+		b, err := w.lockBallots(script, casts, clock, hopeful)
 		if err != nil {
 			return err
 		}
@@ -32,7 +33,12 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 			ends[i].Receipt, ends[i].Err = b.cast(c)
 		}
 		return b.save()
-	})
+	}
+	err := w.db.Script(ctx, cast)
+	if err != nil {
+		hopeful = false
+		err = w.db.Script(ctx, cast)
+	}
 	if err != nil {
 		for i := range ends {
 			ends[i] = ballot.Accepted{Err: err}
@@ -43,7 +49,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 
 // ballots are what one transaction works on: the polls it has locked, and what it has read and will write of them.
 type ballots struct {
-	tx     *gorm.DB
+	script *db.Script
 	order  []string
 	polls  map[string]*pollBallots
 	papers papers
@@ -288,7 +294,8 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 	if err == nil && old.Signed {
 		return nil // every further look at the page: no lock
 	}
-	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+	return w.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
 		row, err := lockPoll(tx, number)
 		if err != nil {
 			return err
@@ -312,6 +319,6 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		}
 		p := pollBallots{row: row, sums: map[string]*sumRow{}}
 		p.count(&v, sumSigned, 1)
-		return p.saveSums(tx)
+		return p.saveSums(script)
 	})
 }

@@ -1,6 +1,7 @@
 package polls
 
 import (
+	"cmp"
 	"database/sql"
 	"fmt"
 	"iter"
@@ -8,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"gorm.io/gorm"
+	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/ballot"
 	"gongzhi/rules"
@@ -18,20 +19,24 @@ import (
 
 // freezing is a roll while it becomes voters, of which only a few are in memory at a time.
 type freezing struct {
-	tx      *gorm.DB
-	number  string
-	people  rolls.Roll
-	texts   []rolls.Text
-	rows    []voterRow
-	persons []personRow
-	voters  int
-	units   []string // of all voters
-	total   rules.Weight
-	sums    map[string]*sumRow // by building
+	script     *db.Script
+	writing    errgroup.Group // the voters before these, while these are made
+	number     string
+	people     rolls.Roll
+	texts      []rolls.Text
+	rows       []voterRow
+	persons    []personRow
+	voters     int
+	numbers    map[string]struct{}
+	pseudonyms []string
+	units      []string // of all voters
+	total      rules.Weight
+	sums       map[string]*sumRow // by building
 }
 
 // save stores the voters as they come.
 func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
+	defer f.writing.Wait() // nothing outlives the transaction
 	for v, err := range voters {
 		if err != nil {
 			return err
@@ -39,7 +44,7 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 		if err := f.add(v); err != nil {
 			return err
 		}
-		if len(f.rows) == rollBatch {
+		if len(f.rows) == 8*rollBatch {
 			if err := f.flush(); err != nil {
 				return err
 			}
@@ -48,11 +53,11 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 	if err := f.flush(); err != nil {
 		return err
 	}
-	if err := f.ownPseudonyms(); err != nil {
+	if err := cmp.Or(f.writing.Wait(), f.ownPseudonyms()); err != nil {
 		return err
 	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
-	if err := f.tx.CreateInBatches(sums, rollBatch).Error; err != nil {
+	if err := f.script.TX.CreateInBatches(sums, rollBatch).Error; err != nil {
 		return fmt.Errorf("store the sums: %w", err)
 	}
 	return nil
@@ -66,6 +71,10 @@ func (f *freezing) add(v ballot.Voter) error {
 	f.rows, f.persons, f.texts = append(f.rows, row), append(f.persons, person), append(f.texts, searched(v))
 	f.units = append(f.units, v.Units...)
 	f.voters++
+	if f.numbers[v.No] = struct{}{}; len(f.numbers) != f.voters {
+		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次：第 %s 号", v.No)
+	}
+	f.pseudonyms = append(f.pseudonyms, v.Pseudonym)
 	f.total.Heads += v.Weight.Heads
 	f.total.Area += v.Weight.Area
 	if f.sums[v.Building] == nil {
@@ -76,34 +85,39 @@ func (f *freezing) add(v ballot.Voter) error {
 }
 
 func (f *freezing) flush() error {
-	if len(f.rows) == 0 {
-		return nil
-	}
-	result := db.Once(f.tx, "poll", "no").Create(&f.rows)
-	if result.Error != nil {
-		return fmt.Errorf("store the voters: %w", result.Error)
-	}
-	if result.RowsAffected != int64(len(f.rows)) {
-		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", f.rows[0].No, f.rows[len(f.rows)-1].No)
-	}
-	if err := f.tx.Create(&f.persons).Error; err != nil {
-		return fmt.Errorf("store the persons: %w", err)
-	}
-	if err := f.people.AddTexts(f.tx, f.texts); err != nil {
+	if err := f.writing.Wait(); err != nil || len(f.rows) == 0 {
 		return err
 	}
-	f.rows, f.persons, f.texts = f.rows[:0], f.persons[:0], f.texts[:0]
+	rows, persons, texts := f.rows, f.persons, f.texts
+	f.rows, f.persons, f.texts = make([]voterRow, 0, len(rows)), make([]personRow, 0, len(rows)), make([]rolls.Text, 0, len(rows))
+	f.writing.Go(func() error { return f.write(rows, persons, texts) })
+	return nil
+}
+
+func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Text) error {
+	err := db.Copy(f.script, "poll_voters", strings.Fields("poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
+		rows, func(r voterRow) []any {
+			return []any{r.Poll, r.No, r.Pseudonym, r.Masked, r.Building, r.Heads, r.Area, r.CodeHash, r.Choice, r.Channel, r.N, r.Leaf, r.Proxy, r.Signed}
+		})
+	if err != nil {
+		return fmt.Errorf("store the voters: %w", err)
+	}
+	err = db.Copy(f.script, "poll_persons", []string{"poll", "no", "body"}, persons, func(r personRow) []any { return []any{r.Poll, r.No, r.Body} })
+	if err != nil {
+		return fmt.Errorf("store the persons: %w", err)
+	}
+	for part := range slices.Chunk(texts, rollBatch) {
+		if err := f.people.AddTexts(f.script.TX, part); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
 // ownPseudonyms refuses two voters who would be one in the ledger.
 func (f *freezing) ownPseudonyms() error {
-	var different int
-	err := f.tx.Model(&voterRow{}).Where("poll = ?", f.number).Select("COUNT(DISTINCT pseudonym)").Scan(&different).Error
-	if err != nil {
-		return fmt.Errorf("compare the pseudonyms: %w", err)
-	}
-	if different != f.voters {
+	slices.Sort(f.pseudonyms)
+	if len(slices.Compact(f.pseudonyms)) != f.voters {
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
 	}
 	return nil
@@ -127,7 +141,7 @@ func (f *freezing) sameUnits(p *pollRow, v pollRollRow) error {
 		}
 		return err
 	}
-	if err := db.Each(f.tx, compare, "SELECT code FROM poll_lines WHERE poll = ? AND version = ?", []any{f.number, p.Roll}); err != nil {
+	if err := db.Each(f.script.TX, compare, "SELECT code FROM poll_lines WHERE poll = ? AND version = ?", []any{f.number, p.Roll}); err != nil {
 		return fmt.Errorf("compare the roll: %w", err)
 	}
 	if found != len(f.units) || found+v.Excluded != v.Lines {

@@ -1,7 +1,6 @@
 package polls
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -56,8 +55,9 @@ func (r leafRow) leaf() (ballot.LeafRow, error) {
 
 // lockBallots locks the polls of the ballots, in the order of their numbers as everybody does, and only then reads the clock: a
 // ballot that waited for the lock until after the close is late.
-func (w *Writer) lockBallots(tx *gorm.DB, casts []ballot.Cast, clock func(time.Time) time.Time) (*ballots, error) {
-	b := &ballots{tx: tx, polls: map[string]*pollBallots{}}
+func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballots, error) {
+	tx := script.TX
+	b := &ballots{script: script, polls: map[string]*pollBallots{}}
 	byPoll := map[string][]ballot.Cast{}
 	for _, c := range casts {
 		byPoll[c.Number] = append(byPoll[c.Number], c)
@@ -92,6 +92,9 @@ func (w *Writer) lockBallots(tx *gorm.DB, casts []ballot.Cast, clock func(time.T
 		if err := p.read(tx, byPoll[row.Number]); err != nil {
 			return nil, err
 		}
+		if err := p.readGiven(tx, byPoll[row.Number], hopeful); err != nil {
+			return nil, err
+		}
 		b.order = append(b.order, row.Number)
 		b.polls[row.Number] = p
 	}
@@ -100,24 +103,15 @@ func (w *Writer) lockBallots(tx *gorm.DB, casts []ballot.Cast, clock func(time.T
 
 // read reads what the ballots are judged by.
 func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
-	var numbers, requests, agents []string
+	var numbers, agents []string
 	for _, c := range casts {
 		numbers = append(numbers, c.Voter)
-		requests = append(requests, c.Request)
 		if agent := ballot.AgentKey(c.Proxy); agent != "" {
 			agents = append(agents, agent)
 		}
 	}
-	var leaves []leafRow
-	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, requests).Find(&leaves).Error
-	if err != nil {
-		return fmt.Errorf("read the ledger: %w", err)
-	}
-	for _, leaf := range leaves {
-		p.given[leaf.Request] = leaf
-	}
 	var voters []voterRow
-	err = tx.Where("poll = ? AND no IN ?", p.row.Number, append(numbers, agents...)).Find(&voters).Error
+	err := tx.Where("poll = ? AND no IN ?", p.row.Number, db.Padded(append(numbers, agents...))).Find(&voters).Error
 	if err != nil {
 		return fmt.Errorf("read the voters: %w", err)
 	}
@@ -138,6 +132,28 @@ func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
 		return nil
 	}
 	return p.readAgents(tx, agents)
+}
+
+// readGiven finds the requests that were accepted before; if hopeful, only those of voters who have a ballot.
+func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
+	var requests []string
+	for _, c := range casts {
+		if v := p.voters[c.Voter]; !hopeful || v == nil || v.N > 0 {
+			requests = append(requests, c.Request)
+		}
+	}
+	if len(requests) == 0 {
+		return nil
+	}
+	var leaves []leafRow
+	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, db.Padded(requests)).Find(&leaves).Error
+	if err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	for _, leaf := range leaves {
+		p.given[leaf.Request] = leaf
+	}
+	return nil
 }
 
 // readAgents finds whom some agents represent already. Nobody writes a name the same way twice: all spellings of a poll are compared.
@@ -191,12 +207,17 @@ func (p *pollBallots) readListed(tx *gorm.DB, leaves []int64) error {
 	return nil
 }
 
-// errChanged is a fault: somebody wrote without the lock.
-var errChanged = errors.New("the ballots were changed by somebody who does not hold the lock of their poll")
+const insertLeaves = `INSERT INTO poll_leaves (poll, idx, kind, request, voter, n, choice, channel, at, text, tracker, sealed, by_actor,
+	second_actor, proxy, signed_list, notice, files) VALUES ?`
+
+func (r leafRow) values() []any {
+	return []any{r.Poll, r.Idx, r.Kind, r.Request, r.Voter, r.N, r.Choice, r.Channel, r.At, r.Text, r.Tracker, r.Sealed, r.ByActor,
+		r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files}
+}
 
 // save writes what was accepted, in a few statements a poll.
 func (b *ballots) save() error {
-	if err := b.papers.save(b.tx); err != nil {
+	if err := b.papers.save(b.script.TX); err != nil {
 		return err
 	}
 	for _, number := range b.order {
@@ -204,16 +225,17 @@ func (b *ballots) save() error {
 		if len(p.leaves) == 0 {
 			continue
 		}
-		if err := b.tx.CreateInBatches(p.leaves, rollBatch).Error; err != nil {
+		if err := db.Insert(b.script, insertLeaves, p.leaves, leafRow.values); err != nil {
 			return fmt.Errorf("append to the ledger: %w", err)
 		}
-		if err := p.saveVoters(b.tx); err != nil {
+		if err := p.saveVoters(b.script); err != nil {
 			return err
 		}
-		if err := p.saveSums(b.tx); err != nil {
+		if err := p.saveSums(b.script); err != nil {
 			return err
 		}
-		err := b.tx.Model(&p.row).Select("leaves", "ballots", "web", "paper", "door", "last_at").Updates(&p.row).Error
+		err := b.script.Add("UPDATE polls SET leaves = ?, ballots = ?, web = ?, paper = ?, door = ?, last_at = ? WHERE number = ?",
+			p.row.Leaves, p.row.Ballots, p.row.Web, p.row.Paper, p.row.Door, p.row.LastAt, number)
 		if err != nil {
 			return fmt.Errorf("advance the ledger: %w", err)
 		}
@@ -222,8 +244,8 @@ func (b *ballots) save() error {
 }
 
 // saveVoters replaces the ballot that counts, of exactly the version that was judged.
-func (p *pollBallots) saveVoters(tx *gorm.DB) error {
-	for part := range slices.Chunk(p.changed, rollBatch) {
+func (p *pollBallots) saveVoters(c *db.Script) error {
+	for part := range db.Pieces(p.changed) {
 		var values []any
 		for _, no := range part {
 			v := p.voters[no]
@@ -231,15 +253,12 @@ func (p *pollBallots) saveVoters(tx *gorm.DB) error {
 		}
 		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a difference, which
 		// no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index that it makes of column7.
-		result := tx.Exec(`UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
+		err := c.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
 			proxy = v.column6 FROM (VALUES `+
 			db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v
 			WHERE poll_voters.poll = ? AND poll_voters.no = v.column1 AND poll_voters.n - v.column7 = 0`, append(values, p.row.Number)...)
-		if result.Error != nil {
-			return fmt.Errorf("count the ballots: %w", result.Error)
-		}
-		if result.RowsAffected != int64(len(part)) {
-			return errChanged
+		if err != nil {
+			return fmt.Errorf("count the ballots: %w", err)
 		}
 	}
 	return nil

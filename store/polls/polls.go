@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/ballot"
+	"gongzhi/internal/groupcommit"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -23,12 +24,13 @@ var _ ballot.Reader = (*Reader)(nil)
 
 // Reader reads votes.
 type Reader struct {
-	db    *db.Reader
-	rolls *rolls.Safe
+	db      *db.Reader
+	rolls   *rolls.Safe
+	lookups *groupcommit.Writer[*lookup]
 }
 
 // NewReader reads the votes of a database. The safe opens who is on their rolls.
-func NewReader(r *db.Reader, safe *rolls.Safe) *Reader { return &Reader{r, safe} }
+func NewReader(r *db.Reader, safe *rolls.Safe) *Reader { return &Reader{r, safe, newLookups(r)} }
 
 // Writer changes votes. It has no methods of Reader: who embeds both is a ballot.Store.
 type Writer struct {
@@ -157,13 +159,18 @@ func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
 
 // changePoll runs f while the poll is locked, and saves what f changed of its row.
 func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.DB, p *pollRow) error) error {
-	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
+}
+
+func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
+	return w.db.Script(ctx, func(c *db.Script) error {
+		tx := c.TX
 		p, err := lockPoll(tx, number)
 		if err != nil {
 			return err
 		}
 		before := p
-		if err := f(tx, &p); err != nil || p == before {
+		if err := f(c, &p); err != nil || p == before {
 			return err
 		}
 		if err := tx.Save(&p).Error; err != nil {

@@ -123,7 +123,8 @@ func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 
 // FreezeRoll turns the newest version into voters. Freezing a frozen roll changes nothing.
 func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2[ballot.Voter, error], total rules.Weight) error {
-	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error {
+		tx := c.TX
 		switch {
 		case p.Frozen:
 			return nil
@@ -143,7 +144,7 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2
 		if err != nil {
 			return err
 		}
-		f := freezing{tx: tx, number: number, people: people, sums: map[string]*sumRow{}}
+		f := freezing{script: c, numbers: map[string]struct{}{}, number: number, people: people, sums: map[string]*sumRow{}}
 		if err := f.save(voters); err != nil {
 			return err
 		}

@@ -52,8 +52,9 @@ func (w *Writer) EnterSheet(
 	c.Proxy, c.Second = strings.TrimSpace(c.Proxy), procedure.Actor{}
 	var doc sheetDoc
 	var receipt *ballot.Receipt
-	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		b, err := w.lockBallots(tx, []ballot.Cast{c}, clock)
+	err := w.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
+		b, err := w.lockBallots(script, []ballot.Cast{c}, clock, false)
 		if err != nil {
 			return err
 		}

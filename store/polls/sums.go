@@ -7,8 +7,6 @@ import (
 	"maps"
 	"slices"
 
-	"gorm.io/gorm"
-
 	"gongzhi/internal/ballot"
 	"gongzhi/rules"
 	"gongzhi/store/db"
@@ -89,18 +87,15 @@ func (r *sumRow) moved() []any {
 }
 
 // saveSums moves the running sums. Their rows are there since the roll was frozen.
-func (p *pollBallots) saveSums(tx *gorm.DB) error {
-	for part := range slices.Chunk(slices.Sorted(maps.Keys(p.sums)), rollBatch) {
+func (p *pollBallots) saveSums(c *db.Script) error {
+	for part := range db.Pieces(slices.Sorted(maps.Keys(p.sums))) {
 		var values []any
 		for _, building := range part {
 			values = append(append(values, building), p.sums[building].moved()...)
 		}
-		result := tx.Exec(moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
-		if result.Error != nil {
-			return fmt.Errorf("add the ballots up: %w", result.Error)
-		}
-		if result.RowsAffected != int64(len(part)) {
-			return errChanged
+		err := c.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
+		if err != nil {
+			return fmt.Errorf("add the ballots up: %w", err)
 		}
 	}
 	return nil

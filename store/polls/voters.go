@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
 	"gongzhi/internal/ballot"
@@ -175,20 +176,6 @@ func takeVoter[R voterRow | knownVoter](q *gorm.DB, none error) (R, error) {
 	return row, nil
 }
 
-// VoterByCode finds the voter whose personal code has the hash.
-func (r *Reader) VoterByCode(ctx context.Context, hash string) (string, ballot.Voter, error) {
-	none := db.NotFound(ballot.CodeCode, "这个表决码无效，请核对后重新输入")
-	if hash == "" {
-		return "", ballot.Voter{}, none
-	}
-	row, err := takeVoter[knownVoter](known(r.db.Read(ctx)).Where("code_hash <> '' AND code_hash = ?", hash), none)
-	if err != nil {
-		return "", ballot.Voter{}, err
-	}
-	v, err := r.opened(ctx, row)
-	return row.Row.Poll, v, err
-}
-
 // RollVersions lists the versions of a roll, newest first.
 func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.RollVersion, error) {
 	var rows []pollRollRow
@@ -214,17 +201,30 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 			return nil, fmt.Errorf("find the line of the roll: %w", err)
 		}
 	}
-	var rows []pollLineRow
-	if err := q().Where("(place, code) > (?, ?)", place, after).Order("place, code").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the roll: %w", err)
-	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row pollLineRow) (ballot.Line, error) {
-		return rolls.Open[ballot.Line](people, row.whose(), row.Body)
-	})
+	rows := make([]pollLineRow, 0, pageOf(limit))
+	err = db.Each(r.db.Read(ctx), func(found *sql.Rows) error {
+		rows = append(rows, pollLineRow{Poll: number, Version: version})
+		return found.Scan(&rows[len(rows)-1].Code, &rows[len(rows)-1].Body)
+	}, "SELECT code, body FROM poll_lines WHERE poll = ? AND version = ? AND (place, code) > (?, ?) ORDER BY place, code LIMIT ?",
+		[]any{number, version, place, after, pageOf(limit)})
+	if err != nil {
+		return nil, fmt.Errorf("read the roll: %w", err)
+	}
+	lines := make([]ballot.Line, len(rows))
+	var opening errgroup.Group // most of the work, so side by side
+	for first := 0; first < len(rows); first += rollBatch {
+		opening.Go(func() (err error) {
+			for i := first; i < min(first+rollBatch, len(rows)) && err == nil; i++ {
+				lines[i], err = rolls.Open[ballot.Line](people, rows[i].whose(), rows[i].Body)
+			}
+			return err
+		})
+	}
+	return lines, opening.Wait()
 }
 
 const voterColumns = `poll_voters.poll, poll_voters.no, poll_voters.pseudonym, poll_voters.masked, poll_voters.building, poll_voters.heads,

@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"syscall"
@@ -41,6 +42,7 @@ type options struct {
 	rest      time.Duration
 	seed      uint64
 	binary    string
+	profile   string
 	quick     bool
 }
 
@@ -64,6 +66,7 @@ func parse(args []string) (options, error) {
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
 	f.StringVar(&o.binary, "binary", "", "the program gongzhi (default: built from this checkout)")
+	f.StringVar(&o.profile, "profile", "", "a file for the CPU profile of the run")
 	f.BoolVar(&o.quick, "quick", false, "a smoke run: few cases, short rests")
 	if err := f.Parse(args); err != nil {
 		return o, err
@@ -120,6 +123,7 @@ func figures() []figure {
 		{"batches", "What would happen to the cases of the largest batch", batches},
 		{"reminders", "Very many deadlines in the same minute", reminders},
 		{"faults", "How long an injected fault stays unseen", faults},
+		{"scale", "What one more server, worker or shard brings to a cluster", scale},
 		{"up", "gongzhi up on an existing folder", ups},
 	}
 }
@@ -171,6 +175,17 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 	}
 	if b.pg = pg; pg != nil {
 		defer func() { err = errors.Join(err, pg.close()) }()
+	}
+	if o.profile != "" {
+		f, err := os.Create(o.profile)
+		if err == nil {
+			err = pprof.StartCPUProfile(f)
+		}
+		if err != nil {
+			return err
+		}
+		defer f.Close()
+		defer pprof.StopCPUProfile()
 	}
 	began := time.Now()
 	b.head(ctx, args, why)

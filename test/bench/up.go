@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -82,17 +83,27 @@ func (b *bench) program(ctx context.Context) (string, error) {
 	if b.binary != "" {
 		return filepath.Abs(b.binary)
 	}
+	return filepath.Join(b.dir, "gongzhi"), b.build(ctx, "./cmd/gongzhi")
+}
+
+func checkout(ctx context.Context) (string, error) {
 	root, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}").Output()
 	if err != nil {
 		return "", fmt.Errorf("find the module: %w", err)
 	}
-	binary := filepath.Join(b.dir, "gongzhi")
-	build := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-o", binary, "./cmd/gongzhi")
-	build.Dir = strings.TrimSpace(string(root))
-	if out, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build: %w\n%s", err, out)
+	return strings.TrimSpace(string(root)), nil
+}
+
+// build builds programs into the folder of the run.
+func (b *bench) build(ctx context.Context, packages ...string) (err error) {
+	build := exec.CommandContext(ctx, "go", append([]string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", b.dir}, packages...)...)
+	if build.Dir, err = checkout(ctx); err != nil {
+		return err
 	}
-	return binary, nil
+	if out, err := build.CombinedOutput(); err != nil {
+		return fmt.Errorf("build: %w\n%s", err, out)
+	}
+	return nil
 }
 
 // fill files the open cases.
@@ -110,7 +121,7 @@ func (b *bench) fill(ctx context.Context, base string) error {
 	})
 }
 
-// program is a running gongzhi up.
+// program is one that runs.
 type program struct {
 	base   string
 	cmd    *exec.Cmd
@@ -122,8 +133,12 @@ var announced = regexp.MustCompile(`http://127\.0\.0\.1:\d+`)
 
 // startProgram starts gongzhi up on a folder and returns when it is ready, with the time that took.
 func startProgram(ctx context.Context, binary, dir string) (*program, time.Duration, error) {
-	p := &program{exited: make(chan error, 1), errors: &tail{}}
-	p.cmd = exec.CommandContext(ctx, binary, "up", "--demo", "--data", dir, "--listen", "127.0.0.1:0")
+	return launch(ctx, exec.CommandContext(ctx, binary, "up", "--demo", "--data", dir, "--listen", "127.0.0.1:0"))
+}
+
+// launch starts a program that says a line when it works, with its address if it has one.
+func launch(ctx context.Context, cmd *exec.Cmd) (*program, time.Duration, error) {
+	p := &program{cmd: cmd, exited: make(chan error, 1), errors: &tail{}}
 	p.cmd.Cancel = func() error { return p.cmd.Process.Signal(syscall.SIGTERM) }
 	p.cmd.WaitDelay = startLimit
 	p.cmd.Stderr = p.errors
@@ -137,23 +152,23 @@ func startProgram(ctx context.Context, binary, dir string) (*program, time.Durat
 	}
 	address := make(chan string, 1)
 	go func() {
-		for lines := bufio.NewScanner(out); lines.Scan(); {
-			if found := announced.FindString(lines.Text()); found != "" && p.base == "" {
-				p.base = found
-				address <- found
-			}
+		if line, err := bufio.NewReader(out).ReadString('\n'); err == nil {
+			address <- announced.FindString(line)
 		}
+		_, _ = io.Copy(io.Discard, out)
 		p.exited <- p.cmd.Wait() // after the last line: Wait closes the pipe
 	}()
 	limit := time.NewTimer(startLimit)
 	defer limit.Stop()
 	select {
-	case base := <-address:
-		err = ready(ctx, base)
+	case p.base = <-address:
+		if p.base != "" {
+			err = ready(ctx, p.base)
+		}
 	case err = <-p.exited:
-		return nil, 0, fmt.Errorf("gongzhi up ended: %w\n%s", err, p.errors)
+		return nil, 0, fmt.Errorf("the program ended: %w\n%s", err, p.errors)
 	case <-limit.C:
-		err = errors.New("gongzhi up was not ready in time")
+		err = errors.New("the program was not ready in time")
 	}
 	took := time.Since(began)
 	if err != nil {
@@ -190,11 +205,11 @@ func (p *program) stop() error {
 	select {
 	case err := <-p.exited:
 		if err != nil {
-			return fmt.Errorf("gongzhi up ended: %w\n%s", err, p.errors)
+			return fmt.Errorf("the program ended: %w\n%s", err, p.errors)
 		}
 		return nil
 	case <-limit.C:
-		return errors.Join(errors.New("gongzhi up did not stop in time"), p.cmd.Process.Kill())
+		return errors.Join(errors.New("the program did not stop in time"), p.cmd.Process.Kill())
 	}
 }
 

@@ -31,7 +31,7 @@ func listen(t *testing.T, p *person, lastEventID string) *live {
 	if lastEventID != "" {
 		r.Header.Set("Last-Event-ID", lastEventID)
 	}
-	resp, err := (&http.Client{Jar: p.http.Jar}).Do(r)
+	resp, err := (&http.Client{Jar: p.http.Jar, Transport: p.http.Transport}).Do(r)
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, resp.StatusCode)
 	require.Equal(t, "text/event-stream", resp.Header.Get("Content-Type"))

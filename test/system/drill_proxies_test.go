@@ -1,0 +1,81 @@
+//go:build drill
+
+package system
+
+import (
+	"bytes"
+	"crypto/x509"
+	"encoding/pem"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/procedure/admission"
+)
+
+// TestDrillProxies runs the samples of deploy/proxy, with only addresses and certificate changed. nginx and caddy must be in the path.
+func TestDrillProxies(t *testing.T) {
+	p := up(t, []string{"GONGZHI_TRUSTED_PROXIES=127.0.0.1"}, t.TempDir(), "--demo")
+	lender := httptest.NewUnstartedServer(nil) // of a certificate, and of a client that trusts it
+	lender.EnableHTTP2 = true
+	lender.StartTLS()
+	defer lender.Close()
+	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
+	require.NoError(t, err)
+	for name, c := range map[string]struct{ sample, around, args string }{
+		"nginx": {"nginx.conf", `daemon off; master_process off; pid DIR/pid; events {} http { access_log off; client_body_temp_path DIR/a;
+			proxy_temp_path DIR/b; fastcgi_temp_path DIR/c; uwsgi_temp_path DIR/d; scgi_temp_path DIR/e; SAMPLE }`, "-e stderr -c DIR/conf"},
+		"caddy": {"Caddyfile", "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\nSAMPLE", "run --adapter caddyfile --config DIR/conf"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			program, err := exec.LookPath(name)
+			require.NoError(t, err)
+			sample, err := os.ReadFile("../../deploy/proxy/" + c.sample)
+			require.NoError(t, err)
+			dir, address := t.TempDir(), freeAddress(t)
+			here := strings.NewReplacer("DIR", dir, "/etc/ssl/gongzhi", dir, "127.0.0.1:8080", strings.TrimPrefix(p.url, "http://"),
+				"listen 80", "listen "+freeAddress(t), "listen 443", "listen "+address, "gongzhi.example.cn {", address+" {")
+			for file, content := range map[string][]byte{
+				"conf":     []byte(here.Replace(strings.Replace(c.around, "SAMPLE", string(sample), 1))),
+				"cert.pem": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw}),
+				"key.pem":  pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}),
+			} {
+				require.NoError(t, os.WriteFile(filepath.Join(dir, file), content, 0o600))
+			}
+			launch(t, []string{"HOME=" + dir}, program, strings.Fields(here.Replace(c.args))...)
+			clerk := stranger("https://" + address)
+			clerk.http.Transport = lender.Client().Transport
+			eventually(t, "it answers in HTTP/2", settleLimit, func() bool {
+				r, err := clerk.http.Get(clerk.base + "/readyz")
+				return err == nil && r.Body.Close() == nil && r.ProtoMajor == 2
+			})
+
+			in := clerk.do(t, request{method: "POST", path: "/session", body: map[string]string{"login": "tjj.sun", "password": demo.Password},
+				header: map[string]string{"Origin": clerk.base, "X-Forwarded-For": "192.0.2.66"}})
+			require.Contains(t, in.header.Get("Set-Cookie"), "__Host-gongzhi=", "%s", in)
+			var sessions []struct{ From string }
+			clerk.get(t, "/me/sessions", &sessions)
+			for _, s := range sessions {
+				require.Equal(t, "127.0.0.1", s.From, "nobody chooses his own address")
+			}
+			large := clerk.do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
+			require.Less(t, large.status, 300, "%s", large)
+			stream := listen(t, clerk, "")
+			var filed result
+			require.Equal(t, http.StatusCreated, clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).status)
+			eventually(t, "the stream is not buffered", settleLimit, func() bool {
+				stream.mu.Lock()
+				defer stream.mu.Unlock()
+				return slices.Contains(stream.cases, filed.Number)
+			})
+		})
+	}
+}

@@ -48,11 +48,16 @@ build: need-go web ## build the console and the three programs into ./bin
 VERSION ?= $(patsubst v%,%,$(shell git describe --tags --exact-match --match 'v[0-9]*' 2>/dev/null || TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=0~%cd.%h))
 PREFIX ?= /usr/local
 
-# Without C, the programs run on any Linux.
+# Without C, the programs run on any Linux. Each gets a bill of materials.
 .PHONY: release
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
+	@$(OLDER_GO)
 	CGO_ENABLED=0 $(GO_BUILD) -trimpath -ldflags='-s -w -X gongzhi/app.version=$(VERSION)' -o bin/release/ ./cmd/gongzhi ./cmd/gongzhi-server ./cmd/gongzhi-worker
+	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
+		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output bin/release/$$name.cdx.json bin/release/$$name; \
+	done
+	cd web && npm sbom --sbom-format=cyclonedx --omit=dev --package-lock-only >../bin/release/console.cdx.json
 
 .PHONY: install
 install: release ## install programs, systemd units and handbook below PREFIX (/usr/local)
@@ -87,7 +92,7 @@ generate: web/node_modules/.package-lock.json ## write the OpenAPI document and 
 .PHONY: test
 test: ## everything: install what is missing, lint, build, every Go test on both databases, console, browser
 	@tools/scripts/steps need build
-	+@$(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-test-go step-browser step-lint step-test-web
+	+@$(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-test-go step-browser step-lint step-test-web step-scan
 
 step-%:
 	+@tools/scripts/steps $*
@@ -96,12 +101,24 @@ step-%:
 lint: need-go web/node_modules/.package-lock.json ## format, vet, staticcheck, our own checks, workflowcheck, the console's linter
 	@tools/scripts/steps lint-format lint-vet lint-workflows lint-tools lint-web
 
+# The Go team's list of known holes is a module too. Its version is fixed, so that a commit that has passed goes on passing.
+VULNDB ?= v0.0.0-20261105234957-e22db6528018
+# The standard library is judged as the image has it.
+RELEASE_GO := $(shell sed -n 's/^FROM golang:\([0-9.]*\).*/go\1/p' deploy/Dockerfile)
+OLDER_GO = printf '%s\n' $(RELEASE_GO) "$$(go env GOVERSION)" | sort -CV || echo "Note: $$(go env GOVERSION) has known holes. Build releases with $(RELEASE_GO) or later." >&2
+
+.PHONY: scan
+scan: need-go ## look for known holes in the Go packages that the programs import; before a release, with VULNDB=latest
+	@$(OLDER_GO)
+	GOVERSION=$(RELEASE_GO) go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 -scan=package -tags=nomsgpack \
+		-db="file://$$(tools/scripts/module-dir golang.org/x/vulndb@$(VULNDB))/data/osv" ./cmd/...
+
 .PHONY: fmt
 fmt: ## format the Go code
 	gofmt -w $$($(GO_FILES))
 
 .PHONY: unit
-unit: ## every Go test that needs no database server and no running system
+unit: $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system
 	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store')
 
 .PHONY: replay
@@ -173,7 +190,7 @@ clean: ## remove what was built; ./data and node_modules stay
 
 # The go command begins in this order. What takes longest comes first, so that the others run beside it.
 .PHONY: test-go
-test-go: need-postgres $(PGSTART)
+test-go: need-postgres $(PGSTART) $(TOOLS)/kubernetes.json
 	$(PGSTART) -- $(GO_TEST) ./test/system ./test/bench $(PACKAGES)
 
 .PHONY: test-web
@@ -209,6 +226,11 @@ lint-web: web/node_modules/.package-lock.json
 $(TOOLS):
 	@mkdir -p $(TOOLS)
 	cd tools && go build -o ../$(TOOLS)/ ./gongzhilint go.temporal.io/sdk/contrib/tools/workflowcheck
+
+# The schema of the API, from the makers' own source.
+$(TOOLS)/kubernetes.json:
+	@mkdir -p $(TOOLS)
+	install -m 644 "$$(tools/scripts/module-dir k8s.io/kubernetes@v1.37.3)/api/openapi-spec/swagger.json" $@
 
 .PHONY: $(PGSTART)
 $(PGSTART):

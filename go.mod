@@ -17,10 +17,11 @@ require (
 	github.com/jackc/pgx/v5 v5.12.0 // PostgreSQL
 	github.com/pressly/goose/v3 v3.27.1 // numbered migrations, each in a transaction
 	github.com/prometheus/client_golang v1.21.0 // metrics
+	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
 	github.com/spf13/cobra v1.10.2 // command lines
 	github.com/stretchr/testify v1.12.1 // tests
 	github.com/wneessen/go-mail v0.8.1 // mail
-	github.com/xuri/excelize/v2 v2.10.1 // Excel: rolls, lists, reports
+	github.com/xuri/excelize/v2 v2.11.1 // Excel: rolls, lists, reports
 	go.opentelemetry.io/otel v1.46.0 // traces
 	go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc v1.46.0
 	go.opentelemetry.io/otel/sdk v1.46.0
@@ -32,7 +33,7 @@ require (
 	go.yaml.in/yaml/v3 v3.0.5 // tests read the alert rules
 	gocloud.dev v0.47.0 // attachments in a folder or in S3
 	golang.org/x/mod v0.42.0 // hashes and notes of the ledger (RFC 6962); versions
-	golang.org/x/net v0.61.0 // tests
+	golang.org/x/net v0.62.0 // tests
 	golang.org/x/oauth2 v0.36.0 // the flow beneath OpenID Connect
 	golang.org/x/sync v0.24.0 // work side by side that ends together
 	golang.org/x/text v0.43.0 // Chinese text as people type it, and its old encodings
@@ -128,7 +129,7 @@ require (
 	github.com/jmoiron/sqlx v1.4.0 // indirect
 	github.com/josharian/intern v1.0.0 // indirect
 	github.com/json-iterator/go v1.1.12 // indirect
-	github.com/klauspost/compress v1.18.7
+	github.com/klauspost/compress v1.20.5
 	github.com/klauspost/cpuid/v2 v2.3.0 // indirect
 	github.com/leodido/go-urn v1.4.0 // indirect
 	github.com/lib/pq v1.12.3 // indirect
@@ -154,14 +155,13 @@ require (
 	github.com/prometheus/common v0.62.0 // indirect
 	github.com/prometheus/procfs v0.20.1 // indirect
 	github.com/quic-go/qpack v0.6.0 // indirect
-	github.com/quic-go/quic-go v0.59.0 // indirect
+	github.com/quic-go/quic-go v0.59.1 // indirect
 	github.com/rcrowley/go-metrics v0.0.0-20250401214520-65e299d6c5c9 // indirect
 	github.com/remyoudompheng/bigfft v0.0.0-20230129092748-24d4a6f8daec // indirect
-	github.com/richardlehane/mscfb v1.0.6 // indirect
+	github.com/richardlehane/mscfb v1.0.9 // indirect
 	github.com/richardlehane/msoleps v1.0.6 // indirect
 	github.com/robfig/cron v1.2.0 // indirect
 	github.com/robfig/cron/v3 v3.0.1 // indirect
-	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // indirect
 	github.com/sethvargo/go-retry v0.5.0 // indirect
 	github.com/shopspring/decimal v1.4.0 // indirect
 	github.com/sirupsen/logrus v1.10.1 // indirect
@@ -180,7 +180,7 @@ require (
 	github.com/uber-go/tally/v4 v4.1.17 // indirect
 	github.com/ugorji/go/codec v1.3.1 // indirect
 	github.com/xhit/go-str2duration/v2 v2.1.0 // indirect
-	github.com/xuri/efp v0.0.1 // indirect
+	github.com/xuri/efp v0.0.3-0.20260924042702-217b81952dec // indirect
 	github.com/xuri/nfp v0.0.2-0.20250530014748-2ddeb826f9a9 // indirect
 	go.mongodb.org/mongo-driver/v2 v2.5.0 // indirect
 	go.opentelemetry.io/auto/sdk v1.2.1 // indirect

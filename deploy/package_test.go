@@ -17,6 +17,7 @@ func TestPackages(t *testing.T) {
 	names := []string{"gongzhi", "gongzhi-server", "gongzhi-worker"}
 	for _, name := range names {
 		require.NoError(t, os.WriteFile(filepath.Join(programs, name), []byte(name), 0o600))
+		require.NoError(t, os.WriteFile(filepath.Join(programs, name+".cdx.json"), nil, 0o600))
 	}
 	said, err := exec.CommandContext(t.Context(), "sh", "-ec", `package/build "$0" 1.2 arm64 "$1"; cd "$1"; sha256sum -c SHA256SUMS
 		mkdir -p "$2/tar/usr/local"; tar -C "$2/tar/usr/local" -xzf gongzhi_1.2_arm64.tar.gz; dpkg-deb -x gongzhi_1.2_arm64.deb "$2/deb"`,
@@ -26,6 +27,7 @@ func TestPackages(t *testing.T) {
 		for _, name := range names {
 			unit, err := os.ReadFile(filepath.Join(root, kind, prefix, "lib/systemd/system", name+".service"))
 			require.NoError(t, err)
+			require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/sbom", name+".cdx.json"))
 			paths := regexp.MustCompile(`/usr/\S+`).FindAllString(string(unit), -1)
 			require.Contains(t, paths, "/"+prefix+"/bin/"+name)
 			for _, path := range paths {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// The engine counts the updates of a run and refuses those after 2,000; it suggests a new run by the length of the history alone.
+// The engine counts the updates of a run and refuses those after 2,000; it suggests a new run at 1,800, or when the history is long.
 // A case that has carried out this many commands goes on in a new run at its next rest.
 const manyCommands = 1200
 

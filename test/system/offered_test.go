@@ -233,3 +233,28 @@ func settingsOf(t *testing.T) []string {
 	require.NotEmpty(t, all)
 	return all
 }
+
+// TestDeploymentsAgreeWithTheHelp: Compose files and manifests name only commands, flags and settings that the programs do.
+func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
+	t.Parallel()
+	var text string
+	for _, pattern := range []string{"docker-compose.yml", "deploy/compose.*.yml", "deploy/kubernetes/*.yaml"} {
+		files, _ := filepath.Glob("../../" + pattern)
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			content, err := os.ReadFile(file)
+			require.NoError(t, err)
+			text += string(content)
+		}
+	}
+	commands := regexp.MustCompile(`command: \[(gongzhi[^]]*)]`).FindAllStringSubmatch(text, -1)
+	require.Len(t, commands, 7)
+	for _, c := range commands {
+		name, _, _ := strings.Cut(strings.ReplaceAll(c[1], ",", ""), " --")
+		require.Contains(t, help(t, strings.Split(c[1], ", ")...), "Usage:\n  "+name)
+	}
+	settings := help(t, "gongzhi-server")
+	for _, s := range regexp.MustCompile(`(?m)^ +(GONGZHI_\w+?)(_FILE)?:`).FindAllStringSubmatch(text, -1) {
+		require.Contains(t, settings, s[1]+"\n")
+	}
+}

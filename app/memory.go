@@ -34,9 +34,6 @@ func KeepMemory(ctx context.Context) {
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(300) // the limit holds the heap; sweeping whenever a small one has doubled was a fifth of the work
-	}
 	sdkworker.SetStickyWorkflowCacheSize(int(min(l.most/3/keptCase, mostCases)))
 	go l.watch(ctx)
 }
@@ -51,6 +48,20 @@ const (
 	restWorth   = 48 << 20 // what is worth the sweeping
 )
 
+// paceSweeps lets a small heap grow to four times what is in use: sweeping it whenever it has doubled was a fifth of all work.
+func paceSweeps() {
+	if os.Getenv("GOGC") != "" {
+		return
+	}
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	if live[0].Value.Uint64() < SoftMemory/4 {
+		debug.SetGCPercent(300)
+	} else {
+		debug.SetGCPercent(100)
+	}
+}
+
 // watch loosens the limit for a program that does little but sweep, and tightens it for one that rests. The runtime would sweep
 // after two minutes of rest and give back piece by piece.
 func (l limit) watch(ctx context.Context) {
@@ -59,6 +70,7 @@ func (l limit) watch(ctx context.Context) {
 	last := heapNow()
 	before := last
 	for n := 1; ; n++ {
+		paceSweeps()
 		select {
 		case <-ctx.Done():
 			return

@@ -1,6 +1,7 @@
 package db
 
 import (
+	"errors"
 	"strings"
 	"unicode/utf8"
 
@@ -43,4 +44,13 @@ func CheckText(texts ...string) error {
 		}
 	}
 	return nil
+}
+
+// Twice tells whether a row was refused because its key is there already.
+func Twice(err error) bool {
+	const uniqueViolation, primaryKey, unique = "23505", 1555, 2067
+	var postgres interface{ SQLState() string }
+	var sqlite interface{ Code() int }
+	return errors.As(err, &postgres) && postgres.SQLState() == uniqueViolation ||
+		errors.As(err, &sqlite) && (sqlite.Code() == primaryKey || sqlite.Code() == unique)
 }

@@ -2,6 +2,7 @@ package polls
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -35,7 +36,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 		return b.save()
 	}
 	err := w.db.Script(ctx, cast)
-	if err != nil {
+	if err != nil && !errors.Is(err, db.ErrRows) {
 		hopeful = false
 		err = w.db.Script(ctx, cast)
 	}

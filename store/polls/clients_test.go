@@ -300,7 +300,7 @@ func testPollVersionGuard(t *testing.T, b storetest.Bundle) {
 		return
 	}
 	for _, end := range ends {
-		require.ErrorContains(t, end.Err, "lock of their poll")
+		require.ErrorContains(t, end.Err, "does not hold their lock")
 	}
 	require.Zero(t, p.Leaves)
 }

@@ -1,7 +1,6 @@
 package polls
 
 import (
-	"cmp"
 	"database/sql"
 	"fmt"
 	"iter"
@@ -19,19 +18,17 @@ import (
 
 // freezing is a roll while it becomes voters, of which only a few are in memory at a time.
 type freezing struct {
-	script     *db.Script
-	writing    errgroup.Group // the voters before these, while these are made
-	number     string
-	people     rolls.Roll
-	texts      []rolls.Text
-	rows       []voterRow
-	persons    []personRow
-	voters     int
-	numbers    map[string]struct{}
-	pseudonyms []string
-	units      []string // of all voters
-	total      rules.Weight
-	sums       map[string]*sumRow // by building
+	script  *db.Script
+	writing errgroup.Group // the voters before these, while these are made
+	number  string
+	people  rolls.Roll
+	texts   []rolls.Text
+	rows    []voterRow
+	persons []personRow
+	voters  int
+	units   []string // of all voters
+	total   rules.Weight
+	sums    map[string]*sumRow // by building
 }
 
 // save stores the voters as they come.
@@ -53,7 +50,10 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 	if err := f.flush(); err != nil {
 		return err
 	}
-	if err := cmp.Or(f.writing.Wait(), f.ownPseudonyms()); err != nil {
+	if err := f.writing.Wait(); err != nil {
+		return err
+	}
+	if err := f.ownPseudonyms(); err != nil {
 		return err
 	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
@@ -71,10 +71,6 @@ func (f *freezing) add(v ballot.Voter) error {
 	f.rows, f.persons, f.texts = append(f.rows, row), append(f.persons, person), append(f.texts, searched(v))
 	f.units = append(f.units, v.Units...)
 	f.voters++
-	if f.numbers[v.No] = struct{}{}; len(f.numbers) != f.voters {
-		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次：第 %s 号", v.No)
-	}
-	f.pseudonyms = append(f.pseudonyms, v.Pseudonym)
 	f.total.Heads += v.Weight.Heads
 	f.total.Area += v.Weight.Area
 	if f.sums[v.Building] == nil {
@@ -99,6 +95,9 @@ func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Tex
 		rows, func(r voterRow) []any {
 			return []any{r.Poll, r.No, r.Pseudonym, r.Masked, r.Building, r.Heads, r.Area, r.CodeHash, r.Choice, r.Channel, r.N, r.Leaf, r.Proxy, r.Signed}
 		})
+	if db.Twice(err) {
+		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", rows[0].No, rows[len(rows)-1].No)
+	}
 	if err != nil {
 		return fmt.Errorf("store the voters: %w", err)
 	}
@@ -116,8 +115,12 @@ func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Tex
 
 // ownPseudonyms refuses two voters who would be one in the ledger.
 func (f *freezing) ownPseudonyms() error {
-	slices.Sort(f.pseudonyms)
-	if len(slices.Compact(f.pseudonyms)) != f.voters {
+	var different int
+	err := f.script.TX.Model(&voterRow{}).Where("poll = ?", f.number).Select("COUNT(DISTINCT pseudonym)").Scan(&different).Error
+	if err != nil {
+		return fmt.Errorf("compare the pseudonyms: %w", err)
+	}
+	if different != f.voters {
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
 	}
 	return nil

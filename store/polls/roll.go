@@ -144,7 +144,7 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2
 		if err != nil {
 			return err
 		}
-		f := freezing{script: c, numbers: map[string]struct{}{}, number: number, people: people, sums: map[string]*sumRow{}}
+		f := freezing{script: c, number: number, people: people, sums: map[string]*sumRow{}}
 		if err := f.save(voters); err != nil {
 			return err
 		}

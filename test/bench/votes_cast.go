@@ -12,7 +12,7 @@ import (
 )
 
 // leastBallots is what is required of the ratio.
-const leastBallots = 0.5
+const leastBallots = 0.7
 
 // accept measures how many ballots a second are accepted through the API, against the bare commits.
 func (v *voting) accept(ctx context.Context) (err error) {

@@ -16,6 +16,9 @@ func backupCommand(cfg app.Config) *cobra.Command {
 				return err
 			}
 			fmt.Fprintf(c.OutOrStdout(), "已备份到 %s。里面有个人信息，请保管好；密钥不在里面\n", args[0])
+			if !recordOnly && cfg.TemporalVisibilityURL == "" {
+				fmt.Fprintln(c.OutOrStdout(), "没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
+			}
 			return nil
 		}}
 	c.Flags().BoolVar(&recordOnly, "record-only", false, "不备份流程引擎")

@@ -187,7 +187,7 @@ func (p project) sets(line string) bool {
 
 var (
 	running = regexp.MustCompile(`(?:^|=|&& |-- |exec (?:-T )?server )(?:[\w./]*/)?(?:gongzhi|gongzhi-server)((?: [^\s<|&]+)+)`)
-	lower   = regexp.MustCompile(`^[a-z]+$`)
+	lower   = regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 )
 
 // runs tells whether our programs have the commands of a line, and the last of them its flags. A command and its flags are made in one

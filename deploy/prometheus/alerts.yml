@@ -26,7 +26,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "最早的一项操作已等 {{ $value | humanizeDuration }}"
-          description: 重送每分钟一次。先看办理程序在不在，再看 Temporal。
+          description: 程序会自动重送。先看办理程序在不在，再看 Temporal。
 
       - alert: 没有办理程序
         expr: max by (queue) (gongzhi_queue_workers) == 0 or max by (queue) (gongzhi_queue_polled_age_seconds) > 75

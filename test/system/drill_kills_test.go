@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -39,7 +40,8 @@ func TestDrillKills(t *testing.T) {
 		all++
 		return true
 	}
-	for all < *kills {
+	deadline, limited := t.Deadline() // what was done until then is still judged
+	for all < *kills && (!limited || time.Until(deadline) > 5*time.Minute) {
 		k.more(t, 8+r.IntN(16))
 		noEngine, noDatabase := dies("Temporal", 50), dies("PostgreSQL", 35)
 		if noDatabase {
@@ -73,6 +75,7 @@ func TestDrillKills(t *testing.T) {
 	goOn(t, w)
 	require.Contains(t, c.command(t, "", "verify", "all"), strconv.Itoa(len(column(t, db, "SELECT case_number FROM filings")))+" 件办件")
 	noticesLoss(t, c, written)
+	require.GreaterOrEqual(t, all, *kills, "nothing was lost, but the time was too short for all kills")
 }
 
 // supervise starts what has ended until all work, as systemd does: a program that finds the engine not ready ends again.

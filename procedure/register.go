@@ -1,0 +1,56 @@
+package procedure
+
+import (
+	"context"
+	"encoding/json"
+)
+
+// A register (台账) is a table that cases fill: the units of an area, resources, projects. It exists because a case has written into it,
+// and has the columns that cases have brought.
+
+// RegisterEntered says that a case has written a row. The recorder adds the values, from the form in force, as the event's Fields.
+const RegisterEntered EventType = "register.entered"
+
+// Registered is the payload of RegisterEntered.
+type Registered struct {
+	Register string `json:"register"` // its title: 驻区单位
+	// Columns are what is written. The first names the row: a unit has one row of a name, which later cases bring up to date.
+	Columns []Column `json:"columns"`
+	State   string   `json:"state,omitempty"` // of the row from now on: 结对中; empty: as it was
+}
+
+// Column is a field of a form in a register. Fields of the same title are the same column, whatever the procedure.
+type Column struct {
+	Title string    `json:"title"`
+	Field string    `json:"field"`
+	Type  FieldType `json:"type"`
+}
+
+// FieldType is what a field of a form holds.
+type FieldType string
+
+// The types, each with what stands for it in JSON.
+const (
+	FieldText   FieldType = "text"   // one line
+	FieldLong   FieldType = "long"   // several
+	FieldPhone  FieldType = "phone"  // a string
+	FieldNumber FieldType = "number" // an integer
+	FieldMoney  FieldType = "money"  // an integer, in fen (分)
+	FieldDate   FieldType = "date"   // 2026-11-20
+	FieldChoice FieldType = "choice" // its title
+	FieldYes    FieldType = "yes"    // a boolean
+	FieldUnit   FieldType = "unit"   // its code
+	FieldUnits  FieldType = "units"  // a list of codes
+)
+
+// Registers reads what earlier cases have written, so that nobody is asked twice.
+type Registers interface {
+	// Registered is the row of a name: that of the unit, or else the newest in its district. nil: there is none.
+	Registered(ctx context.Context, district, unit, register, name string) (*KnownRow, error)
+}
+
+// KnownRow is a row of a register as a form takes it over.
+type KnownRow struct {
+	Values map[string]json.RawMessage // by the titles of their columns
+	Case   string                     // that wrote it last
+}

@@ -23,6 +23,21 @@ type Filing struct {
 	// Follows is the case that this one takes up again (再次申请); of one case Most may do so.
 	Follows string `json:"follows,omitempty"`
 	Most    int64  `json:"most,omitempty"`
+	// Definition is the digest of a procedure that is written as data. Its Text joins the filing on the way to the engine: so a replay needs
+	// no database, and the record keeps the digest alone.
+	Definition string          `json:"definition,omitempty"`
+	Text       json.RawMessage `json:"text,omitempty"`
+}
+
+// Interpreter is the type of the workflow that carries all procedures which are written as data.
+const Interpreter Kind = "flow"
+
+// Carrier is the type of the workflow that carries a case.
+func (f Filing) Carrier() Kind {
+	if f.Definition != "" {
+		return Interpreter
+	}
+	return f.Kind
 }
 
 // Resume is what a case takes along when its workflow goes on in a new run, because the history of the old one has grown long. It
@@ -91,6 +106,11 @@ var (
 	SystemSchedule = Actor{Name: "系统·日程"}
 	SystemEngine   = Actor{Name: "系统·流程"}
 )
+
+// ResidentOf is a resident without an account, of a community: whoever has the code of his case. No login can be his.
+func ResidentOf(community string) Actor {
+	return Actor{User: "@resident", Name: "居民", Unit: community, Role: Resident}
+}
 
 // System tells whether a machine acted.
 func (a Actor) System() bool { return a.User == "" }

@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 )
 
@@ -126,5 +127,5 @@ func Announced(clock string) bool {
 	case "display", "roll", "notice", "opinions", "voting":
 		return true
 	}
-	return false
+	return strings.HasPrefix(clock, "display:") // one of several
 }

@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"encoding/json"
+	"time"
 
 	"gongzhi/calendar"
 )
@@ -67,4 +68,11 @@ type Supposed struct {
 // Adopting is a meeting to which enough have come, and which agrees: see rules.Meeting.
 func Adopting() Supposed {
 	return Supposed{Facts: map[string]any{"eligible": 1, "present": 1, "yes": 1}, Text: "会议人数够，表决通过"}
+}
+
+// DiaryLine is one thing that happens in a rehearsal (预演).
+type DiaryLine struct {
+	At   time.Time `json:"at"`
+	Type EventType `json:"type"`
+	Text string    `json:"text"`
 }

@@ -68,13 +68,15 @@ func (d Docket) Holds(task string, by Actor) *Error {
 }
 
 // holds: the holder acts, or whoever acts for him. An operator gives away what others hold (改派), an administrator what somebody held by
-// name who leaves (交接), and who lent a task to a helper still reads it.
+// name who leaves (交接), who lent a task to a helper still reads it, and a resident says himself what he would be asked.
 func (d Docket) holds(t Turn, c Command) *Error {
 	switch {
 	case t.Holder.Competent(c.Actor),
 		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
 		c.Action == ActTransfer && c.Actor.Role == Admin && c.Leaver != "" && c.Leaver == t.Holder.User,
-		c.Action == ActRead && t.Owner != nil && t.Owner.Competent(c.Actor):
+		c.Action == ActRead && t.Owner != nil && t.Owner.Competent(c.Actor),
+		c.Action == ActAnswer && c.Actor.Role == Resident && d.Initiator.Role == Resident &&
+			slices.ContainsFunc(t.Answers(), func(o Option) bool { return o.Answer == c.Answer && o.Resident != "" }):
 		return nil
 	}
 	return NotHolder(t.Holder)

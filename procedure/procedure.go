@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 )
@@ -96,6 +97,18 @@ type Procedure struct {
 	// Schema is the JSON Schema of the application form, UI its layout hints; both are embedded files of the kind.
 	Schema json.RawMessage `json:"schema"`
 	UI     json.RawMessage `json:"ui"`
+
+	// Of one that a district has written as data (package flow):
+	District   string           `json:"-"` // whose it is
+	Definition string           `json:"-"` // the digest of its text
+	Figures    map[string]int64 `json:"-"` // in the place of a rule pack
+	Public     bool             `json:"-"` // residents file it too
+	Retired    bool             `json:"-"` // it takes no new cases
+}
+
+// Offered tells whether a district can file the procedure.
+func (p Procedure) Offered(district string) bool {
+	return !p.Retired && (p.District == "" || p.District == district)
 }
 
 // Bears is an answer to a stage.
@@ -245,6 +258,10 @@ type Option struct {
 	Then []string `json:"then,omitempty"`
 	// Last: nobody follows, the case is done.
 	Last bool `json:"last,omitempty"`
+	// Told: the resident who has filed the case reads the opinion.
+	Told bool `json:"told,omitempty"`
+	// Resident are the words with which he may give the answer himself, in the place of the holder (回访); empty: he may not.
+	Resident string `json:"resident,omitempty"`
 }
 
 // Leads tells whether an answer leads on and asks for nothing beside itself.
@@ -273,6 +290,14 @@ func (a Addressee) Admits(h *Holder, level Level) *Error {
 		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。", strings.Join(titles, "、"), h.UnitName, level.Title())
 	}
 	return nil
+}
+
+// UnitUntil is the unit in which a task counts: one whose period ends within a day counts hours, whatever others of its stage do.
+func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
+	if due != nil && !due.Equal(calendar.DateOf(*due).Start()) {
+		return calendar.Hour
+	}
+	return s.Unit()
 }
 
 // Unit is the unit in which the deadline of the stage counts. A day that the matter itself names has none: people count working days.

@@ -19,10 +19,17 @@ const (
 	OwnersCommittee   Role = "owners.committee"   // 业委会主任
 	Witness           Role = "vote.witness"       // 居务监督委员会主任：监票
 	ElectionCommittee Role = "election.committee" // 居民选举委员会主任
+	GridWorker        Role = "grid.worker"        // 网格员 of a community
+	StreetParty       Role = "street.party"       // 街道党建办
+	Organisation      Role = "organisation"       // 区委组织部
+	Hotline           Role = "hotline"            // 区城运中心: dispatches what residents report, and calls them back
 	Operator          Role = "operator"           // 运行监控
 	Admin             Role = "admin"              // 系统管理
 	Auditor           Role = "auditor"            // 审计
 )
+
+// Resident is no post: see ResidentOf.
+const Resident Role = "resident"
 
 var roleTitles = map[Role]string{
 	DepartmentClerk: "部门经办人", DepartmentHead: "部门负责人", AdmissionOffice: "准入办",
@@ -30,6 +37,7 @@ var roleTitles = map[Role]string{
 	GovernmentOffice: "区政府办", StreetOffice: "街道社区办", CommunityDirector: "社区主任",
 	StreetHead: "街道负责人", StreetCounsel: "法律顾问", PurchaseReview: "采购审查小组", PurchaseOffice: "政府采购监管",
 	PartySecretary: "社区党组织书记", OwnersCommittee: "业委会主任", Witness: "居务监督委员会主任", ElectionCommittee: "选举委员会主任",
+	GridWorker: "网格员", StreetParty: "街道党建办", Organisation: "区委组织部", Hotline: "区城运中心", Resident: "居民",
 	Operator: "运行监控", Admin: "系统管理", Auditor: "审计",
 }
 
@@ -49,5 +57,16 @@ func (r Role) Title() string {
 func Roles() []Role {
 	return []Role{DepartmentClerk, DepartmentHead, AdmissionOffice, AdmissionMember, JointMeeting, Supervision,
 		GovernmentOffice, StreetOffice, StreetHead, StreetCounsel, PurchaseReview, PurchaseOffice, CommunityDirector, PartySecretary, OwnersCommittee,
-		Witness, ElectionCommittee, Operator, Admin, Auditor}
+		Witness, ElectionCommittee, GridWorker, StreetParty, Organisation, Hotline, Operator, Admin, Auditor}
+}
+
+// Level is that of the units which have such a post.
+func (r Role) Level() Level {
+	switch r {
+	case CommunityDirector, PartySecretary, OwnersCommittee, Witness, ElectionCommittee, GridWorker:
+		return Community
+	case StreetOffice, StreetHead, StreetCounsel, PurchaseReview, StreetParty:
+		return Street
+	}
+	return Department
 }

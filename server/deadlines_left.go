@@ -69,7 +69,7 @@ func sayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 func (s *Server) taskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
 	kind, _ := s.catalogued(t.Kind)
 	stage, _ := kind.Stage(t.Stage)
-	return s.left(stage.Unit(), t.Day, t.Due, known(cal, t).Provisional, cal)
+	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
 }
 
 // caseLeft is what is left of the nearest deadline of a case, whose row names the stage by its title.
@@ -80,7 +80,7 @@ func (s *Server) caseLeft(c record.Case, cal *calendar.Calendar) *procedure.Time
 			stage = kind.Stages[i]
 		}
 	}
-	return sayLeft(s.left(stage.Unit(), c.NextDay, c.NextDue, false, cal), c.Card)
+	return sayLeft(s.left(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
 }
 
 // caseRows are cases as lists show them. While nobody has a task, a case waits for a time to end or for people outside: the row names

@@ -9,6 +9,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
+	"gongzhi/procedure"
 	"gongzhi/workflows"
 )
 
@@ -27,6 +28,7 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 	for kind, procedure := range workflows.Catalog() {
 		w.RegisterWorkflowWithOptions(procedure, workflow.RegisterOptions{Name: string(kind)})
 	}
+	w.RegisterWorkflowWithOptions(workflows.Flow, workflow.RegisterOptions{Name: string(procedure.Interpreter)})
 	for _, a := range acts {
 		w.RegisterActivity(a)
 	}

@@ -200,6 +200,13 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	}
 }
 
+// Enter writes a row into a register (台账). The recorder adds the values.
+func (c Case) Enter(row procedure.Registered) {
+	if !c.over() {
+		c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row)
+	}
+}
+
 // Forbid ends the initiator's right to withdraw.
 func (c Case) Forbid() { c.sealed = true }
 

@@ -131,6 +131,31 @@ func (c Case) Resume(name string) {
 	c.fail(err)
 }
 
+// Extend gives a named clock more time (延期). A period of another unit is counted from its end.
+func (c Case) Extend(name string, by calendar.Period) {
+	k := c.running(name)
+	if k == nil || c.over() {
+		return
+	}
+	r := k.reminds
+	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
+	if r.Reckon.Rule.Period.N += by.N; by.Unit != k.deadline.Rule.Period.Unit {
+		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
+	}
+	if p, ok := c.plan(r, k.title+"：延期"); ok && !k.stopped && !c.over() {
+		c.lengthen(k, p, procedure.SystemEngine, "")
+	}
+}
+
+// lengthen gives a clock the dates that were reckoned with more time.
+func (c Case) lengthen(k *clock, p activities.Plan, by procedure.Actor, command string) {
+	was := k.deadline.Day.String()
+	k.deadline, k.alarms = *p.Deadline, p.Alarms
+	k.version++
+	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
+	c.redate(c.ctx, k, k.stands())
+}
+
 // Stop ends a clock: its duty is fulfilled.
 func (c Case) Stop(k *clock) { c.stop(c.ctx, k) }
 

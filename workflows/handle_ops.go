@@ -86,11 +86,8 @@ func (c Case) extend(t *ticket, cmd procedure.Command) error {
 	if err := c.check(cmd); err != nil {
 		return err
 	}
-	was := k.deadline.Day.String()
-	k.deadline, k.alarms, k.extended = *p.Deadline, p.Alarms, true
-	k.version++
-	c.emit(c.ctx, procedure.ClockRedated, cmd.Actor, cmd.ID, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redate(c.ctx, k, false)
+	k.extended = true
+	c.lengthen(k, p, cmd.Actor, cmd.ID)
 	c.move(t.round.lane) // the round waits for other alarms now
 	return nil
 }

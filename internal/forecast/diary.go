@@ -14,6 +14,7 @@ import (
 // diary reads from events what is open, and what has taken from when to when.
 type diary struct {
 	seq         int64
+	events      []procedure.Event
 	spans       []*span // in the order in which they began
 	tasks       map[string]*task
 	waits       map[string]*span
@@ -64,6 +65,7 @@ func (d *diary) write(events ...procedure.Event) {
 		if e.Seq <= d.seq {
 			continue
 		}
+		d.events = append(d.events, e)
 		switch d.seq = e.Seq; e.Type {
 		case procedure.TaskOpened:
 			o := payload[procedure.Opened](d, e)

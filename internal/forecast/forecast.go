@@ -63,36 +63,47 @@ type play struct {
 }
 
 // Of plays a case from now on.
-func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (procedure.Forecast, error) {
+func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
+	p := newPlay(ctx, c, now)
+	p.assumed = assumed
+	if broken := p.stage(func(ctx workflow.Context) { f, err = p.run(ctx) }); broken != nil {
+		return f, fmt.Errorf("forecast of %s: %w", c.Filing.Case, broken)
+	}
+	return f, err
+}
+
+func newPlay(ctx context.Context, c Case, now time.Time) *play {
 	c.Filing.Clock = procedure.RealClock()
-	p := &play{Case: c, request: ctx, now: now, assumed: assumed, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
+	return &play{Case: c, request: ctx, now: now, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
 		clock: c.Filing.Clock, facts: c.Filing.Facts, diary: newDiary()}
+}
+
+// stage starts the case, and lets somebody play with it.
+func (p *play) stage(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
 	env.SetTestTimeout(patience)
 	env.SetWorkflowRunTimeout(100 * 365 * 24 * time.Hour)
 	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
-	began := now
-	if len(c.Events) > 0 {
-		began = c.Events[0].At
+	began := p.now
+	if len(p.Events) > 0 {
+		began = p.Events[0].At
 	}
 	env.SetStartTime(began)
-	var f procedure.Forecast
-	var err error
-	env.ExecuteWorkflow(func(ctx workflow.Context) error { f, err = p.run(ctx); return nil })
-	if broken := env.GetWorkflowError(); broken != nil {
-		return f, fmt.Errorf("forecast of %s: %w", c.Filing.Case, broken)
-	}
-	return f, err
+	env.ExecuteWorkflow(func(ctx workflow.Context) error {
+		workflow.Go(ctx, func(ctx workflow.Context) {
+			_, p.failed = p.Workflow(ctx, p.Filing)
+			p.over = true
+		})
+		p.sleep(ctx, 0)
+		player(ctx)
+		return nil
+	})
+	return env.GetWorkflowError()
 }
 
 func (p *play) run(ctx workflow.Context) (procedure.Forecast, error) {
-	workflow.Go(ctx, func(ctx workflow.Context) {
-		_, p.failed = p.Workflow(ctx, p.Filing)
-		p.over = true
-	})
-	p.sleep(ctx, 0)
 	if err := p.past(ctx); err != nil {
 		return procedure.Forecast{}, err
 	}

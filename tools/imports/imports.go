@@ -54,7 +54,7 @@ func run(pass *analysis.Pass) (any, error) {
 func kindOf(path string) string {
 	target, ours := module.Cut(path)
 	kind, below := strings.CutPrefix(target, "procedure/")
-	if !ours || !below || kind == "catalog" {
+	if !ours || !below || kind == "catalog" || kind == "flow" { // the format of procedures as data is part of the kit
 		return ""
 	}
 	kind, _, _ = strings.Cut(kind, "/")

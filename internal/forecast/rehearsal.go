@@ -1,0 +1,186 @@
+package forecast
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// rehearsal plays one way through a definition (预演), with the units of a district and its calendar.
+type rehearsal struct {
+	*play
+	def   *flow.Definition
+	host  procedure.Holder
+	form  flow.Values
+	left  []flow.Step           // that have not been come to
+	asked map[string]*flow.Step // what is said in the latest round of each stage
+	read  int                   // events
+	err   error
+}
+
+// Rehearse plays a way that the checker has found, from a moment on, and gives the record that comes of it. Of the case it needs Workflow,
+// Calendar, Plan and the district of the filing. Everybody answers on the next working day, or when half of a shorter period is over.
+func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
+	r := &rehearsal{play: newPlay(ctx, c, now), def: def, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
+	r.host = r.cast(def.Starts[0])
+	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.Role.Title(), Unit: r.host.Unit, Role: r.host.Role}
+	if def.Public {
+		r.host = r.cast(procedure.CommunityDirector)
+		by = procedure.ResidentOf(r.host.Unit)
+	}
+	text := def.Text()
+	r.Filing = procedure.Filing{Case: "预演", Kind: "rehearsal", District: c.Filing.District, Initiator: by, Clock: r.clock, Command: "start",
+		Definition: flow.Digest(text), Text: text, Facts: r.dress(way.Form, "", now).Facts}
+	if r.err != nil {
+		return nil, r.err
+	}
+	broken := r.stage(r.run)
+	return r.diary.events, cmp.Or(broken, r.err, r.failed, r.diary.err)
+}
+
+// cast is the first unit of the district that has a post.
+func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
+	p, err := r.Plan(r.request, activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true,
+		Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}})
+	if err == nil && len(p.Holders) == 0 {
+		err = procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title())
+	}
+	if r.err = cmp.Or(r.err, err); err != nil {
+		return procedure.Holder{}
+	}
+	return p.Holders[0]
+}
+
+// dress gives days and units to the fields that a stage has filled in.
+func (r *rehearsal) dress(form flow.Values, stage string, now time.Time) *procedure.Amended {
+	form = slices.Clone(form)
+	for i, v := range form {
+		switch f := r.def.Field(v.Name); {
+		case f.Type == procedure.FieldDate && f.At != stage:
+			form[i] = r.form.Get(v.Name)
+		case f.Type == procedure.FieldDate:
+			day := calendar.DateOf(now).AddDays(30)
+			if bound, err := calendar.ParseDate(form.Get(f.Within).Is); err == nil {
+				day = bound.AddDays(30)
+			}
+			form[i].Is, form[i].Text = day.String(), day.Long()
+		case f.Level != "":
+			h := r.cast(r.def.Holding(*f))
+			form[i].Is, form[i].Text, form[i].Holders = h.Unit, h.UnitName, []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
+		}
+		if form[i].Name == "" { // a correction has brought it
+			form[i] = flow.Value{Name: v.Name, Is: calendar.DateOf(now).AddDays(30).String()}
+		}
+	}
+	r.form = form
+	facts := r.def.Facts(form, r.host)
+	raw, err := json.Marshal(facts)
+	r.err = cmp.Or(r.err, err)
+	return &procedure.Amended{Title: facts.Title, Facts: raw}
+}
+
+// next takes the first step that is left for a line; nil: the way does not come there.
+func (r *rehearsal) next(line string) *flow.Step {
+	i := slices.IndexFunc(r.left, func(s flow.Step) bool { return s.Line == line })
+	if i < 0 {
+		return nil
+	}
+	step := r.left[i]
+	r.left = slices.Delete(r.left, i, i+1)
+	return &step
+}
+
+// follow reads what has happened: it finds the steps of new rounds, and ends the cases that were opened.
+func (r *rehearsal) follow(ctx workflow.Context) {
+	for ; r.read < len(r.diary.events); r.read++ {
+		switch e := r.diary.events[r.read]; e.Type {
+		case procedure.StageEntered:
+			stage := payload[procedure.Entered](r.diary, e).Stage
+			r.asked[stage] = r.next(stage)
+		case procedure.ChildOpened:
+			child := payload[procedure.Child](r.diary, e)
+			if step := r.next(flow.LineOf(child.Key)); step != nil {
+				r.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer)}})
+			}
+		}
+	}
+}
+
+// idleYears is how long nothing may happen before a rehearsal gives up: no period is longer.
+const idleYears = 6
+
+func (r *rehearsal) run(ctx workflow.Context) {
+	for n := 0; n < mostAnswers && !r.over && r.err == nil; n++ {
+		r.follow(ctx)
+		now := r.time(ctx)
+		at := now.AddDate(idleYears, 0, 0)
+		var next *task
+		for _, t := range r.diary.open() {
+			if step := r.asked[t.Stage]; step != nil && step.Answer != procedure.Silent && r.moment(t).Before(at) {
+				at, next = r.moment(t), t
+			}
+		}
+		seq := r.diary.seq
+		if !at.After(now) {
+			r.say(ctx, next, *r.asked[next.Stage])
+		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool { return r.over || r.diary.seq != seq }); !moved && next == nil {
+			return
+		}
+		r.sleep(ctx, 0)
+		r.err = cmp.Or(r.err, r.request.Err())
+	}
+}
+
+func (r *rehearsal) moment(t *task) time.Time {
+	day, _ := r.Calendar.AddWorkdays(calendar.DateOf(t.from), 1)
+	at := day.Start().Add(10 * time.Hour)
+	if t.Due != nil && !at.Before(*t.Due) {
+		return t.from.Add((t.Due.Sub(t.from) / 2).Truncate(time.Minute))
+	}
+	return at
+}
+
+func (r *rehearsal) say(ctx workflow.Context, t *task, step flow.Step) {
+	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.diary.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
+		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: t.Task, Name: t.Holder.Role.Title(), Unit: t.Holder.Unit, Role: t.Holder.Role}}
+	if role := step.Named.Role; role != "" {
+		c.Target, c.Level = new(r.cast(role)), role.Level()
+	}
+	if step.Form != nil {
+		c.Amended = r.dress(step.Form, step.Line, r.time(ctx))
+	}
+	r.err = cmp.Or(r.err, r.send(ctx, c))
+}
+
+// Diary is a record as a lawyer reads it: without what only repeats another line.
+func Diary(events []procedure.Event) []procedure.DiaryLine {
+	lines := []procedure.DiaryLine{}
+	ofStage := map[string]bool{}
+	d := newDiary()
+	for _, e := range events {
+		if e.Type == procedure.StageEntered {
+			ofStage[payload[procedure.Entered](d, e).Title] = true
+		}
+		clocked := e.Type == procedure.ClockStarted || e.Type == procedure.ClockStopped
+		if clocked && ofStage[payload[procedure.Clocked](d, e).Title] ||
+			slices.Contains([]procedure.EventType{procedure.StageEntered, procedure.StageLeft, procedure.WaitClosed, procedure.TaskRedated}, e.Type) {
+			continue
+		}
+		text, _ := e.Text()
+		if e.Type == procedure.NoticePosted {
+			text += "「" + payload[procedure.Posted](d, e).Text + "」"
+		}
+		lines = append(lines, procedure.DiaryLine{At: e.At, Type: e.Type, Text: text})
+	}
+	return lines
+}

@@ -1,0 +1,308 @@
+package flow
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Flaw is one thing that keeps a definition from being published, and where: in a line, a field, a clock, or in none of them.
+type Flaw struct {
+	Code    string `json:"code"`
+	Message string `json:"message"` // for a clerk
+	Line    string `json:"line,omitempty"`
+	Field   string `json:"field,omitempty"`
+	Clock   string `json:"clock,omitempty"`
+}
+
+// Proof is what the checker has found.
+type Proof struct {
+	Flaws  []Flaw
+	Ways   []Way // few that together pass every answer; none while there are flaws
+	States int   // how many it has been through
+}
+
+// Check proves a definition: first that it says all it must, then every way through it.
+func Check(d *Definition) Proof {
+	c := &checker{d: d}
+	if c.whole(); len(c.flaws) > 0 {
+		return Proof{Flaws: c.flaws}
+	}
+	return c.explore()
+}
+
+// How large a definition may be. mostTasks keeps a case far from the 2,000 commands that the engine takes in one run.
+const (
+	mostLines   = 120
+	mostFields  = 60
+	mostChoices = 60
+	mostAnswers = 10
+	mostDepth   = 3
+	mostTasks   = 600
+)
+
+type checker struct {
+	d     *Definition
+	flaws []Flaw
+	at    Flaw // the place that is being looked at; its Message is the place in words
+	names []string
+}
+
+func (c *checker) flaw(code, format string, args ...any) {
+	f := c.at
+	if f.Code, f.Message = code, fmt.Sprintf(format, args...); c.at.Message != "" {
+		f.Message = c.at.Message + "：" + f.Message
+	}
+	if !slices.Contains(c.flaws, f) {
+		c.flaws = append(c.flaws, f)
+	}
+}
+
+func (c *checker) inLine(l Line) { c.at = Flaw{Line: l.Name, Message: c.d.called(l.Name)} }
+
+var (
+	namePattern   = regexp.MustCompile(`^[a-z][a-z0-9_]{0,29}$`)
+	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
+)
+
+// reserved tells whether a name means something already, here or to the kit. A browser finds «constructor» in every form.
+func reserved(name string) bool {
+	return placed(name) || procedure.Announced(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
+}
+
+func (c *checker) name(name string) {
+	switch {
+	case !namePattern.MatchString(name):
+		c.flaw("name.invalid", "代号 %.40q 须是小写字母开头的字母、数字和下划线，最多 30 个", name)
+	case reserved(name):
+		c.flaw("name.reserved", "代号 %s 另有用处，请换一个", name)
+	case slices.Contains(c.names, name):
+		c.flaw("name.twice", "代号 %s 用了两次", name)
+	}
+	c.names = append(c.names, name)
+}
+
+// said insists on a text.
+func (c *checker) said(text, what string, most int) {
+	if strings.TrimSpace(text) == "" {
+		c.flaw("text.missing", "请写明%s", what)
+	}
+	c.short(text, what, most)
+}
+
+// short bounds a text; only long ones have several lines.
+func (c *checker) short(text, what string, most int) {
+	switch {
+	case utf8.RuneCountInString(text) > most:
+		c.flaw("text.long", "%s最多 %d 字", what, most)
+	case strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && (r != '\n' || most < 500) }):
+		c.flaw("text.long", "%s只能写一行", what)
+	}
+}
+
+func (c *checker) basis(b procedure.Basis) {
+	c.said(b.Text, "依据", 300)
+	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, b.Tag) {
+		c.flaw("basis.tag", "请注明依据有多可靠")
+	}
+}
+
+func (c *checker) role(r procedure.Role) bool {
+	known := slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.Separated(), r)
+	if !known {
+		c.flaw("seat.role", "请选择一个办理业务的岗位")
+	}
+	return known
+}
+
+func (c *checker) whole() {
+	d := c.d
+	if len(d.Lines()) > mostLines || len(d.Form) > mostFields || len(d.Clocks) > 10 || len(d.Prepare) > 10 || len(d.Text()) > MostBytes {
+		c.flaw("size", "一个事项最多 %d 步、%d 个栏目、10 个时限、10 项准备，共 %d KB", mostLines, mostFields, MostBytes>>10)
+		return
+	}
+	if d.Format != Format {
+		c.flaw("format", "格式应为 %d", Format)
+	}
+	c.said(d.Name, "事项名称", 20)
+	c.said(d.Summary, "一句话的说明", 120)
+	c.said(d.Title, "办件的标题", 80)
+	c.short(d.Duration, "办理时长", 120)
+	for _, thing := range d.Prepare {
+		c.said(thing, "要准备的东西", 80)
+	}
+	if !prefixPattern.MatchString(d.Prefix) {
+		c.flaw("prefix", "编号前缀是 2 至 4 个大写字母")
+	}
+	if len(d.Starts) == 0 {
+		c.flaw("seat.role", "请选择谁可以发起")
+	}
+	for _, r := range d.Starts {
+		c.role(r)
+	}
+	if d.Pauses != "" {
+		c.role(d.Pauses)
+	}
+	c.form()
+	c.at = Flaw{Message: "超期报给谁"}
+	c.placedWho(d.Above)
+	for _, k := range d.Clocks {
+		c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
+		c.clock(k)
+	}
+	c.list(d.Order, place{tasks: 1})
+	if c.at = (Flaw{}); !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
+		c.flaw("order.empty", "至少要有一个环节")
+	}
+}
+
+func (c *checker) clock(k Clock) {
+	c.name(k.Name)
+	c.said(k.Title, "时限的名称", 20)
+	c.basis(k.Basis)
+	c.periods(k.Within)
+	c.short(k.Lapses, "失效的说明", 200)
+	if k.Late != nil {
+		c.placedWho(k.Late.Who)
+		c.said(k.Late.Why, "督办的说明", 200)
+	}
+}
+
+func (c *checker) periods(all []Period) {
+	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
+		c.flaw("wait.undated", "要有一个不带条件的期限，放在最后")
+	}
+	for i, p := range all {
+		if p.N < 1 || p.Length().Validate() != nil || p.N > map[calendar.Unit]int{calendar.Hour: 720, calendar.Day: 1830, calendar.Workday: 500, calendar.Month: 60, calendar.Year: 5}[p.Unit] {
+			c.flaw("period", "期限至少是 1，最长 720 小时、500 个工作日或 5 年")
+		}
+		if len(p.When) == 0 && i < len(all)-1 {
+			c.flaw("period", "不带条件的期限只能放在最后")
+		}
+		if slices.ContainsFunc(all, func(o Period) bool { return o.Unit != p.Unit && o.Unit != calendar.Hour && p.Unit != calendar.Hour }) {
+			c.flaw("period.mixed", "同一个期限不能有时按日、有时按工作日算")
+		}
+		c.tests(p.When)
+	}
+}
+
+// period checks one that has no conditions.
+func (c *checker) period(p Period) { c.periods([]Period{p}) }
+
+func (c *checker) tests(all []Test) {
+	for _, t := range all {
+		f, l := c.d.Field(t.Of), c.d.Line(t.Of)
+		numeric := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney)
+		switch {
+		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
+			c.flaw("when.value", "条件用到的栏目或环节不存在")
+		case count(len(t.Is) > 0, t.AtLeast != nil, t.Share != nil) != 1:
+			c.flaw("when.value", "请写明对%s的条件", c.d.called(t.Of))
+		case len(t.Is) == 0 && !numeric:
+			c.flaw("when.value", "%s不是数字，不能比大小", c.d.called(t.Of))
+		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.earlier(t.Share.Of, *f, f.Type)):
+			c.flaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
+		}
+		for _, is := range t.Is {
+			if !slices.Contains(c.d.possible(t.Of), is) {
+				c.flaw("when.value", "%s不会是 %.40q", c.d.called(t.Of), is)
+			}
+		}
+	}
+}
+
+// possible is all that a test may name of a field or a line.
+func (d *Definition) possible(name string) (all []string) {
+	f, l := d.Field(name), d.Line(name)
+	switch {
+	case f != nil && f.Type == procedure.FieldYes:
+		return []string{Yes}
+	case f != nil && f.Type == procedure.FieldChoice:
+		for _, c := range f.Choices {
+			if all = append(all, c.Title); c.Group != "" {
+				all = append(all, c.Group)
+			}
+		}
+	case l != nil && l.Open != nil:
+		return []string{string(procedure.Completed), string(procedure.Rejected)}
+	case l != nil && l.Ask != nil:
+		all = []string{string(procedure.Silent), string(procedure.Return)}
+		for _, a := range l.Ask.Answers {
+			all = append(all, string(a.Answer))
+		}
+	}
+	return all
+}
+
+func count(facts ...bool) (n int) {
+	for _, is := range facts {
+		if is {
+			n++
+		}
+	}
+	return n
+}
+
+// placedWho checks a post that the kit finds by itself.
+func (c *checker) placedWho(w Who) {
+	if !placed(w.At) {
+		c.flaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
+		return
+	}
+	c.who(w, place{})
+}
+
+// who finds stages that nobody can hold.
+func (c *checker) who(w Who, in place) {
+	if c.d.naming(w.At) != nil {
+		return
+	}
+	if !c.role(w.Role) {
+		return
+	}
+	starters := func(levels ...procedure.Level) bool {
+		return !slices.ContainsFunc(c.d.Starts, func(r procedure.Role) bool { return !slices.Contains(levels, r.Level()) })
+	}
+	level, f, there := w.Role.Level(), c.d.Field(w.At), false
+	switch where := procedure.Where(w.At); {
+	case where == procedure.AtDistrict:
+		there = true
+	case where == procedure.AtInitiator:
+		there = starters(level)
+	case where == procedure.AtCommunities:
+		there = level == procedure.Community && (c.d.Concerned != "" || starters(procedure.Community))
+	case where == procedure.AtStreets:
+		there = level == procedure.Street && (c.d.Concerned != "" || starters(procedure.Community, procedure.Street))
+	case w.At == Unit:
+		there = in.each != nil && in.each.Level == level
+	case f != nil:
+		there = f.Type == procedure.FieldUnit && f.Level == level
+	}
+	if !there {
+		c.flaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.who(w), w.Role.Title(), level.Title())
+	}
+}
+
+// Unheld finds the stages whose post no unit of a district has, and a definition that nobody there could start.
+func (d *Definition) Unheld(held func(procedure.Role) bool) []Flaw {
+	c := &checker{d: d}
+	if !slices.ContainsFunc(d.Starts, held) {
+		c.flaw("seat.vacant", "本区还没有人担任可以发起的岗位，请先任职")
+	}
+	for _, l := range d.Lines() {
+		if l.Ask == nil {
+			continue
+		}
+		if role := d.Seat(l.Ask.Who).Role; !held(role) {
+			c.inLine(*l)
+			c.flaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", role.Title())
+		}
+	}
+	return c.flaws
+}

@@ -1,0 +1,331 @@
+package flow
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// place is where in the order a list lies.
+type place struct {
+	around []Line // the lines to which it can lead
+	each   *Field // whose units it is done for
+	beside bool   // others run beside it
+	every  bool
+	depth  int
+	tasks  int64 // how often a case may go through it
+}
+
+func (c *checker) list(list []Line, in place) {
+	if len(list) == 0 {
+		c.flaw("order.empty", "里面还没有步骤")
+	}
+	in.around = slices.Concat(list, in.around)
+	for i, l := range list {
+		c.inLine(l)
+		c.name(l.Name)
+		c.tests(l.When)
+		verbs := count(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
+			l.Enter != nil, l.Open != nil, l.Phase != "", l.Go != "", l.End != nil)
+		if verbs != 1 {
+			c.flaw("order.verb", "一步要做、也只能做一件事")
+			continue
+		}
+		c.variables(l, in)
+		switch {
+		case l.Ask != nil:
+			c.stage(list, i, in)
+		case len(l.lists()) > 0:
+			c.nested(l, in)
+		default:
+			c.plain(l, in)
+		}
+	}
+}
+
+func (c *checker) variables(l Line, in place) {
+	for _, text := range l.texts() {
+		for _, name := range variables(text) {
+			line := c.d.Line(name)
+			known := c.d.Field(name) != nil || c.d.naming(name) != nil || line != nil && len(line.writes()) > 0 || name == Unit && in.each != nil ||
+				name == Round && in.every
+			if !known {
+				c.flaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
+			}
+		}
+	}
+}
+
+func (c *checker) leads(to string, in place) {
+	if to != "" && index(in.around, to) < 0 {
+		c.flaw("then.nowhere", "要去的那一步不存在，或者在别的分支里面")
+	}
+}
+
+func (c *checker) nested(l Line, in place) {
+	switch in.depth++; {
+	case in.depth > mostDepth:
+		c.flaw("size", "最多套 %d 层", mostDepth)
+		return
+	case l.Each != nil:
+		f := c.d.Field(l.Each.Of)
+		if f == nil || f.Type != procedure.FieldUnits || in.each != nil {
+			c.flaw("order.each", "逐个单位办理，要用一个多选单位的栏目，并且不能再套一层")
+			return
+		}
+		in.each, in.beside, in.tasks = f, true, in.tasks*max(1, min(f.most(), mostTasks))
+	case l.Every != nil:
+		c.period(l.Every.Period)
+		c.basis(l.Every.Basis)
+		if unit := l.Every.Period.Unit; l.Every.Times < 1 || l.Every.Times > 60 || in.every || unit == calendar.Hour || unit == calendar.Workday {
+			c.flaw("order.every", "定期办理按日、月或年算，1 至 60 次，不能再套一层")
+			return
+		}
+		in.every, in.tasks = true, in.tasks*int64(l.Every.Times)
+	default:
+		in.beside = true
+		c.apart(l.Side)
+	}
+	for _, list := range l.lists() {
+		c.inLine(l)
+		c.list(list, in)
+	}
+}
+
+// apart sees to it that no lane reads what another writes: which of them is first nobody knows. So they can be proven one by one.
+func (c *checker) apart(lanes []Lane) {
+	for i, lane := range lanes {
+		for j, other := range lanes {
+			for _, l := range flatten(lane.Do) {
+				for _, o := range flatten(other.Do) {
+					touched := slices.Concat(c.d.reads(*l), l.writes())
+					if i != j && slices.ContainsFunc(o.writes(), func(name string) bool { return slices.Contains(touched, name) }) {
+						c.flaw("side.shared", "%s和%s同时办理，不能用对方的答复", c.d.called(l.Name), c.d.called(o.Name))
+					}
+				}
+			}
+		}
+	}
+}
+
+// plain checks a line in which nobody acts.
+func (c *checker) plain(l Line, in place) {
+	c.leads(l.Go, in)
+	c.short(l.Phase, "转入执行的说明", 200)
+	switch {
+	case l.Show != nil:
+		c.said(l.Show.Title, "公告的标题", 60)
+		c.said(l.Show.Text, "公告的正文", 2000)
+		if l.Show.For != nil {
+			c.period(*l.Show.For)
+			c.basis(l.Show.Basis)
+		}
+	case l.Copy != nil:
+		c.who(l.Copy.Who, in)
+		c.said(l.Copy.Why, "为什么抄送", 200)
+	case l.Wait != nil:
+		c.said(l.Wait.Title, "等什么", 30)
+		c.basis(l.Wait.Basis)
+		if l.Wait.For != nil {
+			c.period(*l.Wait.For)
+		}
+		if count(l.Wait.For != nil, l.Wait.Until != "") != 1 || l.Wait.Until != "" && !c.dated(l.Wait.Until) {
+			c.flaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
+		}
+	case l.Clock != nil:
+		c.act(*l.Clock, in, false)
+	case l.Enter != nil:
+		c.entry(*l.Enter)
+	case l.Open != nil:
+		if l.Open.Kind == "" || in.each != nil || c.d.Public ||
+			slices.ContainsFunc(slices.Collect(maps.Values(l.Open.Take)), func(name string) bool { return c.d.Field(name) == nil }) {
+			c.flaw("order.open", "请选择要发起的事项和带过去的栏目；逐个单位办理的步骤和居民提交的事项不能发起别的事项")
+		}
+	case l.End != nil:
+		c.said(l.End.Text, "办结的说明", 200)
+		if !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn}, l.End.State) {
+			c.flaw("order.end", "请选择怎样办结")
+		}
+	}
+}
+
+func (c *checker) dated(field string) bool {
+	f := c.d.Field(field)
+	return f != nil && f.Type == procedure.FieldDate
+}
+
+func (c *checker) entry(e Entry) {
+	c.said(e.Register, "台账的名称", 20)
+	c.short(e.State, "台账里的状态", 10)
+	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
+		c.flaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
+	}
+	missing := slices.ContainsFunc(e.Fields, func(name string) bool { return c.d.Field(name) == nil })
+	if missing || len(e.Fields) == 0 || c.d.Field(e.Fields[0]).Type != procedure.FieldText || !c.always(e.Fields[0]) {
+		c.flaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是发起时必填的单行文字")
+	}
+}
+
+// act checks what is done to a clock; aside: there is a stage that has gone aside.
+func (c *checker) act(a Act, in place, aside bool) {
+	switch {
+	case a.Clock == OwnClock && (!aside || a.Do == Start || a.Do == Stop):
+		c.flaw("clock.unknown", "原环节的期限只能在它先去办别的环节时暂停、恢复或延长")
+	case a.Clock == OwnClock:
+	case c.d.Clock(a.Clock) == nil:
+		c.flaw("clock.unknown", "没有这个时限")
+	case in.beside:
+		c.flaw("side.shared", "同时办理的分支里不能动时限")
+	}
+	switch a.Do {
+	case Start, Stop, Resume:
+	case Pause:
+		c.said(a.Why, "暂停的事由", 30)
+	case Extend:
+		if a.By == nil {
+			c.flaw("period", "请写明延长多久")
+		} else {
+			c.period(*a.By)
+		}
+	default:
+		c.flaw("clock.unknown", "请选择对时限做什么")
+	}
+}
+
+func (c *checker) stage(list []Line, i int, in place) {
+	l, s := list[i], list[i].Ask
+	c.said(s.Title, "环节的名称", 20)
+	c.said(s.Does, "要办什么", 60)
+	c.short(s.Segment, "所属阶段", 20)
+	c.short(s.Undated, "没有期限的原因", 100)
+	c.basis(s.Basis)
+	c.who(s.Who, in)
+	if s.Above != nil {
+		c.placedWho(*s.Above)
+	}
+	switch {
+	case count(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
+		c.flaw("wait.undated", "请写明期限，或者为什么没有期限")
+	case len(s.Within) > 0:
+		c.periods(s.Within)
+	case s.On != "" && (c.d.Clock(s.On) == nil || in.beside):
+		c.flaw("clock.unknown", "没有这个时限；同时办理的分支里也不能用它")
+	case s.Due != "" && !c.dated(s.Due):
+		c.flaw("wait.undated", "期限须是一个日期栏目")
+	}
+	if in.tasks > mostTasks {
+		c.flaw("order.long", "一件办件最多办它 %d 次：请减少单位的上限或定期的次数", mostTasks)
+	}
+	if c.d.fills(l) && (in.beside || s.Sign != procedure.Single && s.Sign != procedure.Any) {
+		c.flaw("side.shared", "几家同时办理时不能填表：表只有一张")
+	}
+	for _, back := range s.Back {
+		if at := index(list, back); at < 0 || at >= i || list[at].Ask == nil {
+			c.flaw("then.nowhere", "只能退回同一层里排在前面的环节")
+		}
+	}
+	if len(s.Answers) == 0 || len(s.Answers) > mostAnswers {
+		c.flaw("answer.none", "要有 1 至 %d 个答复", mostAnswers)
+		return
+	}
+	for n := range s.Answers {
+		c.answer(list, i, n, in)
+	}
+	c.signing(s)
+	c.silence(list, i, in)
+}
+
+func (c *checker) answer(list []Line, i, n int, in place) {
+	l := list[i]
+	a := l.Ask.Answers[n]
+	if !namePattern.MatchString(string(a.Answer)) || a.Answer == procedure.Silent || a.Answer == procedure.Return ||
+		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool { return o.Answer == a.Answer || o.Label == a.Label }) {
+		c.flaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
+	}
+	c.said(a.Label, "每个答复的按钮文字", 30)
+	c.short(a.Said, "记入经过的说法", 20)
+	c.short(a.Resident, "居民看到的按钮文字", 20)
+	c.tests(a.When)
+	if a.Danger && !a.Opinion {
+		c.flaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
+	}
+	if (a.Told || a.Resident != "") && !c.d.Public || a.Resident != "" && (a.Names != nil || a.Attachment || c.d.fills(l) || l.Ask.Sign != procedure.Single) {
+		c.flaw("answer.resident", "「%s」：居民提交的事项才能告知居民；由居民作的答复不能派单、填表、会签或要附件", a.Label)
+	}
+	if a.Names != nil {
+		c.naming(*a.Names)
+	}
+	returns := slices.ContainsFunc(list, func(o Line) bool {
+		return o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name })
+	})
+	for _, act := range a.Clocks {
+		c.act(act, in, returns || a.Aside)
+	}
+	switch to := index(list, a.Then); {
+	case a.Aside && (a.Then == "" || to < 0 || list[to].Ask == nil || len(list[to].When) > 0 || returns || len(l.Ask.Within) == 0 || in.each != nil):
+		c.flaw("then.aside", "「%s」：有自己期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
+	case a.Then == Back && !returns:
+		c.flaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
+	case a.Then != Back:
+		c.leads(a.Then, in)
+	}
+}
+
+func (c *checker) naming(n Naming) {
+	c.role(n.Role)
+	if !namePattern.MatchString(n.As) || reserved(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
+		c.flaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
+	}
+	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) || len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level()) {
+		c.flaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
+	}
+}
+
+// signing: where several answer, only a refusal can lead elsewhere, since the step has one answer.
+func (c *checker) signing(s *Stage) {
+	switch s.Sign {
+	case procedure.Single, procedure.Any:
+		return
+	case procedure.All, procedure.InTurn, procedure.Collect:
+	default:
+		c.flaw("sign", "请选择几家怎样办理")
+	}
+	ordinary := slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return a.Answer == procedure.Object && s.Sign != procedure.Collect })
+	for _, a := range ordinary {
+		if a.Then != ordinary[0].Then || a.Names != nil || a.Aside || len(a.Clocks) > 0 {
+			c.flaw("sign", "几家都要答复时，答复不能派单或动时限，也只有会签里的「不同意」能去别处")
+		}
+	}
+}
+
+// silence is never consent.
+func (c *checker) silence(list []Line, i int, in place) {
+	s := list[i].Ask
+	if s.Silence == "" {
+		return
+	}
+	if s.Silence != Onward {
+		c.leads(s.Silence, in)
+	}
+	if s.Undated != "" || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+		c.flaw("silence", "没有期限的环节和会签，不能到期自动往下走")
+	}
+	where := func(then string) string {
+		if (then == "" || then == Onward) && i+1 < len(list) {
+			return list[i+1].Name
+		}
+		return strings.TrimPrefix(then, Onward)
+	}
+	refuses := func(a Answer) bool {
+		o, _ := c.d.option(a, list, i, in.around)
+		return a.Danger || a.Answer == procedure.Object || o.Effect == procedure.Stop
+	}
+	weighs := len(s.Back) > 0 || slices.ContainsFunc(s.Answers, refuses)
+	if agrees := first(s.Answers, func(a Answer) bool { return !refuses(a) }); weighs && agrees != nil && s.Sign != procedure.Collect &&
+		where(agrees.Then) == where(s.Silence) {
+		c.flaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意", agrees.Label)
+	}
+}

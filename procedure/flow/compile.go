@@ -1,0 +1,219 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Procedure is the definition as the kit and the pages know every procedure. It has no form: see Published.
+func (d *Definition) Procedure() procedure.Procedure {
+	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
+		Pauses: d.Pauses, Figures: map[string]int64{}}
+	if len(d.Starts) > 0 {
+		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
+	}
+	d.describe(&p, nil, d.Order)
+	return p
+}
+
+// describe adds the stages of a list; around are the lists in which it lies.
+func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line) {
+	for i, l := range list {
+		for _, inner := range l.lists() {
+			d.describe(p, slices.Concat(list, around), inner)
+		}
+		if l.Ask == nil {
+			continue
+		}
+		s := d.stage(list, i, around)
+		if len(l.Ask.Within) == 1 { // otherwise only the case knows
+			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
+		}
+		if !slices.Contains(p.Segments, s.Segment) {
+			p.Segments = append(p.Segments, s.Segment)
+		}
+		p.Stages, p.Decides = append(p.Stages, s), append(p.Decides, s.Title)
+	}
+}
+
+func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
+	name, s := list[i].Name, list[i].Ask
+	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign,
+		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2}
+	if s.Sign == procedure.Single && d.several(s.Who) {
+		out.Sign = procedure.Any
+	}
+	within := s.Within
+	if k := d.Clock(s.On); k != nil {
+		within = k.Within
+	}
+	for _, period := range within { // what is left is told in days where it can be: a task that ends within a day says so itself
+		if out.Within == nil || out.Within.Unit == calendar.Hour {
+			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
+		}
+	}
+	if f := d.Field(s.Due); f != nil {
+		out.Undated = "以「" + f.Title + "」为期限"
+	}
+	if s.Silence != "" {
+		out.Silence = procedure.Noted
+	}
+	out.Asks, out.Settled = d.fieldsAt(name)
+	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
+	out.Binding = s.Binding || out.Corrects
+	out.Recall = !out.Binding && s.Sign == procedure.Single
+	for _, a := range s.Answers {
+		o, next := d.option(a, list, i, around)
+		out.Options = append(out.Options, o)
+		out.Recall = out.Recall && next && len(a.Clocks) == 0 && !a.Aside
+	}
+	if s.goesAside() {
+		out.Clock = name
+	}
+	if len(s.Back) > 0 {
+		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
+	}
+	for _, back := range s.Back {
+		out.Recall = out.Recall && index(list, back) >= 0 && len(list[index(list, back)].When) == 0
+	}
+	return out
+}
+
+// option is an answer as a button. next tells that it always leads to a stage of the same list and to nothing else: only then is there
+// somebody before whose answer it can be taken back.
+func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
+	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
+		Danger: a.Danger, Told: a.Told, Resident: a.Resident}
+	if a.Names != nil {
+		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels}, strings.TrimSuffix(a.Label, "…")+"…"
+	}
+	if i++; a.Then != "" {
+		i = index(list, a.Then)
+	}
+	var to *Line
+	switch {
+	case i < 0:
+		to = first(around, func(l Line) bool { return l.Name == a.Then })
+	case i < len(list):
+		to = &list[i]
+	}
+	switch {
+	case to == nil || len(to.When) > 0:
+	case to.Ask != nil:
+		o.Then, next = []string{to.Name}, i >= 0
+	case to.End != nil && to.End.State == procedure.Completed:
+		o.Last = true
+	case to.End != nil:
+		o.Effect, o.Opinion = procedure.Stop, true
+	}
+	return o, next
+}
+
+// Seat is a post as the kit looks for it. Of somebody whom an answer names it has the post of the first such answer.
+func (d *Definition) Seat(w Who) procedure.Seat {
+	if placed(w.At) {
+		return procedure.Seat{Role: w.Role, Where: procedure.Where(w.At)}
+	}
+	if n := d.naming(w.At); n != nil {
+		w.Role = n.Role
+	}
+	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
+}
+
+// placed tells whether the kit finds a place by itself.
+func placed(at string) bool {
+	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
+}
+
+// naming is the first answer that names somebody so; nil: there is none.
+func (d *Definition) naming(as string) *Naming {
+	for _, l := range d.Lines() {
+		if l.Ask == nil {
+			continue
+		}
+		if a := first(l.Ask.Answers, func(a Answer) bool { return a.Names != nil && a.Names.As == as }); a != nil {
+			return a.Names
+		}
+	}
+	return nil
+}
+
+// several tells whether more than one unit may hold a seat.
+func (d *Definition) several(w Who) bool {
+	switch procedure.Where(w.At) {
+	case procedure.AtDistrict:
+		return true
+	case procedure.AtStreets, procedure.AtCommunities:
+		f := d.Field(d.Concerned)
+		return f != nil && f.Type == procedure.FieldUnits
+	}
+	return false
+}
+
+// fieldsAt are the fields that a stage asks for, and those that it takes over as they are. What later stages have asked for is
+// dropped when the matter comes back to it.
+func (d *Definition) fieldsAt(stage string) (asks, settled []string) {
+	for _, f := range d.Form {
+		switch {
+		case f.At == stage:
+			asks = append(asks, f.Name)
+		case !d.later(f.At, stage) && (f.At != "" || !d.Stage(stage).Corrects):
+			settled = append(settled, f.Name)
+		}
+	}
+	if len(asks) == 0 && !d.Stage(stage).Corrects {
+		return nil, nil
+	}
+	return asks, settled
+}
+
+// later tells whether one stage stands after another in the order; the empty one is the filing.
+func (d *Definition) later(stage, than string) bool {
+	lines := d.Lines()
+	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }
+	return at(stage) > at(than)
+}
+
+// Row is what an entry writes into its register.
+func (d *Definition) Row(e Entry) procedure.Registered {
+	row := procedure.Registered{Register: e.Register, State: e.State}
+	for _, name := range e.Fields {
+		f := d.Field(name)
+		row.Columns = append(row.Columns, procedure.Column{Title: f.Title, Field: name, Type: f.Type})
+	}
+	return row
+}
+
+// Holding is a post that the units of a field must have: that of a stage which asks them, or else the usual one of their level.
+func (d *Definition) Holding(f Field) procedure.Role {
+	for _, l := range d.Lines() {
+		at, within := f.Name, []*Line{l}
+		if l.Each != nil && l.Each.Of == f.Name {
+			at, within = Unit, flatten(l.Each.Do)
+		}
+		if asks := first(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
+			return (*asks).Ask.Who.Role
+		}
+	}
+	switch f.Level {
+	case procedure.Community:
+		return procedure.CommunityDirector
+	case procedure.Street:
+		return procedure.StreetOffice
+	}
+	return procedure.DepartmentClerk
+}
+
+// ChildKey names the case that a line opens when it is come to for the nth time.
+func ChildKey(line string, n int) string { return line + "-" + strconv.Itoa(n) }
+
+// LineOf is the line that has opened a case.
+func LineOf(key string) string {
+	line, _, _ := strings.Cut(key, "-")
+	return line
+}

@@ -1,0 +1,353 @@
+package flow
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// The checker goes through every state of every list with Walk.Next. Lanes neither move clocks nor read each other's answers, so it takes
+// them one after the other, and nothing multiplies.
+
+// mostStates keeps a check below a second or two.
+const mostStates = 40_000
+
+// Way is one through a definition, from the filing to an end.
+type Way struct {
+	Form  Values // as filed
+	Steps []Step
+	End   string // the line
+	Raced bool   // it leaves lanes that run side by side: another of them may be quicker
+}
+
+// Step is what people do at a stage, or how a linked case ends.
+type Step struct {
+	Line string
+	Result
+	Form Values // as it is after a stage that fills it in; nil: it does not
+}
+
+// dial is how a clock stands; the zero value: it has not begun.
+type dial byte
+
+const (
+	runs dial = iota + 1
+	stands
+	stopped
+)
+
+// state is all that decides how a list goes on.
+type state struct {
+	Walk
+	form   Values
+	clocks map[string]dial // never changed in place
+	end    string          // the line that has closed the case
+	timed  bool            // somebody has acted or time has passed since the list began
+}
+
+func (s state) values() Values { return s.form.With(s.Known...) }
+
+// trail leads from one state to another: one line, or a whole list.
+type trail struct {
+	state
+	steps []Step
+	marks []string // the lines and answers that it passes
+	takes bool     // time
+	raced bool
+}
+
+func (t trail) then(next trail) trail {
+	return trail{next.state, slices.Concat(t.steps, next.steps), slices.Concat(t.marks, next.marks), t.takes || next.takes, t.raced || next.raced}
+}
+
+type explorer struct {
+	*checker
+	kit        procedure.Procedure
+	conditions []Test
+	tested     []string // names whose value matters
+	needed     []string // names of which it matters whether they have one
+	states     int
+	reached    map[string]bool             // marks
+	dials      map[[2]string]map[dial]bool // how a clock has stood at a stage
+}
+
+func (c *checker) explore() Proof {
+	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, dials: map[[2]string]map[dial]bool{}}
+	for _, l := range c.d.Lines() {
+		e.needed, e.conditions = append(e.needed, l.needs()...), append(e.conditions, c.d.tests(*l)...)
+	}
+	for _, f := range c.d.Form {
+		e.conditions = append(e.conditions, f.When...)
+	}
+	for _, t := range e.conditions {
+		if e.tested = append(e.tested, t.Of); t.Share != nil {
+			e.tested = append(e.tested, t.Share.Of)
+		}
+	}
+	var ways []Way
+	var all []trail
+	for _, form := range e.forms(nil, "") {
+		for _, t := range e.through(c.d.Order, state{form: form}, true) {
+			t.steps = append([]Step{{Form: form}}, t.steps...)
+			all = append(all, t)
+		}
+	}
+	for _, t := range covering(all) {
+		ways = append(ways, Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced})
+	}
+	if e.states > mostStates {
+		return Proof{Flaws: []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}}, States: e.states}
+	}
+	e.unreached(c.d.Order)
+	e.lostClocks()
+	if len(c.flaws) > 0 {
+		ways = nil
+	}
+	return Proof{c.flaws, ways, e.states}
+}
+
+// key tells states apart, by no more than what some line will look at.
+func (e *explorer) key(s state) string {
+	parts := []string{fmt.Sprint(s.At, s.timed), s.Out, s.Straight, s.Aside, s.end}
+	for _, v := range slices.Concat(s.form, s.Known) {
+		switch {
+		case v.Is == "":
+		case slices.Contains(e.tested, v.Name):
+			parts = append(parts, v.Name+"="+v.Is)
+		case slices.Contains(e.needed, v.Name):
+			parts = append(parts, v.Name)
+		}
+	}
+	for name, how := range s.clocks {
+		parts = append(parts, fmt.Sprint(name, ":", how))
+	}
+	slices.Sort(parts[5:])
+	return strings.Join(parts, "\n")
+}
+
+// node is a state of a list, with the shortest ways to it and from it to an end.
+type node struct {
+	state
+	edges    []edge
+	from     *node
+	by       trail
+	onward   *edge
+	ends     bool
+	spinning byte
+}
+
+type edge struct {
+	trail
+	to *node
+}
+
+// through finds the ways through a list: some to every state in which it can end, which together pass all that can be passed.
+func (e *explorer) through(list []Line, begin state, top bool) []trail {
+	begin.Walk, begin.timed = Walk{Known: begin.Known}, false
+	nodes := []*node{{state: begin}}
+	known := map[string]*node{e.key(begin): nodes[0]}
+	for i := 0; i < len(nodes) && e.states <= mostStates; i++ {
+		n := nodes[i]
+		if e.states++; n.end != "" || n.Over(list) {
+			if n.ends = true; top && n.end == "" {
+				e.inLine(list[n.from.At])
+				e.flaw("order.open_end", "这之后没有下一步，也没有办结")
+			}
+			continue
+		}
+		for _, t := range e.line(list, n.state) {
+			t.timed = !top && (n.timed || t.takes)
+			key := e.key(t.state)
+			if known[key] == nil {
+				known[key] = &node{state: t.state, from: n, by: t}
+				nodes = append(nodes, known[key])
+			}
+			n.edges = append(n.edges, edge{t, known[key]})
+			for _, mark := range t.marks {
+				e.reached[mark] = true
+			}
+		}
+	}
+	if e.states > mostStates {
+		return nil
+	}
+	e.deadEnds(list, nodes)
+	for _, n := range nodes {
+		e.spin(list, n)
+	}
+	return trails(nodes)
+}
+
+// deadEnds gives every node its shortest way to an end, and names the first that has none.
+func (e *explorer) deadEnds(list []Line, nodes []*node) {
+	before := map[*node][]*node{}
+	var queue []*node
+	for _, n := range nodes {
+		for _, edge := range n.edges {
+			before[edge.to] = append(before[edge.to], n)
+		}
+		if n.ends {
+			queue = append(queue, n)
+		}
+	}
+	for ; len(queue) > 0; queue = queue[1:] {
+		for _, n := range before[queue[0]] {
+			if !n.ends {
+				n.ends, n.onward = true, first(n.edges, func(e edge) bool { return e.to == queue[0] })
+				queue = append(queue, n)
+			}
+		}
+	}
+	// What leads into a trap is not at fault, and neither is a line within which something is: the last that is found lies in it.
+	for _, n := range slices.Backward(nodes) {
+		if !n.ends {
+			if len(n.edges) > 0 && !slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
+				e.inLine(list[n.At])
+				e.flaw("order.dead_end", "到了这里，怎样答复都走不到办结")
+			}
+			return
+		}
+	}
+}
+
+// spin finds circles in which nobody acts and no time passes.
+func (e *explorer) spin(list []Line, n *node) {
+	const open, done = 1, 2
+	if n.spinning == open {
+		e.inLine(list[n.At])
+		e.flaw("order.spin", "这里会空转：绕一圈回来，中间没有人办理，也不用等")
+	}
+	if n.spinning != 0 {
+		return
+	}
+	n.spinning = open
+	for _, edge := range n.edges {
+		if !edge.takes {
+			e.spin(list, edge.to)
+		}
+	}
+	n.spinning = done
+}
+
+// trails are the shortest to every end, and the shortest through every edge that passes something new.
+func trails(nodes []*node) (all []trail) {
+	var to func(*node) trail
+	to = func(n *node) trail {
+		if n.from == nil {
+			return trail{state: n.state}
+		}
+		return to(n.from).then(n.by)
+	}
+	passed := map[string]bool{}
+	add := func(t trail, n *node) {
+		for ; n.onward != nil; n = n.onward.to {
+			t = t.then(n.onward.trail)
+		}
+		all = append(all, t)
+		for _, mark := range t.marks {
+			passed[mark] = true
+		}
+	}
+	for _, n := range nodes {
+		if n.ends && n.onward == nil {
+			add(to(n), n)
+		}
+	}
+	for _, n := range nodes {
+		for _, edge := range n.edges {
+			if edge.to.ends && slices.ContainsFunc(edge.marks, func(mark string) bool { return !passed[mark] }) {
+				add(to(n).then(edge.trail), edge.to)
+			}
+		}
+	}
+	return all
+}
+
+// covering picks short trails that together pass all that any does. The first is the usual one: it has the fewest answers that are not
+// the first of their stage.
+func covering(all []trail) (few []trail) {
+	unusual := func(t trail) (n int) {
+		for _, mark := range t.marks {
+			n += strings.Count(mark, "!")
+		}
+		return n
+	}
+	slices.SortStableFunc(all, func(a, b trail) int { return (unusual(a)-unusual(b))*1000 + len(a.steps) - len(b.steps) })
+	passed := map[string]bool{}
+	for _, t := range all {
+		if slices.ContainsFunc(t.marks, func(mark string) bool { return !passed[mark] }) {
+			few = append(few, t)
+		}
+		for _, mark := range t.marks {
+			passed[mark] = true
+		}
+	}
+	return few
+}
+
+// unreached names the first of every run of lines to which nothing leads, and answers that are never offered.
+func (e *explorer) unreached(list []Line) {
+	for i, l := range list {
+		switch e.inLine(l); {
+		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
+			e.flaw("order.unreachable", "没有哪条路会走到这一步")
+		case !e.reached[l.Name]:
+		case l.Ask != nil:
+			for n, a := range l.Ask.Answers {
+				if !e.reached[mark(l, n, string(a.Answer))] {
+					e.flaw("order.unreachable", "答复「%s」的条件永远不会满足", a.Label)
+				}
+			}
+		default:
+			for _, inner := range l.lists() {
+				e.unreached(inner)
+			}
+		}
+	}
+}
+
+// lostClocks finds the stages that run under a clock, and are come back to without it.
+func (e *explorer) lostClocks() {
+	for _, l := range e.d.Lines() {
+		for _, k := range e.d.Clocks {
+			e.inLine(*l)
+			switch seen := e.dials[[2]string{l.Name, k.Name}]; {
+			case seen[runs] && seen[stopped]:
+				e.at.Clock = k.Name
+				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
+			case seen[runs] && seen[stands]:
+				e.at.Clock = k.Name
+				e.flaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
+			}
+		}
+	}
+}
+
+// move does to the clocks of a state what a line says.
+func (e *explorer) move(s state, acts ...Act) state {
+	for _, a := range acts {
+		was, is := s.clocks[a.Clock], runs
+		switch {
+		case a.Do == Stop && was == 0:
+			continue
+		case a.Do == Stop:
+			is = stopped
+		case was == stands && (a.Do == Start || a.Do == Extend):
+			e.flaw("clock.held", "%s还停着，须先恢复", e.d.clockWord(a.Clock))
+		case a.Do != Start && was != runs && was != stands:
+			e.flaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockWord(a.Clock))
+		case a.Do == Pause:
+			is = stands
+		}
+		clocks := map[string]dial{}
+		maps.Copy(clocks, s.clocks)
+		if clocks[a.Clock] = is; is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
+			delete(clocks, a.Clock)
+		}
+		s.clocks = clocks
+	}
+	return s
+}

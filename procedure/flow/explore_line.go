@@ -1,0 +1,275 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gongzhi/procedure"
+)
+
+// mark names what a way passes at a line. All but the first answer are unusual.
+func mark(l Line, n int, what string) string {
+	if n > 0 {
+		return l.Name + "!" + what
+	}
+	return l.Name + " " + what
+}
+
+// line lists all that can come of the line at which a list stands.
+func (e *explorer) line(list []Line, s state) (all []trail) {
+	l, values := list[s.At], s.values()
+	after := func(t trail, r Result) {
+		var acts []Act
+		t.Walk, acts = s.Next(list, r)
+		e.inLine(l)
+		t.state = e.move(t.state, acts...)
+		all = append(all, t)
+	}
+	if !values.Hold(l.When) {
+		after(trail{state: s}, Result{})
+		return all
+	}
+	e.inLine(l)
+	for _, name := range l.needs() {
+		if values.Get(name).Is == "" && name != Unit && name != Round {
+			e.unknown(l, name)
+		}
+	}
+	t := trail{state: s, marks: []string{l.Name}}
+	for _, a := range l.acts() {
+		if k := e.d.Clock(a.Clock); k != nil && a.Do == Start {
+			t.marks = append(t.marks, fmt.Sprint(k.Name, values.Period(k.Within).Length()))
+		}
+	}
+	switch {
+	case l.Ask != nil:
+		e.ask(l, t, after)
+	case len(l.lists()) > 0:
+		for _, inner := range e.within(l, t) {
+			r := Result{Go: inner.Out, Learnt: inner.Known}
+			if l.Each != nil && inner.Out == "" { // every unit has answers of its own
+				r.Learnt = nil
+			}
+			after(inner, r)
+		}
+	case l.Open != nil:
+		for n, outcome := range e.d.possible(l.Name) {
+			r := Result{Answer: procedure.Answer(outcome)}
+			after(t.then(trail{state: s, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{mark(l, n, outcome)}}), r)
+		}
+	case l.Clock != nil:
+		t.state = e.move(s, *l.Clock)
+		after(t, Result{})
+	default:
+		if l.End != nil {
+			t.end = l.Name
+		}
+		t.takes = len(e.d.periods(l)) > 0
+		after(t, Result{Go: l.Go})
+	}
+	return all
+}
+
+func (e *explorer) unknown(l Line, name string) {
+	if l.Wait != nil || l.Ask != nil && l.Ask.Due == name {
+		e.flaw("wait.undated", "到这里时，%s可能没有填，也就没有日期", e.d.called(name))
+		return
+	}
+	e.flaw("text.unknown", "到这里时，%s可能还没有", e.d.called(name))
+}
+
+// ask goes through the answers of a stage, its returns and its silence.
+func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
+	s, values := l.Ask, t.values()
+	for _, k := range e.d.Clocks {
+		at := [2]string{l.Name, k.Name}
+		if e.dials[at] == nil {
+			e.dials[at] = map[dial]bool{}
+		}
+		e.dials[at][t.clocks[k.Name]] = true
+	}
+	switch {
+	case s.On != "":
+		e.move(t.state, Act{Do: Extend, Clock: s.On}) // it must run
+	case s.goesAside():
+		t.state = e.move(t.state, Act{Do: Start, Clock: l.Name})
+	}
+	if len(s.Within) > 0 {
+		t.marks = append(t.marks, fmt.Sprint(l.Name, values.Period(s.Within).Length()))
+	}
+	if len(s.Offered(values)) == 0 {
+		e.flaw("answer.none", "有时一个答复也不能选")
+	}
+	say := func(r Result, marked string, form Values) {
+		next := trail{state: t.state, steps: []Step{{l.Name, r, form}}, marks: []string{marked}, takes: true}
+		if form != nil {
+			next.form = form
+		}
+		if r.Answer == procedure.Silent { // a day or a clock may be over already
+			next.takes = len(s.Within) > 0
+		}
+		after(t.then(next), r)
+	}
+	stage, _ := e.kit.Stage(l.Name)
+	for n, a := range s.Answers {
+		if !values.Hold(a.When) {
+			continue
+		}
+		r, forms := Result{Answer: a.Answer}, []Values{nil}
+		if a.Names != nil {
+			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
+		}
+		if stage.Corrects && stage.Options[n].Effect == procedure.Forward {
+			forms = e.forms(t.form, l.Name)
+		}
+		for _, form := range forms {
+			say(r, mark(l, n, string(a.Answer)), form)
+		}
+	}
+	for _, back := range s.Back {
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, mark(l, 1, "<"+back), nil)
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, mark(l, 1, "<"+back), nil)
+	}
+	if s.Silence != "" {
+		say(Result{Answer: procedure.Silent}, mark(l, 1, string(procedure.Silent)), nil)
+	}
+}
+
+// within are the ways through the lists within a line. Those that leave have Out or end; they know only what their own lane has learnt.
+func (e *explorer) within(l Line, t trail) (all []trail) {
+	lists := l.lists()
+	if l.Every != nil {
+		lists, t.takes = slices.Repeat(lists, l.Every.Times), true
+	}
+	left := func(t trail) bool { return t.Out != "" || t.end != "" }
+	if len(l.Side) > 1 {
+		for _, list := range lists {
+			for _, inner := range e.through(list, t.state, false) {
+				if inner.raced = true; left(inner) {
+					all = append(all, t.then(inner))
+				}
+			}
+		}
+	}
+	going, passed := []trail{t}, map[string]bool{}
+	for _, list := range lists {
+		var next []trail
+		seen := map[string]bool{}
+		for _, sofar := range going {
+			for _, inner := range e.through(list, sofar.state, false) {
+				whole := sofar.then(inner)
+				key := fmt.Sprint(whole.takes, e.key(whole.state))
+				news := slices.ContainsFunc(whole.marks, func(mark string) bool { return !passed[mark] })
+				switch {
+				case left(inner) && len(l.Side) > 1:
+				case left(inner):
+					all = append(all, whole)
+				case news || !seen[key] || !slices.ContainsFunc(next, func(o trail) bool { return covers(o, sofar) }):
+					next, seen[key] = append(next, whole), true
+					for _, mark := range whole.marks {
+						passed[mark] = true
+					}
+				}
+			}
+		}
+		going = next
+	}
+	return append(all, going...)
+}
+
+// covers tells whether one trail passes all that another does.
+func covers(t, other trail) bool {
+	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
+}
+
+// forms are all that a form can be after a stage, as far as the order can tell them apart. The empty stage is the filing.
+func (e *explorer) forms(old Values, stage string) []Values {
+	all := []Values{{}}
+	for _, f := range e.d.Form {
+		var next []Values
+		for _, form := range all {
+			var values []Value
+			switch {
+			case e.d.later(f.At, stage) || !form.Hold(f.When):
+				values = []Value{{}}
+			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects:
+				values = e.candidates(f, form)
+			default:
+				values = []Value{old.Get(f.Name)}
+			}
+			for _, v := range values {
+				if v.Is == "" {
+					next = append(next, form)
+				} else {
+					next = append(next, append(slices.Clip(form), v))
+				}
+			}
+		}
+		if all = next; len(all) > mostStates/20 {
+			e.states += mostStates + 1
+			return nil
+		}
+	}
+	return all
+}
+
+// candidates are values of a field, one for each way in which the tests of it can come out.
+func (e *explorer) candidates(f Field, form Values) []Value {
+	var tests []Test
+	for _, t := range e.conditions {
+		if t.Of == f.Name {
+			tests = append(tests, t)
+		}
+	}
+	all := []Value{{Name: f.Name, Is: "〔" + f.Title + "〕"}}
+	switch f.Type {
+	case procedure.FieldChoice:
+		all = nil
+		for _, c := range f.Choices {
+			all = append(all, Value{Name: f.Name, Is: c.Title, Group: c.Group})
+		}
+	case procedure.FieldYes:
+		all = []Value{{Name: f.Name, Is: Yes, Text: "是"}}
+	case procedure.FieldNumber, procedure.FieldMoney:
+		all = numbers(f, tests, form)
+	}
+	if (f.Optional || f.Type == procedure.FieldYes) && slices.Contains(slices.Concat(e.tested, e.needed), f.Name) {
+		all = append(all, Value{Name: f.Name})
+	}
+	seen := map[string]bool{}
+	return slices.DeleteFunc(all, func(v Value) bool {
+		outcome := fmt.Sprint(v.Is == "")
+		for _, t := range tests {
+			outcome += fmt.Sprint(form.With(v).meets(t))
+		}
+		known := seen[outcome]
+		seen[outcome] = true
+		return known
+	})
+}
+
+// numbers are a usual one, and those at and just below every limit that the order knows.
+func numbers(f Field, tests []Test, form Values) (all []Value) {
+	most, usual := f.most(), int64(60)
+	if f.Type == procedure.FieldMoney {
+		usual = 600_000
+	}
+	if bound, err := strconv.ParseInt(form.Get(f.Within).Is, 10, 64); err == nil {
+		most = min(most, bound)
+	}
+	ns := []int64{min(usual, most)}
+	for _, t := range tests {
+		if t.AtLeast != nil {
+			ns = append(ns, *t.AtLeast, *t.AtLeast-1)
+		} else if whole, err := strconv.ParseInt(form.Get(t.Share.Of).Is, 10, 64); err == nil {
+			ns = append(ns, t.Share.Least(whole), t.Share.Least(whole)-1)
+		}
+	}
+	for _, n := range ns {
+		if v, err := f.value([]byte(strconv.FormatInt(n, 10))); err == nil && n >= 0 && n <= most {
+			all = append(all, v)
+		}
+	}
+	return all
+}

@@ -1,0 +1,336 @@
+// Package flow is a procedure written as data (事项定义): its form, its stages and their order, in the verbs of the kit. One workflow
+// interprets it. That workflow and the checker go through it with the same Walk, so what the checker has proven is what happens.
+package flow
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Format says what the words of a definition mean. A meaning never changes: running cases replay on it.
+const Format = 1
+
+// Definition is one procedure. Fields, lines, clocks and whom answers name share one set of names; a text uses one as {name}.
+type Definition struct {
+	Format int `json:"format"`
+	// Template is the one of the library from which it comes: what the law has fixed there stays.
+	Template string           `json:"template,omitempty"`
+	Name     string           `json:"name"`
+	Summary  string           `json:"summary"`
+	Duration string           `json:"duration,omitempty" doc:"how long it takes, in words"`
+	Prepare  []string         `json:"prepare,omitempty" doc:"what to have at hand"`
+	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
+	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it"`
+	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
+	Title    string           `json:"title" doc:"of a case: a text"`
+	// Concerned is the field that names the communities concerned; empty: the unit that files.
+	Concerned string         `json:"concerned,omitempty"`
+	Above     Who            `json:"above" doc:"is told when a stage is late"`
+	Pauses    procedure.Role `json:"pauses,omitempty" doc:"the post that may make its clocks stand still"`
+	Form      []Field        `json:"form"`
+	Clocks    []Clock        `json:"clocks,omitempty"`
+	Order     []Line         `json:"order"`
+}
+
+// Field is one of the form.
+type Field struct {
+	Name     string              `json:"name"`
+	Title    string              `json:"title"`
+	Type     procedure.FieldType `json:"type" enum:"text,long,phone,number,money,date,choice,yes,unit,units"`
+	Help     string              `json:"help,omitempty"`
+	Optional bool                `json:"optional,omitempty"`
+	Choices  []Choice            `json:"choices,omitempty"`
+	Level    procedure.Level     `json:"level,omitempty" enum:"department,street,community" doc:"of units"`
+	Most     int64               `json:"most,omitempty" doc:"characters, units, or the largest number; money in fen"`
+	// Within names an earlier field that bounds this one: a number is no larger, a day no earlier.
+	Within string `json:"within,omitempty"`
+	// Ahead is how long after today a day must lie at least.
+	Ahead *Period `json:"ahead,omitempty"`
+	At    string  `json:"at,omitempty" doc:"the stage that asks for it; absent: the filing"`
+	When  []Test  `json:"when,omitempty" doc:"it is asked only then; tests of earlier choices and ticks"`
+	// Only are the stages whose holders may read it, beside whoever filed it, 督查 and 审计; empty: all who see the case.
+	Only []string `json:"only,omitempty"`
+	// Shared names a tick with which the applicant opens such a field to all who handle the case.
+	Shared string `json:"shared,omitempty"`
+}
+
+// Choice is one value of a field. A test may name its group instead: the class to which a kind of trouble belongs.
+type Choice struct {
+	Title string `json:"title"`
+	Group string `json:"group,omitempty"`
+}
+
+// Test is a condition on a field, or on the last answer of a stage. It has one of Is, AtLeast and Share. What is not there is nothing,
+// and no test but a negated one holds for it. A tick is "yes".
+type Test struct {
+	Of      string   `json:"of"`
+	Is      []string `json:"is,omitempty"`
+	AtLeast *int64   `json:"at_least,omitempty"`
+	Share   *Share   `json:"share,omitempty"`
+	Not     bool     `json:"not,omitempty"`
+	Fixed   bool     `json:"fixed,omitempty" doc:"by law: no copy changes it"`
+}
+
+// Share is the part of an earlier field that a number must reach: 到会人数过应到人数的半数.
+type Share struct {
+	rules.Ratio
+	Of string `json:"of"`
+}
+
+// Period is a length of time. Of several the first holds whose tests do; the last has none.
+type Period struct {
+	N     int           `json:"n"`
+	Unit  calendar.Unit `json:"unit" enum:"hour,day,workday,month,year"`
+	When  []Test        `json:"when,omitempty"`
+	Fixed bool          `json:"fixed,omitempty" doc:"by law: no copy changes it"`
+}
+
+// Who is a post, and where to look for it.
+type Who struct {
+	Role procedure.Role `json:"role,omitempty" doc:"absent where an answer has named the holder"`
+	At   string         `json:"at" doc:"initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each"`
+}
+
+// Clock is a period that runs over several stages (全程时限).
+type Clock struct {
+	Name   string          `json:"name"`
+	Title  string          `json:"title"`
+	Within []Period        `json:"within"`
+	Basis  procedure.Basis `json:"basis"`
+	Late   *Copy           `json:"late,omitempty" doc:"who is told when it runs out (督办)"`
+	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`
+}
+
+// Line is one of the order: it has exactly one verb. It leads to the next line unless it names another, which is looked for in its own
+// list and then in those around it. Nothing leads into a list, and leaving one ends what runs beside it.
+type Line struct {
+	Name string `json:"name,omitempty"`
+	When []Test `json:"when,omitempty" doc:"all must hold, or the line is passed over"`
+
+	Ask   *Stage  `json:"ask,omitempty"`
+	Side  []Lane  `json:"side,omitempty" doc:"side by side, until all have ended"`
+	Each  *Each   `json:"each,omitempty"`
+	Every *Every  `json:"every,omitempty"`
+	Show  *Notice `json:"show,omitempty" doc:"a notice; with a period the case waits while it hangs (公示)"`
+	Copy  *Copy   `json:"copy,omitempty"`
+	Wait  *Wait   `json:"wait,omitempty"`
+	Clock *Act    `json:"clock,omitempty"`
+	Enter *Entry  `json:"enter,omitempty"`
+	Open  *Open   `json:"open,omitempty"`
+	Phase string  `json:"phase,omitempty" doc:"the matter is approved and carried out from here on, with these words"`
+	Go    string  `json:"go,omitempty"`
+	End   *End    `json:"end,omitempty"`
+}
+
+// Stage is one 环节.
+type Stage struct {
+	Title   string          `json:"title"`
+	Does    string          `json:"does" doc:"completes «现在等 某某 …»"`
+	Segment string          `json:"segment,omitempty" doc:"its part of the stage bar; absent: its title"`
+	Who     Who             `json:"who"`
+	Sign    procedure.Sign  `json:"sign,omitempty" enum:"all,any,in_turn,collect" doc:"absent: the first answer decides"`
+	Basis   procedure.Basis `json:"basis"`
+	// Its time is said by one of these four.
+	Within  []Period `json:"within,omitempty"`
+	On      string   `json:"on,omitempty" doc:"a clock on which it runs"`
+	Due     string   `json:"due,omitempty" doc:"a field that names its last day"`
+	Undated string   `json:"undated,omitempty" doc:"why it has no period"`
+
+	Above    *Who     `json:"above,omitempty" doc:"instead of that of the procedure"`
+	Answers  []Answer `json:"answers"`
+	Back     []string `json:"back,omitempty" doc:"earlier stages of its list to which it can return the matter (退回)"`
+	Silence  string   `json:"silence,omitempty" doc:"the line, or next, at which it goes on when nobody answers in time; absent: the duty remains"`
+	Corrects bool     `json:"corrects,omitempty" doc:"it answers with the application corrected (补正)"`
+	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
+}
+
+// Answer is one that a stage can give.
+type Answer struct {
+	Answer     procedure.Answer `json:"answer" doc:"a code; object is the refusal that ends a 会签"`
+	Label      string           `json:"label" doc:"the button"`
+	Said       string           `json:"said,omitempty" doc:"in the record; absent: the label"`
+	Opinion    bool             `json:"opinion,omitempty" doc:"it needs one"`
+	Attachment bool             `json:"attachment,omitempty" doc:"it needs one"`
+	Danger     bool             `json:"danger,omitempty" doc:"the button is red"`
+	When       []Test           `json:"when,omitempty" doc:"it is offered only then"`
+	Names      *Naming          `json:"names,omitempty"`
+	Clocks     []Act            `json:"clocks,omitempty" doc:"what happens on its way"`
+	Then       string           `json:"then,omitempty" doc:"a line, or back; absent: the next"`
+	// Aside: it leads to a stage that can send the matter back here (then: back), while the period of this one goes on: 申请延期.
+	Aside bool `json:"aside,omitempty"`
+	// Of a public procedure: the resident reads its opinion, or may give the answer himself with these words (回访).
+	Told     bool   `json:"told,omitempty"`
+	Resident string `json:"resident,omitempty"`
+}
+
+// Naming lets an answer give the matter to somebody (派单), whom later stages call by a name.
+type Naming struct {
+	As     string            `json:"as"`
+	Role   procedure.Role    `json:"role"`
+	Levels []procedure.Level `json:"levels,omitempty" enum:"city,district,department,street,community"`
+}
+
+// Lane is one of several lists that run side by side.
+type Lane struct {
+	Do []Line `json:"do"`
+}
+
+// Each does the same for all units of a field, side by side. Its lines call theirs unit.
+type Each struct {
+	Of string `json:"of"`
+	Do []Line `json:"do"`
+}
+
+// Every does the same whenever a period has passed. Its lines call the number of that period period.
+type Every struct {
+	Period Period          `json:"period"`
+	Times  int             `json:"times"`
+	Basis  procedure.Basis `json:"basis"`
+	Do     []Line          `json:"do"`
+}
+
+// Notice is a 公告, or with a period a 公示.
+type Notice struct {
+	Title string          `json:"title"`
+	Text  string          `json:"text"`
+	For   *Period         `json:"for,omitempty"`
+	Basis procedure.Basis `json:"basis,omitzero"`
+}
+
+// Copy is a 抄送.
+type Copy struct {
+	Who Who    `json:"who"`
+	Why string `json:"why"`
+}
+
+// Wait lets a period pass, or waits until the day of a field begins.
+type Wait struct {
+	Title string          `json:"title"`
+	For   *Period         `json:"for,omitempty"`
+	Until string          `json:"until,omitempty"`
+	Basis procedure.Basis `json:"basis"`
+}
+
+// Act is what is done to a clock. To start one that runs does nothing: after a return the law's period goes on.
+type Act struct {
+	Do    Verb    `json:"do" enum:"start,stop,pause,resume,extend"`
+	Clock string  `json:"clock" doc:"or stage: the period of the stage that has gone aside"`
+	By    *Period `json:"by,omitempty" doc:"of an extension"`
+	Why   string  `json:"why,omitempty" doc:"of a pause"`
+}
+
+// Verb is what an Act does.
+type Verb string
+
+// The verbs of clocks.
+const (
+	Start  Verb = "start"
+	Stop   Verb = "stop"
+	Pause  Verb = "pause"
+	Resume Verb = "resume"
+	Extend Verb = "extend"
+)
+
+// Entry writes fields of the form into a register (台账); the first names the row.
+type Entry struct {
+	Register string   `json:"register"`
+	Fields   []string `json:"fields"`
+	State    string   `json:"state,omitempty"`
+}
+
+// Open files a linked case in the name of whoever filed this one, and waits for it. Its answer is completed, or else rejected: also
+// when it could not be filed.
+type Open struct {
+	Kind procedure.Kind    `json:"kind"`
+	Take map[string]string `json:"take,omitempty" doc:"its fields from ours"`
+}
+
+// End closes the case (办结).
+type End struct {
+	State procedure.CaseState `json:"state" enum:"completed,rejected,refused,withdrawn"`
+	Text  string              `json:"text"`
+}
+
+// Names that mean something of themselves.
+const (
+	Onward   = "next"   // the next line, for silence
+	Back     = "back"   // the stage that has gone aside
+	OwnClock = "stage"  // its period
+	Unit     = "unit"   // within Each
+	Round    = "period" // within Every
+	Yes      = "yes"    // a tick that is set
+)
+
+// lists are those within a line.
+func (l Line) lists() [][]Line {
+	switch {
+	case l.Each != nil:
+		return [][]Line{l.Each.Do}
+	case l.Every != nil:
+		return [][]Line{l.Every.Do}
+	}
+	var lists [][]Line
+	for _, lane := range l.Side {
+		lists = append(lists, lane.Do)
+	}
+	return lists
+}
+
+// Length is the period as the calendar has it.
+func (p Period) Length() calendar.Period { return calendar.Period{N: p.N, Unit: p.Unit} }
+
+// Lines are all of the order, each before those within it.
+func (d *Definition) Lines() []*Line { return flatten(d.Order) }
+
+func flatten(list []Line) (all []*Line) {
+	for i := range list {
+		all = append(all, &list[i])
+		for _, inner := range list[i].lists() {
+			all = append(all, flatten(inner)...)
+		}
+	}
+	return all
+}
+
+// Line finds one by its name; nil: there is none.
+func (d *Definition) Line(name string) *Line {
+	for _, l := range d.Lines() {
+		if l.Name == name {
+			return l
+		}
+	}
+	return nil
+}
+
+// Stage finds one by the name of its line; nil: there is none.
+func (d *Definition) Stage(name string) *Stage {
+	if l := d.Line(name); l != nil {
+		return l.Ask
+	}
+	return nil
+}
+
+// Field finds one by its name; nil: there is none.
+func (d *Definition) Field(name string) *Field {
+	return first(d.Form, func(f Field) bool { return f.Name == name })
+}
+
+// Clock finds one by its name; nil: there is none.
+func (d *Definition) Clock(name string) *Clock {
+	return first(d.Clocks, func(k Clock) bool { return k.Name == name })
+}
+
+// Answer finds one by its code; nil: there is none.
+func (s *Stage) Answer(code procedure.Answer) *Answer {
+	return first(s.Answers, func(a Answer) bool { return a.Answer == code })
+}
+
+func first[T any](list []T, is func(T) bool) *T {
+	for i := range list {
+		if is(list[i]) {
+			return &list[i]
+		}
+	}
+	return nil
+}

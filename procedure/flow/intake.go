@@ -1,0 +1,321 @@
+package flow
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/width"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Reads is what the form of a definition is judged by.
+type Reads interface {
+	procedure.Calendars
+	procedure.Units
+	procedure.Registers
+}
+
+// intake is the one judge of all forms that are written as data.
+type intake struct {
+	Reads
+	*Published
+}
+
+// Intake makes the judge of a version's applications.
+func (p *Published) Intake(r Reads) procedure.Intake { return intake{r, p} }
+
+// limits are how much a field of each type holds: unless it says less, and at most.
+var limits = map[procedure.FieldType][2]int64{
+	procedure.FieldText: {80, 200}, procedure.FieldLong: {2000, 10_000}, procedure.FieldPhone: {24, 24},
+	procedure.FieldNumber: {1e9, 1e9}, procedure.FieldMoney: {1e13, 1e13}, procedure.FieldUnits: {50, 200},
+}
+
+func (f Field) most() int64 { return cmp.Or(f.Most, limits[f.Type][0]) }
+
+// reading is a form while it is judged.
+type reading struct {
+	intake
+	who      procedure.Filer
+	today    calendar.Date
+	values   Values
+	findings []procedure.Finding
+}
+
+func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*reading, error) {
+	d := i.Definition
+	var form map[string]json.RawMessage
+	if json.Unmarshal(raw, &form) != nil || slices.ContainsFunc(slices.Collect(maps.Keys(form)), func(name string) bool { return d.Field(name) == nil }) {
+		return nil, errMalformed
+	}
+	r := &reading{intake: i, who: who, today: calendar.DateOf(now)}
+	for _, f := range d.Form {
+		v, err := f.value(form[f.Name])
+		if err != nil {
+			return nil, err
+		}
+		asked := !d.later(f.At, who.Stage) && r.values.Hold(f.When)
+		// What was given earlier is not judged again: a day may have passed since, and a unit gone out of use.
+		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects
+		switch {
+		case !asked && v.Is != "":
+			r.block("form.unasked", f, "这里不用填写「%s」", f.Title)
+		case !asked:
+		case v.Is != "":
+			if err := r.take(ctx, f, v, judged); err != nil {
+				return nil, err
+			}
+		case judged && !f.Optional && f.Type != procedure.FieldYes:
+			r.block("form.required", f, "请填写「%s」", f.Title)
+		}
+	}
+	return r, nil
+}
+
+var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
+
+// value reads what stands in a field; an empty one is nothing.
+func (f Field) value(raw json.RawMessage) (Value, error) {
+	v := Value{Name: f.Name}
+	if len(raw) == 0 || string(raw) == "null" {
+		return v, nil
+	}
+	var err error
+	switch f.Type {
+	case procedure.FieldNumber, procedure.FieldMoney:
+		var n int64
+		err = json.Unmarshal(raw, &n)
+		if v.Is = strconv.FormatInt(n, 10); f.Type == procedure.FieldMoney {
+			v.Text = rules.Yuan(n) + " 元"
+		}
+	case procedure.FieldYes:
+		var set bool
+		if err = json.Unmarshal(raw, &set); set {
+			v.Is, v.Text = Yes, "是"
+		}
+	case procedure.FieldUnits:
+		var codes []string
+		err = json.Unmarshal(raw, &codes)
+		for _, code := range codes {
+			v.Is, v.Holders = "units", append(v.Holders, procedure.Holder{Unit: code})
+		}
+	default:
+		err = json.Unmarshal(raw, &v.Is)
+		if v.Is = strings.TrimSpace(v.Is); f.Type == procedure.FieldUnit {
+			v.Holders = []procedure.Holder{{Unit: v.Is}}
+		}
+	}
+	if err != nil {
+		return v, errMalformed
+	}
+	return v, nil
+}
+
+func (r *reading) block(code string, f Field, format string, args ...any) {
+	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
+}
+
+// take judges a value, and adds what people read of it.
+func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err error) {
+	before := len(r.findings)
+	switch f.Type {
+	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
+		r.text(f, v.Is)
+	case procedure.FieldNumber, procedure.FieldMoney:
+		r.number(f, v.Is)
+	case procedure.FieldChoice:
+		if c := first(f.Choices, func(c Choice) bool { return c.Title == v.Is }); c != nil {
+			v.Group = c.Group
+		} else {
+			r.block("form.choice", f, "「%s」没有这个选项", f.Title)
+		}
+	case procedure.FieldDate:
+		err = r.day(ctx, f, &v)
+	case procedure.FieldUnit, procedure.FieldUnits:
+		err = r.units(ctx, f, &v)
+	}
+	if r.values = append(r.values, v); !judged {
+		r.findings = r.findings[:before]
+	}
+	return err
+}
+
+func (r *reading) text(f Field, text string) {
+	switch {
+	case int64(utf8.RuneCountInString(text)) > f.most():
+		r.block("form.long", f, "「%s」最多 %d 字", f.Title, f.most())
+	case f.Type != procedure.FieldLong && strings.ContainsFunc(text, unicode.IsControl):
+		r.block("form.one_line", f, "「%s」只能写一行", f.Title)
+	case f.Type == procedure.FieldPhone && !dials(text):
+		r.block("form.phone", f, "「%s」不像电话号码：请写 11 位手机号，或者座机号", f.Title)
+	}
+}
+
+// dials tells whether somebody could be called under a text: digits of either width, with what people put between them.
+func dials(text string) bool {
+	digits := strings.Map(func(c rune) rune {
+		if strings.ContainsRune(" -—–()+转", c) {
+			return -1
+		}
+		return c
+	}, width.Fold.String(text))
+	if strings.HasPrefix(digits, "1") && len(digits) != 11 {
+		return false
+	}
+	return len(digits) >= 7 && strings.Trim(digits, "0123456789") == ""
+}
+
+func (r *reading) number(f Field, text string) {
+	n, _ := strconv.ParseInt(text, 10, 64) // it was written as one
+	most := strconv.FormatInt(f.most(), 10)
+	if f.Type == procedure.FieldMoney {
+		most = rules.Yuan(f.most()) + " 元"
+	}
+	bound, none := strconv.ParseInt(r.values.Get(f.Within).Is, 10, 64)
+	switch {
+	case n < 0 || n > f.most():
+		r.block("form.range", f, "「%s」应在 0 至 %s 之间", f.Title, most)
+	case none == nil && n > bound:
+		r.block("form.within", f, "「%s」不能多于「%s」", f.Title, r.Definition.Field(f.Within).Title)
+	}
+}
+
+func (r *reading) day(ctx context.Context, f Field, v *Value) error {
+	day, err := calendar.ParseDate(v.Is)
+	if err != nil {
+		r.block("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
+		return nil
+	}
+	if v.Text = day.Long(); v.Is < r.values.Get(f.Within).Is {
+		r.block("form.within", f, "「%s」不能早于「%s」", f.Title, r.Definition.Field(f.Within).Title)
+	}
+	if f.Ahead == nil {
+		return nil
+	}
+	cal, err := r.Calendar(ctx, "")
+	if err != nil {
+		return err
+	}
+	from := r.today
+	if f.At == "" && !r.who.Filed.IsZero() { // a correction does not make it late
+		from = calendar.DateOf(r.who.Filed)
+	}
+	rule := calendar.Within(f.Ahead.Length())
+	rule.Roll = calendar.None
+	least, err := cal.Deadline(from.Start(), rule, nil)
+	if err == nil && day.Before(least.Day) {
+		r.block("form.ahead", f, "「%s」须提前 %s，最早是 %s", f.Title, f.Ahead.Length(), least.Day.Long())
+		r.findings[len(r.findings)-1].Earliest = least.Day.String()
+	}
+	return err
+}
+
+func (r *reading) units(ctx context.Context, f Field, v *Value) error {
+	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.most() {
+		r.block("form.range", f, "「%s」最多 %d 个", f.Title, f.most())
+		return nil
+	}
+	known, err := r.UnitsAt(ctx, r.who.District, f.Level)
+	if err != nil {
+		return err
+	}
+	var codes []string
+	for _, h := range v.Holders {
+		if !slices.Contains(known, h.Unit) || slices.Contains(codes, h.Unit) {
+			r.block("form.unit", f, "「%s」只能选本区在用的%s，每个一次", f.Title, f.Level.Title())
+		}
+		codes = append(codes, h.Unit)
+	}
+	names, err := r.UnitNames(ctx, codes...)
+	for i, name := range names {
+		v.Holders[i].UnitName = name
+	}
+	v.Text = strings.Join(names, "、")
+	return err
+}
+
+// Check implements procedure.Intake.
+func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	r, err := i.read(ctx, raw, who, now)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	proposed, err := r.propose(ctx)
+	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed}, err
+}
+
+// propose offers fields from the rows of registers that the form names: nobody is asked twice.
+func (r *reading) propose(ctx context.Context) (map[string]any, error) {
+	proposed := map[string]any{}
+	for _, e := range r.Definition.entries() {
+		name := r.values.Get(e.Fields[0]).Is
+		if name == "" {
+			continue
+		}
+		row, err := r.Registered(ctx, r.who.District, r.who.Actor.Unit, e.Register, name)
+		if err != nil {
+			return nil, err
+		}
+		for _, field := range e.Fields[1:] {
+			f := r.Definition.Field(field)
+			if row == nil || f.At != r.who.Stage || f.Type == procedure.FieldDate || proposed[field] != nil {
+				continue
+			}
+			if v, err := f.value(row.Values[f.Title]); err == nil && v.Is != "" {
+				proposed[field] = row.Values[f.Title]
+				r.findings = append(r.findings, procedure.Finding{Level: procedure.Fine, Code: "form.known", Field: e.Fields[0],
+					Message: fmt.Sprintf("「%s」已在台账「%s」里（%s），没有填的照那里带入", name, e.Register, row.Case)})
+			}
+		}
+	}
+	return proposed, nil
+}
+
+// mostTitle is how long the title of a case is at most, in characters.
+const mostTitle = 80
+
+// File implements procedure.Intake.
+func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+	r, err := i.read(ctx, raw, who, now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	host, err := i.UnitNames(ctx, who.Actor.Unit)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
+	p := i.Procedure
+	f := procedure.Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor, Definition: p.Definition}
+	f.Facts, err = json.Marshal(facts)
+	return f, facts.Title, err
+}
+
+// Facts picks from the values of a form what the workflow must know.
+func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
+	title := []rune(strings.Join(strings.Fields(form.Fill(d.Title)), " "))
+	if len(title) > mostTitle {
+		title = append(title[:mostTitle-1], '…')
+	}
+	facts := Facts{Title: string(title), Host: host.UnitName, Communities: []string{host.Unit}}
+	if d.Concerned != "" {
+		facts.Communities = nil
+		for _, h := range form.Get(d.Concerned).Holders {
+			facts.Communities = append(facts.Communities, h.Unit)
+		}
+	}
+	used := d.used()
+	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
+	return facts
+}

@@ -1,0 +1,160 @@
+package flow
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Published is one version of a definition in a district. It never changes; a case keeps the one with which it began.
+type Published struct {
+	Definition *Definition
+	Text       []byte
+	Procedure  procedure.Procedure
+}
+
+// Publish makes a version of a definition in which Check has found nothing.
+func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
+	var d Definition
+	if err := json.Unmarshal(text, &d); err != nil || d.Format != Format {
+		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read: %w", kind, version, d.Format, err)
+	}
+	p := d.Procedure()
+	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public
+	var err error
+	if p.Schema, err = d.schema(); err != nil {
+		return nil, err
+	}
+	p.UI, err = json.Marshal(d.layout())
+	return &Published{&d, text, p}, err
+}
+
+// schema is the form in JSON Schema, with its fields in their order.
+func (d *Definition) schema() (json.RawMessage, error) {
+	var properties [][]byte
+	required := []string{}
+	for _, f := range d.Form {
+		property, err := json.Marshal(map[string]any{f.Name: f.schema()})
+		if err != nil {
+			return nil, err
+		}
+		properties = append(properties, property[1:len(property)-1])
+		if !f.Optional && f.Type != procedure.FieldYes {
+			required = append(required, f.Name)
+		}
+	}
+	return json.Marshal(map[string]any{"title": d.Name, "type": "object", "additionalProperties": false, "required": required,
+		"properties": json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}")})
+}
+
+func (f Field) schema() map[string]any {
+	s := map[string]any{"title": f.Title, "type": "string"}
+	if f.Help != "" {
+		s["description"] = f.Help
+	}
+	switch f.Type {
+	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
+		s["maxLength"] = f.most()
+	case procedure.FieldNumber, procedure.FieldMoney:
+		s["type"], s["minimum"], s["maximum"] = "integer", 0, f.most()
+	case procedure.FieldDate:
+		s["format"] = "date"
+	case procedure.FieldYes:
+		s["type"] = "boolean"
+	case procedure.FieldUnits:
+		s["type"], s["items"], s["uniqueItems"], s["maxItems"] = "array", map[string]any{"type": "string"}, true, f.most()
+	case procedure.FieldChoice:
+		var choices []map[string]string
+		for _, c := range f.Choices {
+			choices = append(choices, map[string]string{"const": c.Title, "title": c.Title})
+		}
+		s["oneOf"] = choices
+	}
+	return s
+}
+
+// layout are the hints by which the console lays the form out: a section for the filing, and one for each stage that asks.
+func (d *Definition) layout() map[string]any {
+	type section struct {
+		Title  string   `json:"title"`
+		Fields []string `json:"fields"`
+	}
+	var sections []section
+	var brief []string
+	widgets, only, shared, when := map[string]string{}, map[string][]string{}, map[string]string{}, map[string]map[string]any{}
+	for _, f := range d.Form {
+		title := d.Name
+		if s := d.Stage(f.At); s != nil {
+			title = s.Title
+		}
+		if !slices.ContainsFunc(sections, func(s section) bool { return s.Title == title }) {
+			sections = append(sections, section{Title: title})
+		}
+		s := first(sections, func(s section) bool { return s.Title == title })
+		s.Fields = append(s.Fields, f.Name)
+		if w := d.widget(f); w != "" {
+			widgets[f.Name] = w
+		}
+		if len(f.Only) > 0 {
+			only[f.Name] = f.Only
+		}
+		if f.Shared != "" {
+			shared[f.Name] = f.Shared
+		}
+		if len(f.When) > 0 {
+			when[f.Name] = d.asked(f)
+		}
+		if f.At == "" && !f.Optional && f.Type != procedure.FieldYes && len(f.When)+len(f.Only) == 0 {
+			brief = append(brief, f.Name)
+		}
+	}
+	return map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief, "submit": "提交"}
+}
+
+func (d *Definition) widget(f Field) string {
+	switch f.Type {
+	case procedure.FieldLong:
+		return "textarea"
+	case procedure.FieldMoney, procedure.FieldDate:
+		return string(f.Type)
+	case procedure.FieldUnit, procedure.FieldUnits:
+		return string(f.Type) + ":" + string(f.Level)
+	}
+	if e := first(d.entries(), func(e Entry) bool { return e.Fields[0] == f.Name }); e != nil {
+		return "register:" + e.Register
+	}
+	return ""
+}
+
+// entries are all that the order writes into registers.
+func (d *Definition) entries() (all []Entry) {
+	for _, l := range d.Lines() {
+		if l.Enter != nil {
+			all = append(all, *l.Enter)
+		}
+	}
+	return all
+}
+
+// asked lists the values of other fields with which a field is asked for.
+func (d *Definition) asked(f Field) map[string]any {
+	when := map[string]any{}
+	for _, t := range f.When {
+		of := d.Field(t.Of)
+		if of.Type == procedure.FieldYes {
+			when[t.Of] = true
+			continue
+		}
+		titles := []string{}
+		for _, c := range of.Choices {
+			if (Values{{Name: t.Of, Is: c.Title, Group: c.Group}}).Hold([]Test{t}) {
+				titles = append(titles, c.Title)
+			}
+		}
+		when[t.Of] = titles
+	}
+	return when
+}

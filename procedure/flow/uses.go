@@ -1,0 +1,133 @@
+package flow
+
+import "slices"
+
+// What the lines of a definition read.
+
+// tests are all of a line itself, with those of the periods that it may start.
+func (d *Definition) tests(l Line) []Test {
+	tests := slices.Clone(l.When)
+	for _, p := range d.periods(l) {
+		tests = append(tests, p.When...)
+	}
+	if l.Ask != nil {
+		for _, a := range l.Ask.Answers {
+			tests = append(tests, a.When...)
+		}
+	}
+	return tests
+}
+
+// periods are all of a line itself, with those of the clocks that it starts.
+func (d *Definition) periods(l Line) (all []Period) {
+	add := func(p *Period) {
+		if p != nil {
+			all = append(all, *p)
+		}
+	}
+	switch {
+	case l.Ask != nil:
+		all = slices.Clone(l.Ask.Within)
+	case l.Show != nil:
+		add(l.Show.For)
+	case l.Wait != nil:
+		add(l.Wait.For)
+	case l.Every != nil:
+		add(&l.Every.Period)
+	}
+	for _, a := range l.acts() {
+		if k := d.Clock(a.Clock); k != nil && a.Do == Start {
+			all = append(all, k.Within...)
+		}
+		add(a.By)
+	}
+	return all
+}
+
+// acts are all that a line itself may do to clocks.
+func (l Line) acts() (all []Act) {
+	if l.Clock != nil {
+		return []Act{*l.Clock}
+	}
+	if l.Ask != nil {
+		for _, a := range l.Ask.Answers {
+			all = append(all, a.Clocks...)
+		}
+	}
+	return all
+}
+
+// needs are the names that must have a value when a line is reached.
+func (l Line) needs() (names []string) {
+	at := func(w Who) {
+		if !placed(w.At) {
+			names = append(names, w.At)
+		}
+	}
+	switch {
+	case l.Ask != nil:
+		at(l.Ask.Who)
+		names = append(names, l.Ask.Due)
+	case l.Each != nil:
+		names = []string{l.Each.Of}
+	case l.Show != nil:
+		names = variables(l.Show.Title + "\n" + l.Show.Text)
+	case l.Copy != nil:
+		at(l.Copy.Who)
+		names = append(names, variables(l.Copy.Why)...)
+	case l.Wait != nil:
+		names = []string{l.Wait.Until}
+	case l.End != nil:
+		names = variables(l.End.Text)
+	default:
+		names = variables(l.Phase)
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
+}
+
+// reads are all names at whose values a line itself looks.
+func (d *Definition) reads(l Line) []string {
+	names := l.needs()
+	for _, t := range d.tests(l) {
+		if names = append(names, t.Of); t.Share != nil {
+			names = append(names, t.Share.Of)
+		}
+	}
+	return names
+}
+
+// used are all names at whose values the order looks.
+func (d *Definition) used() (names []string) {
+	for _, l := range d.Lines() {
+		names = append(names, d.reads(*l)...)
+	}
+	return names
+}
+
+// writes are the names to which a line itself gives values.
+func (l Line) writes() (names []string) {
+	if l.Ask != nil || l.Open != nil {
+		names = []string{l.Name}
+	}
+	if l.Ask != nil {
+		for _, a := range l.Ask.Answers {
+			if a.Names != nil {
+				names = append(names, a.Names.As)
+			}
+		}
+	}
+	return names
+}
+
+// texts are those of a line itself that may have variables.
+func (l Line) texts() []string {
+	switch {
+	case l.Show != nil:
+		return []string{l.Show.Title, l.Show.Text}
+	case l.Copy != nil:
+		return []string{l.Copy.Why}
+	case l.End != nil:
+		return []string{l.End.Text}
+	}
+	return []string{l.Phase}
+}

@@ -1,0 +1,96 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Facts are what the workflow knows of a form: the fields that the order names, and no others.
+type Facts struct {
+	Title       string   `json:"title"`
+	Communities []string `json:"communities"`
+	Host        string   `json:"host"` // the unit that filed it signs its notices
+	Values      Values   `json:"values,omitempty"`
+}
+
+// Value is what a name stands for: a field, the last answer of a stage, somebody who was named.
+type Value struct {
+	Name    string             `json:"name"`
+	Is      string             `json:"is"`              // as a test reads it; numbers stay as they are written
+	Group   string             `json:"group,omitempty"` // of a choice
+	Text    string             `json:"text,omitempty"`  // as people read it; empty: the same
+	Holders []procedure.Holder `json:"holders,omitempty"`
+}
+
+// Values are a list, since a replay cannot rely on the order of a map. They are never changed in place.
+type Values []Value
+
+// Get is the value of a name; the zero value: there is none.
+func (vs Values) Get(name string) Value {
+	if v := first(vs, func(v Value) bool { return v.Name == name }); v != nil {
+		return *v
+	}
+	return Value{}
+}
+
+// With has some more values, in the place of those of the same names.
+func (vs Values) With(more ...Value) Values {
+	out := slices.DeleteFunc(slices.Clone(vs), func(v Value) bool { return Values(more).Get(v.Name).Name != "" })
+	return append(out, more...)
+}
+
+// Hold tells whether all tests do.
+func (vs Values) Hold(tests []Test) bool {
+	return !slices.ContainsFunc(tests, func(t Test) bool { return vs.meets(t) == t.Not })
+}
+
+func (vs Values) meets(t Test) bool {
+	v := vs.Get(t.Of)
+	n, err := strconv.ParseInt(v.Is, 10, 64)
+	switch {
+	case t.AtLeast != nil:
+		return err == nil && n >= *t.AtLeast
+	case t.Share != nil:
+		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
+		return err == nil && none == nil && t.Share.OK(n, whole)
+	}
+	return v.Is != "" && (slices.Contains(t.Is, v.Is) || v.Group != "" && slices.Contains(t.Is, v.Group))
+}
+
+// Period is the first of some whose tests hold.
+func (vs Values) Period(of []Period) Period {
+	return of[slices.IndexFunc(of, func(p Period) bool { return vs.Hold(p.When) })] // the last has none
+}
+
+// Fill puts values into a text. What a value says is not read for names again.
+func (vs Values) Fill(text string) string {
+	return fill(text, func(name string) string {
+		v := vs.Get(name)
+		if v.Text != "" {
+			return v.Text
+		}
+		return v.Is
+	})
+}
+
+func fill(text string, with func(name string) string) string {
+	var out strings.Builder
+	for {
+		before, rest, opens := strings.Cut(text, "{")
+		name, after, closes := strings.Cut(rest, "}")
+		if !opens || !closes {
+			return out.String() + text
+		}
+		out.WriteString(before + with(name))
+		text = after
+	}
+}
+
+// variables are the names in a text.
+func variables(text string) (names []string) {
+	fill(text, func(name string) string { names = append(names, name); return "" })
+	return names
+}

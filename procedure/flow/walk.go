@@ -1,0 +1,131 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Walk is where one list of lines stands. It is plain data: whoever keeps an earlier one can go back to it (撤回).
+type Walk struct {
+	At       int    // the line; the length of the list: it has come to its end
+	Out      string // a line of a list around it, for which it was left
+	Straight string // the stage that has returned the matter and wants it straight back (直达)
+	Aside    string // the stage that has gone aside, whose period goes on
+	Known    Values // answers, and whom they named
+}
+
+// Result is what came of a line. The zero value: it was done, or passed over.
+type Result struct {
+	Answer   procedure.Answer // of a stage, or how a linked case has ended
+	Named    procedure.Holder
+	ReturnTo string
+	Mode     procedure.ReturnMode
+	Go       string // the line that it names, or for which a list within it was left
+	Learnt   Values // in the lists within it
+}
+
+// Over tells whether a list has ended or was left.
+func (w Walk) Over(list []Line) bool { return w.Out != "" || w.At >= len(list) }
+
+// Next says where a list goes when the line at which it stands has ended, and what happens to clocks on the way. It is the only place
+// that knows.
+func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
+	line, to := list[w.At], r.Go
+	w.Known = w.Known.With(r.Learnt...)
+	var acts []Act
+	switch {
+	case r.Answer == procedure.NoAnswer:
+	case line.Ask == nil:
+		w.Known = w.Known.With(Value{Name: line.Name, Is: string(r.Answer), Text: procedure.CaseState(r.Answer).Ending()})
+	default:
+		to, acts = w.answered(line, r)
+	}
+	switch at := index(list, to); {
+	case to == "":
+		w.At++
+	case at >= 0:
+		w.At = at
+	default:
+		w.Out = to
+	}
+	return w, acts
+}
+
+// answered takes up the answer of a stage, and names the line to which it leads.
+func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
+	straight := w.Straight
+	w.Straight = ""
+	a := line.Ask.Answer(r.Answer)
+	switch {
+	case r.Answer == procedure.Return:
+		a = &Answer{Answer: r.Answer, Then: r.ReturnTo}
+		if r.Mode == procedure.Straight {
+			w.Straight = line.Name
+		}
+	case r.Answer == procedure.Silent:
+		if a = (&Answer{Answer: r.Answer}); line.Ask.Silence != Onward {
+			a.Then = line.Ask.Silence
+		}
+	case a == nil: // of somebody who signed after it, where several are heard
+		a = &line.Ask.Answers[0]
+	}
+	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.word()})
+	if a.Names != nil {
+		w.Known = w.Known.With(Value{Name: a.Names.As, Is: r.Named.Unit, Text: r.Named.Title(), Holders: []procedure.Holder{r.Named}})
+	}
+	if a.Aside {
+		w.Aside = line.Name
+	}
+	for _, act := range a.Clocks {
+		if act.Clock == OwnClock {
+			act.Clock = w.Aside
+		}
+		acts = append(acts, act)
+	}
+	switch to = a.Then; {
+	case a.Aside:
+	case line.Ask.goesAside(): // it has been answered at last
+		acts = append(acts, Act{Do: Stop, Clock: line.Name})
+	case to == Back:
+		to, w.Aside = w.Aside, ""
+	case w.Aside != "" && to != line.Name: // the matter will not come back there
+		acts = append(acts, Act{Do: Stop, Clock: w.Aside})
+		w.Aside = ""
+	}
+	if to == "" {
+		to = straight
+	}
+	return to, acts
+}
+
+// goesAside tells whether the period of a stage may outlast a round: it is a clock of the stage's name then.
+func (s *Stage) goesAside() bool {
+	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
+}
+
+func index(list []Line, name string) int {
+	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
+}
+
+// word is the answer as the record sums it up.
+func (a Answer) word() string {
+	if a.Said == "" && a.Label != "" {
+		return strings.TrimSuffix(a.Label, "…")
+	}
+	return procedure.Option{Answer: a.Answer, Said: a.Said}.Word()
+}
+
+// Offered are the answers of a stage that can be given now.
+func (s *Stage) Offered(vs Values) []Answer {
+	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
+}
+
+// Since are the values that a lane has learnt beyond those with which it began.
+func (vs Values) Since(began Values) Values {
+	return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool {
+		old := began.Get(v.Name)
+		return old.Is == v.Is && slices.Equal(old.Holders, v.Holders)
+	})
+}

@@ -1,0 +1,304 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// A definition in the words of an office. They are asked for while it is being written, so they take whatever is missing.
+
+// Phrase is one line of the order in words.
+type Phrase struct {
+	Line    string   `json:"line"`
+	No      string   `json:"no" doc:"3, and within it 3.1"`
+	Depth   int      `json:"depth"`
+	Text    string   `json:"text"`
+	Answers []string `json:"answers" doc:"of a stage, with where each leads"`
+}
+
+// Words are the order, line by line.
+func (d *Definition) Words() []Phrase {
+	all := []Phrase{}
+	d.numbered(d.Order, "", 0, func(l Line, no string, depth int) {
+		all = append(all, Phrase{l.Name, no, depth, d.onlyIf(l.When) + d.verb(l), d.answers(l.Ask)})
+	})
+	return all
+}
+
+func (d *Definition) numbered(list []Line, above string, depth int, each func(l Line, no string, depth int)) {
+	for i, l := range list {
+		no := above + strconv.Itoa(i+1)
+		each(l, no, depth)
+		for n, inner := range l.lists() {
+			lane := ""
+			if len(l.Side) > 0 {
+				lane = string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10])
+			}
+			d.numbered(inner, no+lane+".", depth+1, each)
+		}
+	}
+}
+
+// called is what people call a name.
+func (d *Definition) called(name string) string {
+	f, l := d.Field(name), d.Line(name)
+	switch {
+	case f != nil:
+		return "「" + f.Title + "」"
+	case l == nil && d.naming(name) != nil:
+		return "被派的单位"
+	case l == nil:
+		return "「？」"
+	case l.Ask != nil:
+		return "「" + l.Ask.Title + "」"
+	case l.Go != "":
+		return "「转到别处」"
+	}
+	words := []rune(d.verb(*l))
+	if len(words) > 18 {
+		words = append(words[:17], '…')
+	}
+	return "〈" + string(words) + "〉"
+}
+
+func (d *Definition) verb(l Line) string {
+	switch {
+	case l.Ask != nil:
+		return l.Ask.Title + "（" + d.who(l.Ask.Who) + signWords[l.Ask.Sign] + "，" + d.time(l.Ask) + "）"
+	case len(l.Side) > 0:
+		return fmt.Sprintf("%d 路同时办理", len(l.Side))
+	case l.Each != nil:
+		return d.fieldWord(l.Each.Of) + "里的每个单位同时办理"
+	case l.Every != nil:
+		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times)
+	case l.Show != nil && l.Show.For != nil:
+		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.text(l.Show.Title))
+	case l.Show != nil:
+		return "公告：" + d.text(l.Show.Title)
+	case l.Copy != nil:
+		return "抄送" + d.who(l.Copy.Who) + "：" + d.text(l.Copy.Why)
+	case l.Wait != nil && l.Wait.For != nil:
+		return fmt.Sprintf("等 %s：%s", l.Wait.For.Length(), l.Wait.Title)
+	case l.Wait != nil:
+		return "等到" + d.fieldWord(l.Wait.Until) + "：" + l.Wait.Title
+	case l.Clock != nil:
+		return d.act(*l.Clock)
+	case l.Enter != nil:
+		return strings.TrimSuffix("记入台账「"+l.Enter.Register+"」："+l.Enter.State, "：")
+	case l.Open != nil:
+		return "发起另一个事项，等它办结"
+	case l.Phase != "":
+		return "转入执行：" + d.text(l.Phase)
+	case l.Go != "":
+		return "转到" + d.called(l.Go)
+	case l.End != nil:
+		return l.End.State.Ending() + "：" + d.text(l.End.Text)
+	}
+	return "还没有写"
+}
+
+var signWords = map[procedure.Sign]string{procedure.All: "会签", procedure.Any: "中的一家", procedure.InTurn: "依次", procedure.Collect: "各自提意见"}
+
+var typeWords = map[procedure.FieldType]string{
+	procedure.FieldText: "单行文字", procedure.FieldLong: "多行文字", procedure.FieldPhone: "电话", procedure.FieldNumber: "整数", procedure.FieldMoney: "金额",
+	procedure.FieldDate: "日期", procedure.FieldChoice: "单选", procedure.FieldYes: "勾选", procedure.FieldUnit: "一个单位", procedure.FieldUnits: "几个单位",
+}
+
+func (d *Definition) fieldWord(name string) string {
+	if d.Field(name) == nil {
+		return "「？」"
+	}
+	return d.called(name)
+}
+
+func (d *Definition) who(w Who) string {
+	if d.naming(w.At) != nil {
+		return "被派的单位"
+	}
+	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
+	if where == "" {
+		where = d.fieldWord(w.At)
+	}
+	return where + "的" + w.Role.Title()
+}
+
+func (d *Definition) time(s *Stage) string {
+	switch {
+	case s.On != "":
+		return d.clockWord(s.On) + "内"
+	case s.Due != "":
+		return d.fieldWord(s.Due) + "前"
+	case len(s.Within) > 0:
+		return d.within(s.Within) + "内"
+	}
+	return "没有期限"
+}
+
+func (d *Definition) within(periods []Period) string {
+	var parts []string
+	for _, p := range periods {
+		switch {
+		case len(p.When) > 0:
+			parts = append(parts, d.all(p.When)+"的 "+p.Length().String())
+		case len(periods) > 1:
+			parts = append(parts, "其他 "+p.Length().String())
+		default:
+			parts = append(parts, p.Length().String())
+		}
+	}
+	return strings.Join(parts, "，")
+}
+
+func (d *Definition) clockWord(name string) string {
+	if k := d.Clock(name); k != nil {
+		return "「" + k.Title + "」"
+	}
+	return "原环节的期限"
+}
+
+func (d *Definition) act(a Act) string {
+	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] + d.clockWord(a.Clock)
+	if a.By != nil && a.Do == Extend {
+		words += " " + a.By.Length().String()
+	}
+	return words
+}
+
+// text shows what stands for the variables of a text.
+func (d *Definition) text(text string) string {
+	return fill(text, func(name string) string {
+		switch f, s := d.Field(name), d.Stage(name); {
+		case f != nil:
+			name = f.Title
+		case s != nil:
+			name = s.Title + "的答复"
+		case d.naming(name) != nil:
+			name = "被派的单位"
+		case name == Unit:
+			name = "这个单位"
+		case name == Round:
+			name = "第几期"
+		}
+		return "〔" + name + "〕"
+	})
+}
+
+func (d *Definition) onlyIf(tests []Test) string {
+	if len(tests) == 0 {
+		return ""
+	}
+	return "如果" + d.all(tests) + "："
+}
+
+func (d *Definition) all(tests []Test) string {
+	var parts []string
+	for _, t := range tests {
+		parts = append(parts, d.test(t))
+	}
+	return strings.Join(parts, "并且")
+}
+
+func (d *Definition) test(t Test) string {
+	of, f, s := d.called(t.Of), d.Field(t.Of), d.Stage(t.Of)
+	either := func(holds, fails string) string {
+		if t.Not {
+			return of + fails
+		}
+		return of + holds
+	}
+	switch {
+	case t.AtLeast != nil && f != nil && f.Type == procedure.FieldMoney:
+		return either("达到 ", "不到 ") + rules.Yuan(*t.AtLeast) + " 元"
+	case t.AtLeast != nil:
+		return either("达到 ", "不到 ") + strconv.FormatInt(*t.AtLeast, 10)
+	case t.Share != nil && t.Share.Strict:
+		return either("超过", "没有超过") + fmt.Sprintf("%s的 %d/%d", d.fieldWord(t.Share.Of), t.Share.Num, t.Share.Den)
+	case t.Share != nil:
+		return either("达到", "不到") + fmt.Sprintf("%s的 %d/%d", d.fieldWord(t.Share.Of), t.Share.Num, t.Share.Den)
+	case f != nil && f.Type == procedure.FieldYes:
+		return either("勾了", "没有勾")
+	}
+	is := slices.Clone(t.Is)
+	for i, code := range is {
+		switch {
+		case s != nil && s.Answer(procedure.Answer(code)) != nil:
+			is[i] = s.Answer(procedure.Answer(code)).word()
+		case s != nil:
+			is[i] = Answer{Answer: procedure.Answer(code)}.word()
+		case f == nil:
+			is[i] = procedure.CaseState(code).Ending()
+		}
+	}
+	return either("是", "不是") + strings.Join(slices.Compact(is), "或")
+}
+
+func (d *Definition) answers(s *Stage) []string {
+	all := []string{}
+	if s == nil {
+		return all
+	}
+	to := func(name string) string {
+		switch name {
+		case "", Onward:
+			return "下一步"
+		case Back:
+			return "回到原环节"
+		}
+		return d.called(name)
+	}
+	for _, a := range s.Answers {
+		parts := []string{d.onlyIf(a.When) + a.Label}
+		for _, act := range a.Clocks {
+			parts = append(parts, d.act(act))
+		}
+		words := strings.Join(append(parts, to(a.Then)), " → ")
+		if a.Aside {
+			words += "，本环节的期限照走"
+		}
+		all = append(all, words)
+	}
+	for _, back := range s.Back {
+		all = append(all, "退回 → "+d.called(back))
+	}
+	if s.Silence != "" {
+		all = append(all, "到期没有答复 → "+to(s.Silence))
+	}
+	return all
+}
+
+// Told tells a way by what is unusual on it, and by its end.
+func (d *Definition) Told(w Way) string {
+	var parts []string
+	chosen := func(form Values, stage string) {
+		for _, v := range form {
+			if f := d.Field(v.Name); f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+				return slices.ContainsFunc(d.tests(*l), func(t Test) bool { return t.Of == v.Name })
+			}) {
+				parts = append(parts, f.Title+"："+form.Fill("{"+v.Name+"}"))
+			}
+		}
+	}
+	chosen(w.Form, "")
+	for _, step := range w.Steps {
+		chosen(step.Form, step.Line)
+		switch s := d.Stage(step.Line); {
+		case s == nil:
+			parts = append(parts, "另一个事项"+procedure.CaseState(step.Answer).Ending())
+		case step.Answer == procedure.Return:
+			parts = append(parts, s.Title+"退回"+d.called(step.ReturnTo))
+		case step.Answer == procedure.Silent:
+			parts = append(parts, s.Title+"没有答复")
+		case step.Answer != s.Answers[0].Answer:
+			parts = append(parts, s.Title+"「"+strings.TrimSuffix(s.Answer(step.Answer).Label, "…")+"」")
+		}
+	}
+	if len(parts) == 0 {
+		parts = []string{"一路顺利"}
+	}
+	return strings.Join(slices.Compact(parts), "，") + " → " + d.Line(w.End).End.State.Ending()
+}

@@ -1,0 +1,183 @@
+package workflows
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// Flow carries every procedure that is written as data: it walks the order of the definition that came with the filing, and does what
+// each line says with the verbs that all procedures use. A change here reaches the running cases of every office: what is recorded
+// for a line never changes without workflow.GetVersion.
+func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var def flow.Definition
+	if err := json.Unmarshal(filing.Text, &def); err != nil || def.Format != flow.Format {
+		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
+	}
+	var matter flow.Facts
+	facts := func(raw json.RawMessage) (Facts, error) {
+		var read flow.Facts
+		err := json.Unmarshal(raw, &read)
+		matter = read
+		return Facts{Title: matter.Title, Communities: matter.Communities}, err
+	}
+	first, err := facts(filing.Facts)
+	if err != nil {
+		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	kind := def.Procedure()
+	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
+	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter}
+	c.OnAmend(facts)
+	c.walk(def.Order, nil)
+	return c.Close(procedure.Completed, "") // a line has said how it ends
+}
+
+type flowCase struct {
+	Case
+	flow    *flow.Definition
+	matter  *flow.Facts
+	beside  *beside // the lanes of which this is one; nil: none
+	subject string  // which unit or period it is about
+}
+
+// beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
+type beside struct {
+	outer *beside
+	lanes []*lane // that have not ended, with those within them
+	left  *flow.Walk
+}
+
+// moot tells whether the lane has lost its object.
+func (c flowCase) moot() bool {
+	for b := c.beside; b != nil; b = b.outer {
+		if b.left != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// step is a stage that has been answered, for whoever takes his answer back (撤回).
+type step struct {
+	from  flow.Walk
+	round *round
+}
+
+// walk goes through a list of lines until it ends or is left.
+func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
+	w := flow.Walk{Known: known}
+	var last step
+	var again []Option
+	for !w.Over(list) && !c.over() && !c.moot() {
+		line, values := list[w.At], c.matter.Values.With(w.Known...)
+		var result flow.Result
+		var answered step
+		switch {
+		case !values.Hold(line.When):
+		case line.Ask == nil:
+			result = c.do(line, values, w.Known)
+		default:
+			r := c.stage(line, values, last.round, again, &result)
+			if again = nil; r == nil || c.moot() {
+				return w
+			}
+			if r.undone != nil {
+				last.round.undone = r.undone
+				c.abandon(line)
+				w, again, last = last.from, []Option{keeping(last.round)}, step{}
+				continue
+			}
+			if r.stage.Recall && r.answer != procedure.Silent {
+				answered = step{w, r}
+			}
+		}
+		next, acts := w.Next(list, result)
+		for _, a := range acts {
+			c.turn(a, c.matter.Values.With(next.Known...))
+		}
+		w, last = next, answered
+	}
+	return w
+}
+
+// abandon stops the period of a stage that was asked because of an answer which has been taken back.
+func (c flowCase) abandon(line flow.Line) { c.Stop(c.running(line.Name)) }
+
+// stage asks one, as its line and the values of the case make it. led is the answer that can be taken back meanwhile.
+func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []Option, result *flow.Result) *round {
+	s := line.Ask
+	stage, _ := c.def.Stage(line.Name)
+	offered := s.Offered(values)
+	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
+		return o.Effect != procedure.Back && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
+	})
+	opts := append([]Option{Until(c.moot), About(c.subject), Naming(&result.Named)}, again...)
+	if named := values.Get(s.Who.At).Holders; stage.Seat.Where == procedure.AtTarget {
+		if opts = append(opts, To(&named[0])); named[0].Role != "" {
+			stage.Seat.Role = named[0].Role
+		}
+	}
+	switch {
+	case len(s.Within) > 0:
+		stage.Within = ptr(c.span(values.Period(s.Within)))
+	case s.Due != "":
+		opts = append(opts, DueOn(c.date(values.Get(s.Due))))
+	}
+	c.lane.chain = append(slices.Clone(s.Back), line.Name)
+	r := c.after(led, stage, opts...)
+	if r != nil {
+		if result.Answer = r.answer; r.back != nil {
+			result.ReturnTo, result.Mode = r.back.returnTo, r.back.mode
+		}
+	}
+	return r
+}
+
+// side walks lists side by side, each with some values of its own. It tells what they have learnt, or where one of them has left for.
+func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values) (result flow.Result) {
+	b := &beside{outer: c.beside}
+	work := make([]func(Case), len(lists))
+	for i, list := range lists {
+		work[i] = func(k Case) {
+			one := c
+			one.Case, one.beside = k, b
+			began := known.With(own[i]...)
+			if len(own[i]) > 0 {
+				one.subject = began.Fill("{"+flow.Unit+"}") + c.subject
+			}
+			b.join(k.lane)
+			w := one.walk(list, began)
+			b.part(k.lane)
+			switch {
+			case b.left != nil:
+			case w.Out != "":
+				b.left, result = &w, flow.Result{Go: w.Out, Learnt: w.Known.Since(began)}
+				for _, l := range b.lanes { // whoever has answered waits until they have ended too
+					c.move(l)
+				}
+			case len(own[i]) == 0:
+				result.Learnt = result.Learnt.With(w.Known.Since(began)...)
+			}
+		}
+	}
+	c.Together(work...)
+	return result
+}
+
+func (b *beside) join(l *lane) {
+	for ; b != nil; b = b.outer {
+		b.lanes = append(b.lanes, l)
+	}
+}
+
+func (b *beside) part(l *lane) {
+	for ; b != nil; b = b.outer {
+		b.lanes = slices.DeleteFunc(b.lanes, func(o *lane) bool { return o == l })
+	}
+}

@@ -1,0 +1,96 @@
+package workflows
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/forecast"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// staffed is a district in which every post is held.
+type staffed struct{ *court }
+
+func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
+	if units := map[procedure.Level][]string{procedure.Community: communities, procedure.Street: streets}[q.Seat.Role.Level()]; units != nil && q.Seat.Where == procedure.AtDistrict {
+		q.Seat.Where, q.Communities = procedure.AtCommunities, units
+	}
+	return s.court.Holders(ctx, q)
+}
+
+func rehearse(t judge, d *flow.Definition, way flow.Way) []procedure.Event {
+	t.Helper()
+	c := staffed{&court{cal: calendar.Official(), street: "XW-01"}}
+	events, err := forecast.Rehearse(context.Background(), forecast.Case{Workflow: Flow, Filing: procedure.Filing{District: "XW"}, Calendar: c.cal,
+		Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan}, d, way, at(monday))
+	require.NoError(t, err)
+	return events
+}
+
+// said are the answers of a record, stage by stage; planned those of a way.
+func said(events []procedure.Event) map[string][]procedure.Answer {
+	all := map[string][]procedure.Answer{}
+	for _, e := range events {
+		if e.Type == procedure.StageLeft {
+			left := payload[procedure.Left](e)
+			all[left.Stage] = append(all[left.Stage], left.Answer)
+		}
+	}
+	return all
+}
+
+func planned(d *flow.Definition, way flow.Way) map[string][]procedure.Answer {
+	all := map[string][]procedure.Answer{}
+	for _, step := range way.Steps {
+		if d.Stage(step.Line) != nil {
+			all[step.Line] = append(all[step.Line], step.Answer)
+		}
+	}
+	return all
+}
+
+// Every template is proven, and every way that the checker finds is what the workflow does. The diaries are for a lawyer.
+func TestLibrary(t *testing.T) {
+	t.Parallel()
+	for _, name := range flow.Templates() {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d := flow.Template(name)
+			proof := flow.Check(d)
+			require.Empty(t, proof.Flaws)
+			t.Logf("%d states, %d ways", proof.States, len(proof.Ways))
+			var text strings.Builder
+			for _, p := range d.Words() {
+				fmt.Fprintf(&text, "%s%s %s\n", strings.Repeat("  ", p.Depth), p.No, p.Text)
+				for _, a := range p.Answers {
+					fmt.Fprintf(&text, "%s  · %s\n", strings.Repeat("  ", p.Depth), a)
+				}
+			}
+			for i, way := range proof.Ways {
+				events := rehearse(t, d, way)
+				last := events[len(events)-1]
+				require.Equal(t, procedure.CaseClosed, last.Type, d.Told(way))
+				require.Equal(t, d.Line(way.End).End.State, payload[procedure.Closed](last).Outcome.State, d.Told(way))
+				if !way.Raced {
+					require.Equal(t, planned(d, way), said(events), d.Told(way))
+				}
+				fmt.Fprintf(&text, "\n== %s\n", d.Told(way))
+				if i > 0 && i < len(proof.Ways)-1 { // the usual way and the least usual one are written out
+					continue
+				}
+				for _, line := range forecast.Diary(events) {
+					fmt.Fprintf(&text, "%s %s\n", line.At.In(calendar.Zone).Format("2006-01-02 15:04"), line.Text)
+				}
+			}
+			golden(t, "library-"+name, text.String())
+		})
+	}
+}

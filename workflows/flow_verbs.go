@@ -1,0 +1,171 @@
+package workflows
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// do carries out a line that is no stage.
+func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
+	switch {
+	case len(line.Side) > 0:
+		var lists [][]flow.Line
+		for _, lane := range line.Side {
+			lists = append(lists, lane.Do)
+		}
+		return c.side(lists, make([]flow.Values, len(lists)), known)
+	case line.Each != nil:
+		var own []flow.Values
+		for _, h := range values.Get(line.Each.Of).Holders {
+			own = append(own, flow.Values{{Name: flow.Unit, Is: h.Unit, Text: h.UnitName, Holders: []procedure.Holder{h}}})
+		}
+		return c.side(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
+	case line.Every != nil:
+		return c.every(line.Name, *line.Every, known)
+	case line.Open != nil:
+		return flow.Result{Answer: procedure.Answer(c.linked(line.Name, *line.Open))}
+	case line.Show != nil:
+		c.notice(line.Name, *line.Show, values)
+	case line.Copy != nil:
+		c.copy(*line.Copy, values)
+	case line.Wait != nil:
+		c.wait(line.Name, *line.Wait, values)
+	case line.Clock != nil:
+		c.turn(*line.Clock, values)
+	case line.Enter != nil:
+		c.Enter(c.flow.Row(*line.Enter))
+	case line.Phase != "":
+		c.Approve()
+		c.Phase(procedure.Executing, values.Fill(line.Phase))
+	case line.End != nil:
+		c.end(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
+	}
+	return flow.Result{Go: line.Go}
+}
+
+// span makes a period one of the figures of the case, where the verbs look for it.
+func (c flowCase) span(p flow.Period) procedure.Span {
+	figure := strconv.Itoa(p.N)
+	c.filing.Figures[figure] = int64(p.N)
+	return procedure.Span{Figure: figure, Unit: p.Unit}
+}
+
+func (c flowCase) date(v flow.Value) calendar.Date {
+	day, err := calendar.ParseDate(v.Is)
+	c.fail(err)
+	return day
+}
+
+// turn does something to a clock.
+func (c flowCase) turn(a flow.Act, values flow.Values) {
+	switch a.Do {
+	case flow.Start:
+		if c.running(a.Clock) == nil {
+			c.start(*c.flow.Clock(a.Clock), values)
+		}
+	case flow.Stop:
+		if !c.over() {
+			c.Stop(c.running(a.Clock))
+		}
+	case flow.Pause:
+		c.Pause(a.Clock, a.Why, "承办单位")
+	case flow.Resume:
+		c.Resume(a.Clock)
+	case flow.Extend:
+		c.Extend(a.Clock, a.By.Length())
+	}
+}
+
+func (c flowCase) start(k flow.Clock, values flow.Values) {
+	clock := c.Start(k.Name, k.Title, c.span(values.Period(k.Within)), k.Basis)
+	if k.Late == nil && k.Lapses == "" {
+		return
+	}
+	c.Watch(clock, func(late Case) {
+		if k.Late != nil {
+			late.CopyTo(k.Late.Why, c.flow.Seat(k.Late.Who), "")
+		}
+		if k.Lapses != "" {
+			c.end(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock, "")
+		}
+	})
+}
+
+func (c flowCase) notice(name string, n flow.Notice, values flow.Values) {
+	paper := procedure.Posted{What: name, Title: values.Fill(n.Title), Text: values.Fill(n.Text), Signed: c.matter.Host}
+	if n.For == nil {
+		c.Post(paper)
+		return
+	}
+	span := c.span(*n.For)
+	paper.Until = c.lastDay(paper.Title, span)
+	c.Show(paper, span, n.Basis)
+	c.lieOpen(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.moot)
+}
+
+func (c flowCase) copy(to flow.Copy, values flow.Values) {
+	seat, target := c.flow.Seat(to.Who), ""
+	if seat.Where == procedure.AtTarget {
+		named := values.Get(to.Who.At).Holders[0]
+		if target = named.Unit; named.Role != "" {
+			seat.Role = named.Role
+		}
+	}
+	c.CopyTo(values.Fill(to.Why), seat, target)
+}
+
+func (c flowCase) wait(name string, w flow.Wait, values flow.Values) {
+	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
+	if w.For != nil {
+		waiting.Until = ptr(c.daysFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
+	} else {
+		waiting.Until = ptr(c.date(values.Get(w.Until)).Start())
+	}
+	c.until(waiting)
+}
+
+// until waits for a moment, unless that has passed.
+func (c flowCase) until(w procedure.Waiting) {
+	if w.Until.After(c.now(c.ctx)) {
+		c.Await(w, c.moot)
+	}
+}
+
+// every counts its periods from the day on which it begins: whoever is late with one does not move the next.
+func (c flowCase) every(name string, e flow.Every, known flow.Values) flow.Result {
+	first, about := c.day(), c.subject
+	w := flow.Walk{Known: known}
+	for n := 1; n <= e.Times && w.Out == "" && !c.over() && !c.moot(); n++ {
+		last := first.AddDays(n * e.Period.N)
+		switch e.Period.Unit {
+		case calendar.Month:
+			last = first.AddMonths(n * e.Period.N)
+		case calendar.Year:
+			last = first.AddMonths(12 * n * e.Period.N)
+		}
+		c.subject = fmt.Sprintf("%s第 %d 期", about, n)
+		c.until(procedure.Waiting{What: name, For: c.subject + "届满", Court: procedure.Time, Outside: true, Until: ptr(last.End()), Basis: e.Basis})
+		w = c.walk(e.Do, w.Known.With(flow.Value{Name: flow.Round, Is: strconv.Itoa(n)}))
+	}
+	return flow.Result{Go: w.Out, Learnt: w.Known.Since(known)}
+}
+
+// linked opens another case and waits for it. Each time the line is come to is another case.
+func (c flowCase) linked(name string, o flow.Open) procedure.CaseState {
+	c.rounds[name]++
+	child := c.Launch(Subcase{Key: flow.ChildKey(name, c.rounds[name]), Kind: o.Kind, Form: struct{}{}, Take: o.Take})
+	if child == nil || child.Case == "" {
+		return procedure.Rejected
+	}
+	c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true},
+		func() bool { return child.Outcome != nil || c.moot() })
+	if child.Outcome == nil || child.Outcome.State != procedure.Completed {
+		return procedure.Rejected
+	}
+	return procedure.Completed
+}

@@ -230,7 +230,8 @@ var tellings = map[EventType]telling{
 	ReceiptIssued: told("receipt", func(_ Event, p Issued) string {
 		return "出具回执 " + p.Receipt + "：" + strings.TrimSuffix(p.Text, "。") + "。"
 	}),
-	ChildOpened: told("link", func(e Event, p Child) string { return by(e) + " 发起子办件" + p.Title() + "。" }),
+	RegisterEntered: told("list", toldRegistered),
+	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + " 发起子办件" + p.Title() + "。" }),
 	ChildRefused: told("alert", func(e Event, p Child) string {
 		return FullStop(by(e) + " 未能发起子办件「" + p.Name + "」：" + p.Refused)
 	}),

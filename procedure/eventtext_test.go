@@ -13,7 +13,7 @@ func allTypes() []EventType {
 	return []EventType{CaseStarted, CasePhased, CaseClosed, CaseCopied, CaseComplained, CaseSuspended, CaseContinued, StageEntered, StageLeft, ClockStarted, ClockPaused, ClockResumed, ClockRedated,
 		ClockStopped, TaskOpened, TaskUnmanned, TaskRead, TaskReminded, TaskUrged, TaskMoved, TaskBlocked, TaskUnblocked,
 		TaskRedated, TaskAnswered, TaskReopened, TaskClosed, WaitOpened, WaitClosed, NoticePosted, ListPublished, ReceiptIssued,
-		ChildOpened, ChildRefused, ChildEnded, BallotCounted}
+		ChildOpened, ChildRefused, ChildEnded, BallotCounted, RegisterEntered}
 }
 
 func TestEveryEventHasWords(t *testing.T) {

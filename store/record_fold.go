@@ -25,6 +25,7 @@ type fold struct {
 	notices   *shelf[record.Notice]
 	holders   []holderRow
 	lists     []listRow
+	entries   []registerEntryRow
 	spells    map[string]spellRow
 	told      *outbox // nil: nobody is told, as in a rebuild
 }
@@ -101,6 +102,8 @@ var handlers = map[procedure.EventType]handler{
 	procedure.ChildRefused:   on(childTold),
 	procedure.ChildEnded:     on(childTold),
 	procedure.BallotCounted:  on(ballotCounted),
+
+	procedure.RegisterEntered: on(registerEntered),
 }
 
 // apply folds events in order.
@@ -204,6 +207,7 @@ func (f *fold) rows(w *rowset) error {
 	w.cases = append(w.cases, c)
 	w.holders = append(w.holders, f.holders...)
 	w.lists = append(w.lists, f.lists...)
+	w.entries = append(w.entries, f.entries...)
 	for _, id := range slices.Sorted(maps.Keys(f.spells)) {
 		w.spells = append(w.spells, f.spells[id])
 	}

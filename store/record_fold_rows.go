@@ -140,6 +140,7 @@ type rowset struct {
 	spells    []spellRow
 	notices   []noticeRow
 	lists     []listRow
+	entries   []registerEntryRow
 }
 
 // write adds the rows to the script. Those that a decision seldom has are written at once, after what they refer to.
@@ -157,6 +158,7 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return upsert(c.TX, w.waits, "case_number", "id") },
 		func() error { return upsert(c.TX, w.notices, "case_number", "id") },
 		func() error { return upsert(c.TX, w.lists, "district", "year", "n") },
+		func() error { return upsert(c.TX, w.entries, "case_number", "seq") },
 	} {
 		if err := write(); err != nil {
 			return fmt.Errorf("write what the cases show: %w", err)
@@ -168,7 +170,7 @@ func (w *rowset) write(c *db.Script) error {
 
 // before runs the script if rows follow that are not written through it.
 func (w *rowset) before(c *db.Script) error {
-	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists) == 0 {
+	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists)+len(w.entries) == 0 {
 		return nil
 	}
 	return c.Run()

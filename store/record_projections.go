@@ -157,6 +157,7 @@ const (
 	spellsTable    = "spells"
 	noticesTable   = "notices"
 	listsTable     = "list_versions"
+	entriesTable   = "register_entries"
 )
 
 // folded lets a search ignore case and width.

@@ -12,7 +12,7 @@ import (
 )
 
 // detail adds to a list on which a case puts its own matter, and to its notice, what the communities are to do and on what terms
-// (procedure.Lister). The record keeps it with the event.
+// (procedure.Lister), and to an entry in a register its values. The record keeps it with the event.
 func (s *Store) detail(tx *gorm.DB, parts []part) error {
 	for _, p := range parts {
 		for i := range p.list {
@@ -28,6 +28,8 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 				}
 			case e.Type == procedure.BallotCounted:
 				err = detailCount(tx, e)
+			case e.Type == procedure.RegisterEntered:
+				err = detailRow(tx, e, p.list[:i])
 			}
 			if err != nil {
 				return err

@@ -137,6 +137,7 @@ func Full(number string) *Script {
 	child.Outcome = &procedure.Outcome{State: procedure.Completed, Result: "办结"}
 	s.Add(procedure.ChildEnded, engine, "", child)
 	s.Add(procedure.BallotCounted, engine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid, Voters: 100, Issued: 60, Returned: 60})
+	s.Add(procedure.RegisterEntered, engine, "", partners("结对中"))
 	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"}})
 	return s
 }

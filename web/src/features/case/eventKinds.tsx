@@ -17,6 +17,7 @@ import {
   RollbackOutlined,
   StopOutlined,
   SwapOutlined,
+  TableOutlined,
   UserDeleteOutlined,
 } from "@ant-design/icons";
 import type { ReactNode } from "react";
@@ -49,6 +50,7 @@ const icons: Record<string, ReactNode> = {
   "list.published": <NotificationOutlined />,
   "receipt.issued": <FileDoneOutlined />,
   "ballot.counted": <FileDoneOutlined />,
+  "register.entered": <TableOutlined />,
   "child.opened": <LinkOutlined />,
   "child.refused": <ExclamationCircleOutlined />,
   "child.ended": <LinkOutlined />,

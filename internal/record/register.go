@@ -1,0 +1,64 @@
+package record
+
+import (
+	"encoding/json"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Register is a table that cases fill (台账), as far as they have filled it.
+type Register struct {
+	Title   string           `json:"title"`
+	Columns []RegisterColumn `json:"columns" doc:"in the order in which cases brought them; the first names the row"`
+	States  []string         `json:"states" doc:"that rows have or had"`
+	Rows    int              `json:"rows"`
+}
+
+// RegisterColumn is a column of a register.
+type RegisterColumn struct {
+	Title string              `json:"title"`
+	Type  procedure.FieldType `json:"type"`
+}
+
+// RegisterCell is a value with the type that it had in the form from which it came: two procedures may mean different things by one title.
+type RegisterCell struct {
+	RegisterColumn
+	Value json.RawMessage `json:"value"`
+}
+
+// RegisterRow is what all cases of a unit have written under one name.
+type RegisterRow struct {
+	ID      string
+	Unit    string
+	Name    RegisterCell   // as it was typed last
+	Cells   []RegisterCell // the newest value of each other column that was ever filled
+	State   string
+	Entries []RegisterEntry // the oldest first
+}
+
+// RegisterEntry is what one case did to a row.
+type RegisterEntry struct {
+	Case      string
+	CaseTitle string // empty where the reader may not see the case
+	Visible   bool
+	At        time.Time
+	State     string            // empty: it left it as it was
+	Replaced  [][2]RegisterCell // values that it wrote over, each with the new one
+}
+
+// RegisterFilter chooses rows of one register of a district.
+type RegisterFilter struct {
+	District string
+	Register string
+	Unit     string // subtree of this unit code; empty: all
+	State    string
+	Text     string // in anything that was ever written into the row
+	ID       string // this row only
+	After    string
+	Limit    int
+}
+
+// Typed is a text as registers compare it: people type one name in either width, and with spaces or without.
+func Typed(text string) string { return strings.Join(strings.Fields(Searched(text)), "") }

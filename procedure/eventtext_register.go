@@ -1,0 +1,24 @@
+package procedure
+
+import "encoding/json"
+
+// toldRegistered says which row a case has written. Its name is among the fields that the recorder has added.
+func toldRegistered(e Event, p Registered) string {
+	text := "记入台账「" + p.Register + "」"
+	var values map[string]json.RawMessage
+	if len(p.Columns) > 0 && json.Unmarshal(e.Fields, &values) == nil {
+		first := p.Columns[0]
+		value, filled := values[first.Field]
+		if !filled {
+			return "没有" + text + "：没有填写「" + first.Title + "」。"
+		}
+		var name string
+		if first.Type != FieldUnit && json.Unmarshal(value, &name) == nil { // the code of a unit says nothing to people
+			text += "：" + name
+		}
+	}
+	if p.State != "" {
+		text += "（" + p.State + "）"
+	}
+	return text + "。"
+}

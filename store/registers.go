@@ -1,0 +1,284 @@
+package store
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// 台账: rows are put together from the entries of cases when they are read.
+
+var _ procedure.Registers = (*Reader)(nil)
+
+// inOrder is the order in which entries take effect. Two of one moment have one too, the same after a rebuild.
+const inOrder = "at, case_number, seq"
+
+// rowsBefore are the rows of a register as they stood before a moment, of the units that a condition on «unit» chooses:
+// row_id, unit, at (of the last entry), state.
+func rowsBefore(district, register string, moment int64, units condition) condition {
+	return condition{`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
+			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
+		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND ` + units.sql + ` GROUP BY row_id, unit`,
+		append([]any{moment, district, register, moment}, units.args...)}
+}
+
+// among makes a table of a query, to be filtered and paged.
+func among(tx *gorm.DB, c condition) *gorm.DB {
+	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
+}
+
+// Registers are those into which the cases of a district have written, the oldest first.
+func (r *Reader) Registers(ctx context.Context, district string) ([]record.Register, error) {
+	var shapes []struct{ Register, Heads, State string }
+	var counts []struct {
+		Register string
+		N        int
+	}
+	entries := func() *gorm.DB { return r.db.Read(ctx).Table(entriesTable).Where("district = ?", district) }
+	err := entries().Select("register, heads, state").Group("register, heads, state").Order("min(at), register, heads, state").Scan(&shapes).Error
+	if err == nil {
+		err = entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the registers: %w", err)
+	}
+	rows := map[string]int{}
+	for _, c := range counts {
+		rows[c.Register] = c.N
+	}
+	var list []record.Register
+	for _, shape := range shapes {
+		heads, err := db.Decode[[]record.RegisterColumn](shape.Heads)
+		if err != nil {
+			return nil, err
+		}
+		i := slices.IndexFunc(list, func(known record.Register) bool { return known.Title == shape.Register })
+		if i < 0 {
+			i, list = len(list), append(list, record.Register{Title: shape.Register, Columns: []record.RegisterColumn{heads[0]}, Rows: rows[shape.Register]})
+		}
+		one := &list[i]
+		for _, head := range heads[1:] { // the first names the row, whatever this procedure calls it
+			if !slices.ContainsFunc(one.Columns, func(c record.RegisterColumn) bool { return c.Title == head.Title }) {
+				one.Columns = append(one.Columns, head)
+			}
+		}
+		if shape.State != "" && !slices.Contains(one.States, shape.State) {
+			one.States = append(one.States, shape.State)
+		}
+	}
+	return list, nil
+}
+
+// chosenRows are the rows that a filter leaves, as rowsBefore has them.
+func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
+	chosen := belowUnit("unit", f.Unit)
+	if f.ID != "" {
+		chosen = chosen.and(where("row_id = ?", f.ID))
+	}
+	q := among(tx, rowsBefore(f.District, f.Register, db.Never, chosen))
+	if f.State != "" {
+		q = q.Where("state = ?", f.State)
+	}
+	if text := record.Typed(f.Text); text != "" {
+		having := fresh(tx).Table(entriesTable).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
+		q = q.Where("row_id IN (?)", db.Containing(having, "search", text))
+	}
+	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
+}
+
+// WholeRegister gives all rows that a filter leaves, in the order of RegisterRows, with no more of their cases than the numbers. They are
+// chosen at one moment: page by page, a row that is written meanwhile would move to the front and be missed.
+func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
+	tx := r.db.Read(ctx)
+	q, err := chosenRows(tx, f)
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	if err := q.Order("at DESC, row_id DESC").Pluck("row_id", &ids).Error; err != nil {
+		return nil, fmt.Errorf("read the register: %w", err)
+	}
+	var all []record.RegisterRow
+	for piece := range db.Pieces(ids) {
+		rows, err := registerRows(tx, piece)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// RegisterRows lists rows, the one that was written last in front, a page at a time. The scope limits no row: it decides of which cases
+// more is said than their number.
+func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error) {
+	var page record.Page[record.RegisterRow]
+	tx := r.db.Read(ctx)
+	q, err := chosenRows(tx, f)
+	if err != nil {
+		return page, err
+	}
+	order := db.Descending("register", "at", "row_id")
+	q, limit, err := order.Page(q, f.After, f.Limit)
+	if err != nil {
+		return page, err
+	}
+	var found []registerEntryRow
+	if err := q.Select("row_id, at").Scan(&found).Error; err != nil {
+		return page, fmt.Errorf("read the register: %w", err)
+	}
+	found, page.Next = db.Cut(order, found, limit, func(e registerEntryRow) (int64, string) { return e.At, e.RowID })
+	ids := make([]string, len(found))
+	for i, e := range found {
+		ids[i] = e.RowID
+	}
+	if page.Items, err = registerRows(tx, ids); err != nil {
+		return page, err
+	}
+	return page, nameCases(tx, s, ids, page.Items)
+}
+
+// registerRows puts rows together, in the order of their ids as given.
+func registerRows(tx *gorm.DB, ids []string) ([]record.RegisterRow, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	var entries []registerEntryRow
+	if err := fresh(tx).Where("row_id IN ?", db.Padded(ids)).Order(inOrder).Find(&entries).Error; err != nil {
+		return nil, fmt.Errorf("read the entries of a register: %w", err)
+	}
+	rows := make([]record.RegisterRow, len(ids))
+	for _, e := range entries {
+		if err := e.into(&rows[slices.Index(ids, e.RowID)]); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// into brings a row up to date. What an entry leaves open stays as it was: not every procedure asks for every column.
+func (e registerEntryRow) into(row *record.RegisterRow) error {
+	cells, err := db.Decode[[]record.RegisterCell](e.Body)
+	if err != nil {
+		return err
+	}
+	row.ID, row.Unit, row.Name = e.RowID, e.Unit, cells[0]
+	entry := record.RegisterEntry{Case: e.CaseNumber, At: db.Moment(e.At), State: e.State}
+	for _, cell := range cells[1:] {
+		i := slices.IndexFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
+		if i < 0 {
+			row.Cells = append(row.Cells, cell)
+			continue
+		}
+		if typedValue(row.Cells[i].Value) != typedValue(cell.Value) {
+			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
+		}
+		row.Cells[i] = cell
+	}
+	if e.State != "" {
+		row.State = e.State
+	}
+	row.Entries = append(row.Entries, entry)
+	return nil
+}
+
+// nameCases gives the entries of rows the titles of those cases that a scope sees.
+func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.RegisterRow) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	q := fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
+	cases, err := casesByNumber(within(q, s, casesTable, "number"))
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		for i := range row.Entries {
+			e := &row.Entries[i]
+			c, seen := cases[e.Case]
+			e.CaseTitle, e.Visible = c.Title, seen
+		}
+	}
+	return nil
+}
+
+// casesByNumber reads the cases that a query on their table chooses.
+func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
+	var bodies []string
+	if err := q.Pluck("body", &bodies).Error; err != nil {
+		return nil, fmt.Errorf("read the cases: %w", err)
+	}
+	list, err := db.Convert(bodies, db.Decode[record.Case])
+	cases := make(map[string]record.Case, len(list))
+	for _, c := range list {
+		cases[c.Number] = c
+	}
+	return cases, err
+}
+
+// mostNames is how many names are suggested.
+const mostNames = 10
+
+// RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
+func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error) {
+	if err := db.CheckText(register, text); err != nil {
+		return nil, err
+	}
+	tx := r.db.Read(ctx)
+	var found []registerEntryRow
+	q := tx.Table(entriesTable).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
+		Where("district = ? AND register = ?", district, register)
+	err := db.Containing(q, "name", record.Typed(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(mostNames).Scan(&found).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the names of a register: %w", err)
+	}
+	var names []string
+	for _, one := range found {
+		e, err := newestEntry(tx, district, unit, one.NameID)
+		if err != nil {
+			return nil, err
+		}
+		var row record.RegisterRow
+		var name string
+		if e.RowID != "" && e.into(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // a number is nothing to type into a text
+			names = append(names, name)
+		}
+	}
+	return names, nil
+}
+
+// newestEntry is the last entry under a name: of the unit if it has one, or else of its district. Zero: there is none.
+func newestEntry(tx *gorm.DB, district, unit, nameID string) (registerEntryRow, error) {
+	var e registerEntryRow
+	err := fresh(tx).Raw(`SELECT * FROM register_entries WHERE name_id = ? AND district = ?
+		ORDER BY CASE WHEN unit = ? THEN 0 ELSE 1 END, at DESC, case_number DESC, seq DESC LIMIT 1`, nameID, district, unit).Scan(&e).Error
+	if err != nil {
+		return e, fmt.Errorf("look for a name in a register: %w", err)
+	}
+	return e, nil
+}
+
+// Registered implements procedure.Registers. The values are as the forms had them, which may be those of other procedures.
+func (r *Reader) Registered(ctx context.Context, district, unit, register, name string) (*procedure.KnownRow, error) {
+	tx := r.db.Read(ctx)
+	e, err := newestEntry(tx, district, unit, registerKey(register, record.Typed(name)))
+	if err != nil || e.RowID == "" {
+		return nil, err
+	}
+	rows, err := registerRows(tx, []string{e.RowID})
+	if err != nil {
+		return nil, err
+	}
+	known := &procedure.KnownRow{Values: map[string]json.RawMessage{}, Case: e.CaseNumber}
+	for _, cell := range append(rows[0].Cells, rows[0].Name) {
+		known.Values[cell.Title] = cell.Value
+	}
+	return known, nil
+}

@@ -80,7 +80,7 @@ func New(ctx context.Context, cfg Config, p Parts) (*App, error) {
 	if p.Logger == nil {
 		p.Logger = slog.Default()
 	}
-	a := &App{kinds: p.Procedures, failed: make(chan error, 1)}
+	a := &App{kinds: kinds{own: p.Procedures}, failed: make(chan error, 1)}
 	if err := a.start(ctx, cfg, p); err != nil {
 		return nil, errors.Join(err, a.Close())
 	}
@@ -97,13 +97,13 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		names[c.Kind] = c.Name
 	}
 	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		KeepDeeds: cfg.keepDeeds()})
+		Catalog: a.kinds.all(), KeepDeeds: cfg.keepDeeds()})
 	if err != nil {
 		return err
 	}
 	a.Store = s
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	if err := s.AddReleasedYears(ctx); err != nil {
+	if err := errors.Join(s.AddReleasedYears(ctx), a.followPublished(ctx, s)); err != nil {
 		return err
 	}
 
@@ -210,11 +210,13 @@ func (a *App) serve(
 	a.clear(safe, v)
 	judges := judging(cfg, s.Reader())
 	judges.offers = &safe
+	player := a.forecaster(s, k)
 	o := server.Options{
 		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
 		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Contracts: s, Notifying: letters,
 		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: time.Now, Clock: k.Mapping, Bidding: safe,
-		Forecaster: a.forecaster(s, k), Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
+		Definitions: s, Residents: s, FormReads: judges, Forecaster: player, Rehearser: player,
+		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if o.SSO, err = cfg.identityProvider(); err != nil {

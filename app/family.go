@@ -16,7 +16,7 @@ import (
 func (a *App) family(cfg Config, s *store.Store, k *clock, eng *engine.Engine) (*activities.Family, error) {
 	f, err := server.NewFiler(server.Options{
 		Reader: reads{s.Reader(), k}, Commands: people{s, k, a.kinds}, Engine: eng, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judging(cfg, s.Reader())),
-		Now: time.Now, Clock: k.Mapping,
+		Definitions: s, FormReads: judging(cfg, s.Reader()), Now: time.Now, Clock: k.Mapping,
 	})
 	return &activities.Family{Opener: f}, err
 }

@@ -1,13 +1,16 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
+	"time"
 
 	"gongzhi/activities"
 	"gongzhi/internal/forecast"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/store"
 	"gongzhi/workflows"
 )
@@ -26,24 +29,29 @@ func (a *App) forecaster(s *store.Store, k *clock) forecaster {
 
 // Forecast implements server.Forecaster.
 func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
-	select {
-	case f.turn <- struct{}{}:
-		defer func() { <-f.turn }()
-	case <-ctx.Done():
-		return out, ctx.Err()
+	if err := f.wait(ctx); err != nil {
+		return out, err
 	}
+	defer func() { <-f.turn }()
 	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: workflows.Catalog()[filing.Kind], Filing: filing, Form: form,
 		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
 			stored, err := f.store.Command(ctx, id)
 			return stored.Command, err
 		}}
-	for _, own := range f.kinds {
+	for _, own := range f.kinds.own {
 		if own.Kind == filing.Kind {
 			c.Workflow = own.Carry
 		}
 	}
 	c.Supposer, _ = f.kinds.intakes(nil)[filing.Kind].(procedure.Supposer)
+	if filing.Definition != "" {
+		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
+		if p == nil {
+			return out, cmp.Or[error](err, forecast.ErrDiffers)
+		}
+		c.Procedure, c.Workflow, c.Filing.Text, c.Supposer = p.Procedure, workflows.Flow, p.Text, p.Definition
+	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return out, err
 	}
@@ -58,4 +66,28 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		c.Tally = new(poll.Result.Tally())
 	}
 	return forecast.Of(ctx, c, f.clock.Now(), assumed)
+}
+
+// Rehearse implements server.Rehearser.
+func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
+	if err := f.wait(ctx); err != nil {
+		return nil, err
+	}
+	defer func() { <-f.turn }()
+	c := forecast.Case{Workflow: workflows.Flow, Filing: procedure.Filing{District: district},
+		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store}).Plan}
+	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
+		return nil, err
+	}
+	events, err := forecast.Rehearse(ctx, c, d, way, from)
+	return forecast.Diary(events), err
+}
+
+func (f forecaster) wait(ctx context.Context) error {
+	select {
+	case f.turn <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }

@@ -1,14 +1,16 @@
 package app
 
 import (
+	"context"
 	"slices"
-	"sync"
+	"time"
 
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/store"
 	"gongzhi/workflows"
 )
 
@@ -19,16 +21,19 @@ type Procedure struct {
 	Intake procedure.Intake
 }
 
-// kinds are the procedures that a program has of its own.
-type kinds []Procedure
-
-// catalogue is made once: every request asks for it, and nobody changes it.
-var catalogue = sync.OnceValue(catalog.All)
+// kinds are the procedures of a program: those of the catalogue, its own, and once its store is open those that districts have published.
+type kinds struct {
+	own   []Procedure
+	store *store.Reader
+}
 
 // all are the procedures of the program, those of the catalogue first.
 func (k kinds) all() []procedure.Procedure {
-	list := slices.Clip(catalogue())
-	for _, own := range k {
+	if k.store != nil {
+		return k.store.Catalog()
+	}
+	list := catalog.All()
+	for _, own := range k.own {
 		list = append(list, own.Procedure)
 	}
 	return list
@@ -51,7 +56,7 @@ func (k kinds) find(kind procedure.Kind) procedure.Procedure {
 // intakes are the judges of applications.
 func (k kinds) intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
-	for _, own := range k {
+	for _, own := range k.own {
 		judges[own.Kind] = own.Intake
 	}
 	return judges
@@ -59,7 +64,30 @@ func (k kinds) intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
 
 // carry lets a worker of the cases carry them.
 func (k kinds) carry(w sdkworker.Worker) {
-	for _, own := range k {
+	for _, own := range k.own {
 		w.RegisterWorkflowWithOptions(own.Carry, workflow.RegisterOptions{Name: string(own.Kind)})
 	}
+}
+
+// publishedEvery is how long it takes at most until a program knows what another one has published.
+const publishedEvery = 2 * time.Second
+
+// followPublished reads what districts have published, now and as long as the program runs.
+func (a *App) followPublished(ctx context.Context, s *store.Store) error {
+	a.kinds.store = s.Reader()
+	following, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		for tick := time.Tick(publishedEvery); ; {
+			select {
+			case <-following.Done():
+				return
+			case <-tick:
+				_ = s.ReadPublished(following) // what was read last holds meanwhile; 系统健康 tells of a database that is away
+			}
+		}
+	}()
+	a.onClose("definitions", func(context.Context) error { cancel(); <-done; return nil })
+	return s.ReadPublished(ctx)
 }

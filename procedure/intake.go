@@ -108,6 +108,16 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Facts: raw}, nil
 }
 
+// Period is how long a span is for a case that is filed today. It is not known where the rule pack has no figure, or only the case can tell.
+func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
+	n := p.Figures[span.Figure]
+	if p.Pack != "" {
+		pack, _ := rules.Load(p.Pack) // one that cannot be read has no figures
+		n = pack.Figures[span.Figure].Value
+	}
+	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
+}
+
 // Figures are the numbers of a rule pack.
 func Figures(pack rules.Pack) map[string]int64 {
 	m := make(map[string]int64, len(pack.Figures))

@@ -28,3 +28,19 @@ func (p Procedure) Layout(stage string) (json.RawMessage, error) {
 	hints["later"], hints["settled"] = later, settled
 	return json.Marshal(hints)
 }
+
+// Fields are the titles of the form's fields by their names, and those that a filing must have.
+func (p Procedure) Fields() (titles map[string]string, required []string) {
+	var schema struct {
+		Required   []string
+		Properties map[string]struct{ Title string }
+	}
+	_ = json.Unmarshal(p.Schema, &schema) // one that cannot be read has no fields
+	titles = map[string]string{}
+	for name, field := range schema.Properties {
+		titles[name] = field.Title
+	}
+	return titles, slices.DeleteFunc(schema.Required, func(field string) bool {
+		return slices.ContainsFunc(p.Stages, func(s Stage) bool { return slices.Contains(s.Asks, field) })
+	})
+}

@@ -40,3 +40,14 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 	}
 	return hidden, nil
 }
+
+// Unshared are those of some hidden fields that the applicant has not opened to all who handle his case: «shared» in the form's ui.json
+// names the tick with which he does.
+func (p Procedure) Unshared(hidden []string, form json.RawMessage) []string {
+	var ui struct{ Shared map[string]string }
+	var filled map[string]any
+	if len(hidden) == 0 || json.Unmarshal(p.UI, &ui) != nil || json.Unmarshal(form, &filled) != nil {
+		return hidden
+	}
+	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return filled[ui.Shared[field]] == true })
+}

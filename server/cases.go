@@ -48,8 +48,10 @@ func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) 
 	if err != nil {
 		return matter{}, err
 	}
-	// A case whose procedure left the catalogue stays readable.
-	kind, _ := s.catalogued(desk.Case.Kind)
+	kind, err := s.procedureOf(ctx, desk.Case.Kind, desk.Case.Version)
+	if err != nil {
+		return matter{}, err
+	}
 	m := matter{who: who, now: s.now(), kind: kind, kase: desk.Case, tasks: desk.Tasks, stages: desk.Stages}
 	m.missing, err = s.lacks(ctx, kind, number, desk.Tasks)
 	return m, err
@@ -154,6 +156,9 @@ func (s *Server) getCase(ctx context.Context, in *CasePath) (*rest.Reply[CaseDet
 	}
 	if len(hidden) > 0 {
 		d.Head.Hash = ""
+	}
+	if slices.ContainsFunc(m.tasks, m.mine) {
+		hidden = m.kind.Unshared(hidden, d.Filing.Form)
 	}
 	d.Filing, err = s.readable(ctx, m, d.Filing, hidden)
 	return rest.Answer(d), err

@@ -38,6 +38,12 @@ func (s *Server) upload(ctx context.Context, in *uploadInput) (*rest.Reply[recor
 	if err != nil {
 		return nil, err
 	}
+	a, err := s.keepFile(ctx, name, kind, content)
+	return rest.Answer(a), err
+}
+
+// keepFile stores a file of whoever makes the request.
+func (s *Server) keepFile(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
 	sum := sha256.Sum256(content)
 	who := whoIs(ctx)
 	a := record.Attachment{
@@ -45,9 +51,9 @@ func (s *Server) upload(ctx context.Context, in *uploadInput) (*rest.Reply[recor
 		By: who.User.ID, ByName: who.User.Name, Unit: who.Active.Unit, At: s.now(),
 	}
 	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
-		return nil, fmt.Errorf("content of attachment: %w", err)
+		return a, fmt.Errorf("content of attachment: %w", err)
 	}
-	return rest.Answer(a), s.Files.SaveAttachment(ctx, a)
+	return a, s.Files.SaveAttachment(ctx, a)
 }
 
 // usableFiles proves that every file exists and was uploaded by the person.

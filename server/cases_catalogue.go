@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -19,10 +20,43 @@ func (s *Server) catalogued(kind procedure.Kind) (procedure.Procedure, bool) {
 	return all[i], true
 }
 
+// procedureOf is the procedure of a case: of one that is written as data, the version with which it began. A case whose procedure has left
+// the catalogue stays readable.
+func (s *Server) procedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
+	p, ok := s.catalogued(kind)
+	if ok && (p.Definition == "" || p.Version == version) {
+		return p, nil
+	}
+	published, err := s.Definitions.Published(ctx, kind, version)
+	if published == nil {
+		return procedure.Procedure{}, err
+	}
+	return published.Procedure, nil
+}
+
+// intakeOf is the judge of a procedure's applications.
+func (s *Server) intakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
+	if intake := s.Intakes[p.Kind]; intake != nil {
+		return intake, nil
+	}
+	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
+	if published == nil {
+		return nil, cmp.Or[error](err, errNoProcedure)
+	}
+	return published.Intake(s.FormReads), nil
+}
+
+func errRetired(p procedure.Procedure) *procedure.Error {
+	return conflict("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
+}
+
 func (s *Server) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply[[]ProcedureCard], error) {
 	who := whoIs(ctx)
 	cards := []ProcedureCard{}
 	for _, p := range s.Catalog() {
+		if !p.Offered(cmp.Or(who.District, p.District)) {
+			continue
+		}
 		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: whoDecides(p),
 			Start: p.Start, Refuses: p.Refuses}
 		if err := mayStartKind(who, p, p.Starts); err != nil {
@@ -61,6 +95,8 @@ func whoDecides(p procedure.Procedure) []string {
 // mayStartKind says why a person may not start a procedure, or nil. posts are those that may.
 func mayStartKind(who *Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	switch {
+	case p.Retired:
+		return errRetired(p)
 	case p.Child && !posts(who.Active.Role):
 		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
 	case !posts(who.Active.Role):
@@ -73,9 +109,9 @@ func mayStartKind(who *Principal, p procedure.Procedure, posts func(procedure.Ro
 	return nil
 }
 
-func (s *Server) getProcedure(_ context.Context, in *KindPath) (*rest.Reply[procedure.Procedure], error) {
+func (s *Server) getProcedure(ctx context.Context, in *KindPath) (*rest.Reply[procedure.Procedure], error) {
 	p, ok := s.catalogued(procedure.Kind(in.Kind))
-	if !ok {
+	if district := whoIs(ctx).District; !ok || district != "" && p.District != "" && p.District != district {
 		return nil, errNoProcedure
 	}
 	var err error
@@ -100,15 +136,17 @@ func (s *Server) check(ctx context.Context, in *checkInput) (*rest.Reply[procedu
 	return rest.Answer(c), nil
 }
 
-// intake finds the judge of a kind and proves that the caller may start it.
 // intake is the judge of applications of a kind, for whoever is in a post that may file one.
 func (s *Server) intake(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.catalogued(kind)
-	intake := s.Intakes[kind]
-	if !ok || intake == nil {
+	who := whoIs(ctx)
+	if !ok || p.District != "" && p.District != who.District {
 		return nil, procedure.Filer{}, errNoProcedure
 	}
-	who := whoIs(ctx)
+	intake, err := s.intakeOf(ctx, p)
+	if err != nil {
+		return nil, procedure.Filer{}, err
+	}
 	if err := mayStartKind(who, p, func(r procedure.Role) bool { return may(p, r) }); err != nil {
 		return nil, procedure.Filer{}, err
 	}
@@ -116,6 +154,15 @@ func (s *Server) intake(ctx context.Context, kind procedure.Kind, may func(proce
 }
 
 func blocks(f procedure.Finding) bool { return f.Level == procedure.Block }
+
+// admissible runs the check that the form showed all along once more, and blocks.
+func (s *Server) admissible(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
+	check, err := intake.Check(ctx, form, who, s.now())
+	if err == nil && slices.ContainsFunc(check.Findings, blocks) {
+		return refused(check)
+	}
+	return err
+}
 
 // refused is the answer to a filing that the check blocks: each finding is an error of its field.
 func refused(c procedure.Check) error {

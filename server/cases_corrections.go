@@ -55,9 +55,9 @@ func (m matter) disputes(t record.Task, o procedure.Option) bool {
 // corrected judges a corrected application as a new one is judged, and says what its case must know of it: nil when nothing was
 // changed. The applicant is the unit that filed it, whoever holds the task.
 func (s *Server) corrected(ctx context.Context, m matter, t record.Task, form json.RawMessage) (*procedure.Amended, procedure.Check, error) {
-	intake := s.Intakes[m.kase.Kind]
-	if intake == nil {
-		return nil, procedure.Check{}, errNoProcedure
+	intake, err := s.intakeOf(ctx, m.kind)
+	if err != nil {
+		return nil, procedure.Check{}, err
 	}
 	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
 	if err != nil {

@@ -58,6 +58,10 @@ func (f *Filer) stored(ctx context.Context, o procedure.Opening) (record.Command
 	if err == nil || said(err) == "" {
 		return old, err
 	}
+	// Definitions that open each other would never end.
+	if parent, err := f.s.Reader.Case(ctx, everything, o.Case); err == nil && parent.Parent != "" && f.s.Intakes[parent.Kind] == nil {
+		return record.Command{}, conflict("case.nested", "由其他办件发起的办件，不能再发起别的办件。")
+	}
 	who, err := f.person(ctx, o.By)
 	if err != nil {
 		return record.Command{}, err

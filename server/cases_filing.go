@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -38,21 +37,24 @@ func (s *Server) file(ctx context.Context, in CaseInput, parent *procedure.Paren
 	if _, err := s.usableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}
-	now := s.now()
-	check, err := intake.Check(ctx, in.Form, who, now)
-	if err != nil {
+	if err := s.admissible(ctx, intake, in.Form, who); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(check.Findings, blocks) {
-		return nil, refused(check)
-	}
+	return s.store(ctx, intake, in, who, parent)
+}
+
+// store keeps an application that has been checked.
+func (s *Server) store(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+	now := s.now()
 	filing, title, err := intake.File(ctx, in.Form, who, now)
 	if err != nil {
 		return nil, err
 	}
 	call := rest.CallOf(ctx)
-	kind, _ := s.catalogued(in.Kind)
-	filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, who.District
+	if filing.Definition == "" { // otherwise it has the version that has judged it, although another may be in force by now
+		kind, _ := s.catalogued(in.Kind)
+		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, who.District
+	}
 	filing.Initiator, filing.Command, filing.Clock = who.Actor, call.Key, s.Clock()
 	if parent != nil { // otherwise the application may name the case that it is about
 		filing.Parent = parent

@@ -59,12 +59,8 @@ func (s *Server) formForecast(ctx context.Context, in *formForecastInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	check, err := intake.Check(ctx, in.Body.Form, who, s.now())
-	if err != nil {
+	if err := s.admissible(ctx, intake, in.Body.Form, who); err != nil {
 		return nil, err
-	}
-	if slices.ContainsFunc(check.Findings, blocks) {
-		return nil, refused(check)
 	}
 	filing, _, err := intake.File(ctx, in.Body.Form, who, s.now())
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 	"gongzhi/server/polls"
 	"gongzhi/server/rest"
 )
@@ -211,14 +210,10 @@ func (m matter) post(seat procedure.Seat) procedure.Role {
 	return seat.Role
 }
 
-// within is a period in words, from the rule pack in force. A pack that cannot be read says nothing.
+// within is a period in words.
 func (m matter) within(span procedure.Span) string {
-	pack, err := rules.Load(m.kind.Pack)
-	if err != nil {
-		return ""
-	}
-	period, err := span.Period(map[string]int64{span.Figure: pack.Figures[span.Figure].Value})
-	if err != nil || period.N == 0 {
+	period, known := m.kind.Period(span)
+	if !known {
 		return ""
 	}
 	return "，" + period.String() + "内"

@@ -5,7 +5,11 @@ package server
 var descriptions = map[string]string{
 	"check": "什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
 		"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。",
-	"draft": "files 各附件的名称、大小、类型和摘要在 attachments 里。",
+	"proveDefinition": "什么也不保存。先查定义本身，再查本区的岗位、模板里法律定死的数字、名称和前缀；diary 是用真正的流程和工作日历走出来的。",
+	"publishDefinition": "有问题的不发布，422 definition.flawed。本区任命过系统管理、运行监控、审计以后，要第二个人复核：version 不变，proposer 有值。" +
+		"在办的办件仍按原来的版本办理。",
+	"filePublicly": "查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 60 件以后停 5 分钟，429 resident.paced。",
+	"draft":        "files 各附件的名称、大小、类型和摘要在 attachments 里。",
 	"listDiff": "op 是 add、change 或 remove；新增的没有 old，移出的没有 new。" +
 		"办件新增的事项由系统编号：2026.3-1 是 2026.3 版新增的第一项。",
 	"searchList": "还没有清单的区回答 404 list.not_found。",

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 
@@ -39,6 +40,7 @@ func apiConfig() huma.Config {
 var titled = map[string]string{
 	reflect.TypeFor[procedure.Procedure]().PkgPath(): "Procedure",
 	reflect.TypeFor[calendar.Calendar]().PkgPath():   "Calendar",
+	reflect.TypeFor[flow.Definition]().PkgPath():     "Flow",
 	reflect.TypeFor[ops.Counts]().PkgPath():          "Ops",
 	reflect.TypeFor[contracts.Terms]().PkgPath():     "Contract",
 }

@@ -33,7 +33,7 @@ const (
 	PollPeople   Object = "poll_people"   // the case is visible, and the post organises, enters or audits: voters are persons
 	Buys         Object = "buys"          // the contract is visible, and the post buys for its unit; a community it serves may say what was done there
 	OpensOffers  Object = "offers"        // the case is visible, and the post opens the offers of its suppliers
-	PersonalCode Object = "personal_code" // the body holds the personal code of a voter
+	PersonalCode Object = "personal_code" // the body holds the personal code of a voter, or that of a case which a resident has filed
 )
 
 // Policy is the rule of one route.
@@ -87,6 +87,9 @@ var (
 
 // districtRoles see the whole district of their unit; every other post sees the subtree of its own unit.
 var districtRoles = []procedure.Role{procedure.Operator, procedure.Admin, procedure.Auditor, procedure.AdmissionOffice, procedure.Supervision}
+
+// reviewers confirm that a definition is published: somebody other than its author.
+var reviewers = []procedure.Role{procedure.Admin, procedure.Operator}
 
 // heads answer for the work of a unit and of those below it: the report on it is among their pages.
 var heads = []procedure.Role{procedure.DepartmentHead, procedure.StreetOffice, procedure.StreetHead, procedure.GovernmentOffice, procedure.JointMeeting}

@@ -9,7 +9,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -300,15 +299,10 @@ func limitOf(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0
 	}
-	pack, err := rules.Load(p.Pack)
-	if err != nil {
-		return "", 0
-	}
-	figure, known := pack.Figures[stage.Within.Figure]
+	period, known := p.Period(*stage.Within)
 	if !known {
 		return "", 0
 	}
-	period := calendar.Period{N: int(figure.Value), Unit: stage.Within.Unit}
 	if period.Unit != calendar.Workday {
 		return period.String(), 0
 	}

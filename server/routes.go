@@ -50,6 +50,9 @@ var (
 	buy   = Policy{Who: SignedIn, Object: Buys}
 	opens = Policy{Who: SignedIn, Object: OpensOffers}
 
+	design = Policy{Who: InRole, Roles: procedure.Separated(), Object: Visible}
+	review = Policy{Who: InRole, Roles: reviewers, Object: Visible}
+
 	trusts = Policy{Who: InRole, Roles: buyers}
 
 	keepTerms = Policy{Who: InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: Visible}
@@ -85,6 +88,22 @@ func (s *Server) routes() []route {
 		{post, "/procedures/{kind}/check", "check", mayStart, "申请前校核", rest.Bind(s.check), keyExempt},
 		{post, "/procedures/{kind}/forecast", "formForecast", mayStart, "申请前试算", rest.Bind(s.formForecast), keyExempt},
 		{get, "/procedures/{kind}/standing", "standing", visible, "在办的办件各到哪一步", rest.Bind(s.standings), 0},
+
+		{get, "/definitions", "definitions", design, "本区设计的事项和模板", rest.Bind(s.listDefinitions), 0},
+		{post, "/definitions", "createDefinition", adminish, "从模板或文件新建事项", rest.Once(s.createDefinition), 0},
+		{get, "/definitions/{kind}", "definition", design, "一个事项的定义和版本", rest.Bind(s.getDefinition), 0},
+		{put, "/definitions/{kind}", "draftDefinition", adminish, "保存事项的草稿", rest.Once(s.draftDefinition), 0},
+		{get, "/definitions/{kind}/file", "definitionFile", design, "导出事项", rest.Bind(s.definitionFile), 0},
+		{post, "/definitions/{kind}/proof", "proveDefinition", design, "检查并预演事项", rest.Bind(s.proveDefinition), keyExempt},
+		{post, "/definitions/{kind}/discard", "discardDefinition", adminish, "放弃事项的草稿", rest.Once(s.discardDefinition), 0},
+		{post, "/definitions/{kind}/versions", "publishDefinition", adminish, "发布事项", rest.Once(s.publishDefinition), 0},
+		{post, "/definitions/{kind}/review", "reviewDefinition", review, "复核事项的发布", rest.Once(s.reviewDefinition), 0},
+		{put, "/definitions/{kind}/retirement", "retireDefinition", adminish, "停用或恢复事项", rest.Once(s.retireDefinition), 0},
+
+		{get, "/public/forms", "publicForms", public, "居民可以提交的事项", rest.Bind(s.publicForms), 0},
+		{post, "/public/cases", "filePublicly", public, "居民报事", rest.Bind(s.filePublicly), 0},
+		{post, "/public/cases/follow", "followCase", byCode, "凭查询码看进展", rest.Bind(s.followCase), keyExempt},
+		{post, "/public/cases/answer", "answerAsResident", byCode, "凭查询码答复回访", rest.Bind(s.answerAsResident), 0},
 
 		{get, "/drafts", "drafts", own, "草稿箱", rest.Bind(s.listDrafts), 0},
 		{post, "/drafts", "createDraft", own, "保存新草稿", rest.Once(s.createDraft), 0},

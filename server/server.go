@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/server/polls"
 	"gongzhi/server/rest"
 )
@@ -53,6 +54,11 @@ type Options struct {
 	Lists      ListKeeper       // optional: without it nobody imports a list
 	Forecaster Forecaster       // optional: without it nothing is played ahead
 	SSO        IdentityProvider // optional: without it there are only passwords
+
+	Definitions Definitions
+	Rehearser   Rehearser
+	Residents   ResidentCodes
+	FormReads   flow.Reads // by which the forms of definitions are judged
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
@@ -91,6 +97,7 @@ func (o Options) missing() error {
 		"Engine": o.Engine == nil, "Blobs": o.Blobs == nil, "Catalog": o.Catalog == nil, "Now": o.Now == nil,
 		"Clock": o.Clock == nil, "Counting": o.Counting == nil, "Electorates": o.Electorates == nil, "Retention": o.Retention == nil,
 		"Terms": o.Terms == nil, "Contracts": o.Contracts == nil, "Bidding": o.Bidding.Store == nil, "Logger": o.Logger == nil,
+		"Definitions": o.Definitions == nil, "Rehearser": o.Rehearser == nil, "Residents": o.Residents == nil, "FormReads": o.FormReads == nil,
 	} {
 		if absent {
 			errs = append(errs, fmt.Errorf("server: option %s is missing", name))
@@ -115,6 +122,7 @@ type Server struct {
 	hub       *hub
 	checkup   checkup
 	exporting sync.Mutex // an archive is made in memory: one at a time
+	drawing   sync.Mutex // and so is a picture of a resident
 	// unnamedProxy is the address of one on this machine that the settings lack.
 	unnamedProxy atomic.Value
 	beat         time.Duration

@@ -161,7 +161,7 @@ func (s *Server) principal(ctx context.Context) (*Principal, error) {
 	if err != nil {
 		return nil, err
 	}
-	who := newPrincipal(a, active, units)
+	who := s.withReports(newPrincipal(a, active, units))
 	who.First = m.GetString(ctx, keyFirst)
 	return who, nil
 }

@@ -24,7 +24,7 @@ func (s *Server) meOf(ctx context.Context, who *Principal) (*rest.Reply[Me], err
 	me := Me{
 		User:  UserRef{ID: who.User.ID, Name: who.User.Name},
 		Posts: who.Posts, Active: who.Active, Demo: s.Demo, Now: s.now(), Counts: counts,
-		Menu: s.menu(who.Active.Role), First: who.First,
+		Menu: s.menu(who.Active.Role, who.District), First: who.First,
 		May: MeRights{Operate: slices.Contains(operators, who.Active.Role), KeepList: slices.Contains(keepList.Roles, who.Active.Role), Buy: buys,
 			Audit: slices.Contains(audit.Roles, who.Active.Role)},
 	}
@@ -35,9 +35,9 @@ func (s *Server) meOf(ctx context.Context, who *Principal) (*rest.Reply[Me], err
 }
 
 // menu lists what a role may open: the entries of the console's left side.
-func (s *Server) menu(role procedure.Role) []string {
+func (s *Server) menu(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
-	if slices.ContainsFunc(s.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) }) {
+	if slices.ContainsFunc(s.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) {
 		menu = append(menu, "launch")
 	}
 	menu = append(menu, "cases")
@@ -58,6 +58,9 @@ func (s *Server) menu(role procedure.Role) []string {
 	}
 	if slices.Contains(heads, role) || slices.Contains(districtRoles, role) {
 		menu = append(menu, "stats")
+	}
+	if slices.Contains(design.Roles, role) {
+		menu = append(menu, "definitions")
 	}
 	if role == procedure.Admin || slices.Contains(audit.Roles, role) {
 		menu = append(menu, "admin")

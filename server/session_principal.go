@@ -199,6 +199,19 @@ func newPrincipal(a account, active record.Post, units map[string]record.Unit) *
 	return p
 }
 
+// withReports lets the hotline see all that residents file in its district, also what lower levels settle.
+func (s *Server) withReports(p *Principal) *Principal {
+	if p.Active.Role != procedure.Hotline {
+		return p
+	}
+	for _, kind := range s.Catalog() {
+		if kind.Public && kind.District == p.District {
+			p.Scope = append(p.Scope, record.Grant{Paths: []string{p.Area}, Kinds: []procedure.Kind{kind.Kind}})
+		}
+	}
+	return p
+}
+
 // visibleCase reads a case within the scope of the session.
 func (s *Server) visibleCase(ctx context.Context, number string) (record.Case, error) {
 	return s.Reader.Case(ctx, whoIs(ctx).Scope, number)

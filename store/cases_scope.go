@@ -9,7 +9,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -181,6 +180,3 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	}
 	return seen, nil
 }
-
-// kindName is the Chinese name of a procedure on a row.
-func (r *Reader) kindName(k procedure.Kind) string { return r.kinds[k] }

@@ -34,6 +34,8 @@ type Options struct {
 	Now func() time.Time
 	// Kinds names procedures on the rows that readers get: 社区工作准入.
 	Kinds map[procedure.Kind]string
+	// Catalog are the procedures of the program, before those that districts publish.
+	Catalog []procedure.Procedure
 	// Intakes know the texts of their cases. The store asks those that are a procedure.Lister or a procedure.Recaller.
 	Intakes map[procedure.Kind]procedure.Intake
 	// Traces, if there are any, follow statements.
@@ -70,7 +72,8 @@ type Reader struct {
 	kinds map[procedure.Kind]string
 	vault *vault // see SealWith
 
-	intakes map[procedure.Kind]procedure.Intake
+	intakes   map[procedure.Kind]procedure.Intake
+	published *published
 }
 
 // What is embedded has names of its own here, because Store has a method of the name Reader.
@@ -136,7 +139,8 @@ func Open(ctx context.Context, o Options) (*Store, error) {
 	s := &Store{
 		reads: &Reader{pollReader: polls.NewReader(opened.Reader, safe), countReader: counts.NewReader(opened.Reader),
 			rollReader: electorates.NewReader(opened.Reader, safe), contractReader: contractrows.NewReader(opened.Reader),
-			bidReader: bidrows.NewReader(opened.Reader, safe), db: opened.Reader, kinds: o.Kinds, intakes: o.Intakes},
+			bidReader: bidrows.NewReader(opened.Reader, safe), db: opened.Reader, kinds: o.Kinds, intakes: o.Intakes,
+			published: newPublished(o.Catalog)},
 		pollWriter: polls.NewWriter(opened, safe, o.Now, attach, note), countWriter: counts.NewWriter(opened), rollWriter: electorates.NewWriter(opened, safe),
 		contractWriter: contractrows.NewWriter(opened), bidWriter: bidrows.NewWriter(opened, safe, note),
 		db: opened, safe: safe, now: o.Now, keepDeeds: o.KeepDeeds,

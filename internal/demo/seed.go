@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/rules"
 )
 
@@ -28,6 +29,7 @@ type Seeder interface {
 	SavePost(ctx context.Context, p record.Post) error
 	ImportList(ctx context.Context, v record.ListVersion) error
 	SetCounter(ctx context.Context, district, prefix string, year int, n int64) error
+	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, deed record.Deed) error
 	SaveSetting(ctx context.Context, name, value string) error
 	Setting(ctx context.Context, name string) (string, bool, error)
 }
@@ -55,6 +57,8 @@ var units = []record.Unit{
 	{Code: "XW-SWJ", Name: "区商务局", Level: procedure.Department, Parent: "XW"},
 	{Code: "XW-WJJ", Name: "区卫健局", Level: procedure.Department, Parent: "XW"},
 	{Code: "XW-SJJ", Name: "区数据局", Level: procedure.Department, Parent: "XW"},
+	{Code: "XW-CY", Name: "区城运中心", Level: procedure.Department, Parent: "XW"},
+	{Code: "XW-CGJ", Name: "区城管局", Level: procedure.Department, Parent: "XW"},
 	{Code: "XW-01", Name: "梧桐里街道", Level: procedure.Street, Parent: "XW"},
 	{Code: "XW-02", Name: "望潮街道", Level: procedure.Street, Parent: "XW"},
 	{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Parent: "XW-01"},
@@ -135,6 +139,16 @@ func People() []Person {
 		{"sq0201.chi", "示例-池选", []Seat{{"0201", procedure.ElectionCommittee}}},
 		{"sq0202.deng", "示例-邓选", []Seat{{"0202", procedure.ElectionCommittee}}},
 		{"ywh0103.wan", "示例-万业", []Seat{{"0103", procedure.OwnersCommittee}}},
+		{"wg0101.gu", "示例-顾网", []Seat{{"0101", procedure.GridWorker}}},
+		{"wg0102.tan", "示例-谭网", []Seat{{"0102", procedure.GridWorker}}},
+		{"wg0103.yu", "示例-俞网", []Seat{{"0103", procedure.GridWorker}}},
+		{"wg0201.mo", "示例-莫网", []Seat{{"0201", procedure.GridWorker}}},
+		{"wg0202.ai", "示例-艾网", []Seat{{"0202", procedure.GridWorker}}},
+		{"jd01.dang", "示例-党建", []Seat{{"XW-01", procedure.StreetParty}}},
+		{"jd02.zhu", "示例-祝建", []Seat{{"XW-02", procedure.StreetParty}}},
+		{"zzb.ke", "示例-柯组", []Seat{{"XW-ZZB", procedure.Organisation}}},
+		{"cy.ye", "示例-叶运", []Seat{{"XW-CY", procedure.Hotline}}},
+		{"cgj.guan", "示例-管城", []Seat{{"XW-CGJ", procedure.DepartmentClerk}}},
 		{"ops.bai", "示例-白运", []Seat{{"XW-SJJ", procedure.Operator}}},
 		{"admin.shui", "示例-水管", []Seat{{"XW-SJJ", procedure.Admin}}},
 		{"audit.dou", "示例-窦审", []Seat{{"XW-SJJ", procedure.Auditor}}},
@@ -178,7 +192,7 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 			}
 		}
 	}
-	if err := seedLists(ctx, s); err != nil {
+	if err := errors.Join(seedLists(ctx, s), seedLibrary(ctx, s)); err != nil {
 		return err
 	}
 	// Thirteen applications went before the sample's: it gets the number of the worked example, XW-ZR-2026-014.
@@ -210,6 +224,24 @@ func exists(err error) bool {
 	var refusal *procedure.Error
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
+
+// seedLibrary publishes the templates as they are, but for the one from which a visitor begins his own.
+func seedLibrary(ctx context.Context, s Seeder) error {
+	for _, name := range flow.Templates() {
+		if name == "simple" {
+			continue
+		}
+		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},
+			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: day(2026, time.January, 8), Text: flow.Template(name).Text()}, record.Deed{})
+		if err != nil && !exists(err) {
+			return err
+		}
+	}
+	return nil
+}
+
+// kindOf is under which the district has published a template.
+func kindOf(template string) procedure.Kind { return procedure.Kind("xw-" + template) }
 
 // seedLists publishes the list of 2026 and one small revision, so that there is something to compare.
 func seedLists(ctx context.Context, s Seeder) error {

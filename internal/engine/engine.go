@@ -23,6 +23,8 @@ const TaskQueue = "gongzhi"
 // recorded already.
 type Recorder interface {
 	Append(ctx context.Context, number string, events []procedure.Event) (head int64, err error)
+	// Pinned is a filing with the text of its definition, where it has one.
+	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
 }
 
 // Engine sends commands through a Temporal client, and records what comes of them.
@@ -69,11 +71,15 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 	if c.Filing == nil {
 		return e.client.UpdateWorkflow(ctx, update)
 	}
+	filing, err := e.record.Pinned(ctx, *c.Filing)
+	if err != nil {
+		return nil, err
+	}
 	start := e.client.NewWithStartWorkflowOperation(client.StartWorkflowOptions{
 		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case, TypedSearchAttributes: e.attributes(*c.Filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE,
-	}, string(c.Filing.Kind), *c.Filing)
+	}, string(filing.Carrier()), filing)
 	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{StartWorkflowOperation: start, UpdateOptions: update})
 }
 

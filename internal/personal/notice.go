@@ -13,6 +13,7 @@ type Audience string
 // The audiences, who read their notice before they choose, register or sign in.
 const (
 	Resident Audience = "resident"
+	Reporter Audience = "reporter" // a resident who files a case
 	Supplier Audience = "supplier"
 	Official Audience = "official"
 )

@@ -302,6 +302,12 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, facts.Title, err
 }
 
+// Suppose implements procedure.Supposer: nobody knows what a stage will fill in.
+func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	used := d.used()
+	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil
+}
+
 // Facts picks from the values of a form what the workflow must know.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	title := []rune(strings.Join(strings.Fields(form.Fill(d.Title)), " "))

@@ -12,8 +12,8 @@ import (
 
 // A definition in the words of an office. They are asked for while it is being written, so they take whatever is missing.
 
-// Phrase is one line of the order in words.
-type Phrase struct {
+// Wording is one line of the order in words.
+type Wording struct {
 	Line    string   `json:"line"`
 	No      string   `json:"no" doc:"3, and within it 3.1"`
 	Depth   int      `json:"depth"`
@@ -22,10 +22,10 @@ type Phrase struct {
 }
 
 // Words are the order, line by line.
-func (d *Definition) Words() []Phrase {
-	all := []Phrase{}
+func (d *Definition) Words() []Wording {
+	all := []Wording{}
 	d.numbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Phrase{l.Name, no, depth, d.onlyIf(l.When) + d.verb(l), d.answers(l.Ask)})
+		all = append(all, Wording{l.Name, no, depth, d.onlyIf(l.When) + d.verb(l), d.answers(l.Ask)})
 	})
 	return all
 }

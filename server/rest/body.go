@@ -46,11 +46,16 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		}
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
 	}
+	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
+	return Strict(raw)
+}
+
+// Strict checks JSON as every body is checked, and gives its canonical form.
+func Strict(raw []byte) ([]byte, error) {
 	tree, err := parseStrict(raw)
 	if err != nil {
 		return nil, malformed(err)
 	}
-	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
 	return json.Marshal(tree) // sorted names, no white space, numbers as written
 }
 

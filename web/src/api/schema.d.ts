@@ -1013,6 +1013,150 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/definitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 本区设计的事项和模板 */
+        get: operations["definitions"];
+        put?: never;
+        /** 从模板或文件新建事项 */
+        post: operations["createDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一个事项的定义和版本 */
+        get: operations["definition"];
+        /** 保存事项的草稿 */
+        put: operations["draftDefinition"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 放弃事项的草稿 */
+        post: operations["discardDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 导出事项 */
+        get: operations["definitionFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/proof": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 检查并预演事项
+         * @description 什么也不保存。先查定义本身，再查本区的岗位、模板里法律定死的数字、名称和前缀；diary 是用真正的流程和工作日历走出来的。
+         */
+        post: operations["proveDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/retirement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** 停用或恢复事项 */
+        put: operations["retireDefinition"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 复核事项的发布 */
+        post: operations["reviewDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/definitions/{kind}/versions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 发布事项
+         * @description 有问题的不发布，422 definition.flawed。本区任命过系统管理、运行监控、审计以后，要第二个人复核：version 不变，proposer 有值。在办的办件仍按原来的版本办理。
+         */
+        post: operations["publishDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/delegations": {
         parameters: {
             query?: never;
@@ -2662,6 +2806,77 @@ export interface paths {
         };
         /** 核验档案用的公钥 */
         get: operations["archiveKey"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/cases": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 居民报事
+         * @description 查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 60 件以后停 5 分钟，429 resident.paced。
+         */
+        post: operations["filePublicly"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/cases/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 凭查询码答复回访 */
+        post: operations["answerAsResident"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/cases/follow": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 凭查询码看进展 */
+        post: operations["followCase"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 居民可以提交的事项 */
+        get: operations["publicForms"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4985,7 +5200,7 @@ export interface components {
             /** @description it covers this line and all before it */
             hash: string;
             /** @enum {string} */
-            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
+            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
             /** @description of that, as it was called then */
             name?: string;
             /** @description unit and post of whoever did it, as they were called then */
@@ -5001,6 +5216,89 @@ export interface components {
             after: string;
             before: string;
             name: string;
+        };
+        DefinitionDraft: {
+            definition?: components["schemas"]["FlowDefinition"];
+            file?: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        DefinitionList: {
+            items: components["schemas"]["DefinitionRow"][];
+            may_edit: boolean;
+            /** @description that a stage can have */
+            posts: components["schemas"]["PostLevel"][];
+            templates: components["schemas"]["TemplateRow"][];
+        };
+        DefinitionProof: {
+            /** @description against the version in force, or else its template */
+            changes: components["schemas"]["FlowDifference"][];
+            /** @description of that way */
+            diary: components["schemas"]["ProcedureDiaryLine"][];
+            /** @description none: it can be published */
+            flaws: components["schemas"]["FlowFlaw"][];
+            /** Format: int64 */
+            way: number;
+            /** @description few that together pass every answer; none while it has flaws of its own */
+            ways: string[];
+            /** @description its order */
+            words: components["schemas"]["FlowWording"][];
+        };
+        DefinitionReview: {
+            agree: boolean;
+            /** @description needed when he does not */
+            reason?: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        DefinitionRow: {
+            /** @description it has changes that are not published */
+            drafted: boolean;
+            kind: string;
+            name: string;
+            /** @description by name, while the draft waits for a second person */
+            proposer?: string;
+            public?: boolean;
+            retired?: boolean;
+            summary: string;
+            template?: string;
+            /**
+             * Format: int64
+             * @description in force; 0: none yet
+             */
+            version: number;
+        };
+        DefinitionView: {
+            /** @description why the second person has sent the draft back */
+            declined?: string;
+            /** @description the draft, or else the version in force */
+            definition: components["schemas"]["FlowDefinition"];
+            /** @description it has changes that are not published */
+            drafted: boolean;
+            kind: string;
+            may_confirm: boolean;
+            may_edit: boolean;
+            name: string;
+            /** @description by name, while the draft waits for a second person */
+            proposer?: string;
+            public?: boolean;
+            retired?: boolean;
+            /**
+             * Format: int64
+             * @description to be sent with every change
+             */
+            revision: number;
+            /** @description publishing needs a second person here */
+            second: boolean;
+            summary: string;
+            template?: string;
+            /**
+             * Format: int64
+             * @description in force; 0: none yet
+             */
+            version: number;
+            /** @description the newest first */
+            versions: components["schemas"]["VersionView"][];
         };
         Delegation: {
             begin: string;
@@ -5515,6 +5813,299 @@ export interface components {
             /** @description page of the console */
             link: string;
         };
+        FlowAct: {
+            /** @description of an extension */
+            by?: components["schemas"]["FlowPeriod"];
+            /** @description or stage: the period of the stage that has gone aside */
+            clock: string;
+            /** @enum {string} */
+            do: "start" | "stop" | "pause" | "resume" | "extend";
+            /** @description of a pause */
+            why?: string;
+        };
+        FlowAnswer: {
+            /** @description a code; object is the refusal that ends a 会签 */
+            answer: string;
+            aside?: boolean;
+            /** @description it needs one */
+            attachment?: boolean;
+            /** @description what happens on its way */
+            clocks?: components["schemas"]["FlowAct"][];
+            /** @description the button is red */
+            danger?: boolean;
+            /** @description the button */
+            label: string;
+            names?: components["schemas"]["FlowNaming"];
+            /** @description it needs one */
+            opinion?: boolean;
+            resident?: string;
+            /** @description in the record; absent: the label */
+            said?: string;
+            /** @description a line, or back; absent: the next */
+            then?: string;
+            told?: boolean;
+            /** @description it is offered only then */
+            when?: components["schemas"]["FlowTest"][];
+        };
+        FlowChoice: {
+            group?: string;
+            title: string;
+        };
+        FlowClock: {
+            basis: components["schemas"]["ProcedureBasis"];
+            /** @description the case ends when it runs out, with these words */
+            lapses?: string;
+            /** @description who is told when it runs out (督办) */
+            late?: components["schemas"]["FlowCopy"];
+            name: string;
+            title: string;
+            within: components["schemas"]["FlowPeriod"][];
+        };
+        FlowCopy: {
+            who: components["schemas"]["FlowWho"];
+            why: string;
+        };
+        FlowDefinition: {
+            /** @description is told when a stage is late */
+            above: components["schemas"]["FlowWho"];
+            clocks?: components["schemas"]["FlowClock"][];
+            concerned?: string;
+            /** @description how long it takes, in words */
+            duration?: string;
+            form: components["schemas"]["FlowField"][];
+            /** Format: int64 */
+            format: number;
+            name: string;
+            order: components["schemas"]["FlowLine"][];
+            /** @description the post that may make its clocks stand still */
+            pauses?: string;
+            /** @description in case numbers: two to four capital letters */
+            prefix: string;
+            /** @description what to have at hand */
+            prepare?: string[];
+            /** @description residents file it too, without an account */
+            public?: boolean;
+            /** @description the posts that may file it */
+            starts: string[];
+            summary: string;
+            template?: string;
+            /** @description of a case: a text */
+            title: string;
+        };
+        FlowDifference: {
+            /** @description empty: it has gone */
+            after: string;
+            /** @description empty: it is new */
+            before: string;
+            what: string;
+        };
+        FlowEach: {
+            do: components["schemas"]["FlowLine"][];
+            of: string;
+        };
+        FlowEnd: {
+            /** @enum {string} */
+            state: "completed" | "rejected" | "refused" | "withdrawn";
+            text: string;
+        };
+        FlowEntry: {
+            fields: string[];
+            register: string;
+            state?: string;
+        };
+        FlowEvery: {
+            basis: components["schemas"]["ProcedureBasis"];
+            do: components["schemas"]["FlowLine"][];
+            period: components["schemas"]["FlowPeriod"];
+            /** Format: int64 */
+            times: number;
+        };
+        FlowField: {
+            ahead?: components["schemas"]["FlowPeriod"];
+            /** @description the stage that asks for it; absent: the filing */
+            at?: string;
+            choices?: components["schemas"]["FlowChoice"][];
+            help?: string;
+            /**
+             * @description of units
+             * @enum {string}
+             */
+            level?: "department" | "street" | "community";
+            /**
+             * Format: int64
+             * @description characters, units, or the largest number; money in fen
+             */
+            most?: number;
+            name: string;
+            only?: string[];
+            optional?: boolean;
+            shared?: string;
+            title: string;
+            /** @enum {string} */
+            type: "text" | "long" | "phone" | "number" | "money" | "date" | "choice" | "yes" | "unit" | "units";
+            /** @description it is asked only then; tests of earlier choices and ticks */
+            when?: components["schemas"]["FlowTest"][];
+            within?: string;
+        };
+        FlowFlaw: {
+            clock?: string;
+            code: string;
+            field?: string;
+            line?: string;
+            message: string;
+        };
+        FlowLane: {
+            do: components["schemas"]["FlowLine"][];
+        };
+        FlowLine: {
+            ask?: components["schemas"]["FlowStage"];
+            clock?: components["schemas"]["FlowAct"];
+            copy?: components["schemas"]["FlowCopy"];
+            each?: components["schemas"]["FlowEach"];
+            end?: components["schemas"]["FlowEnd"];
+            enter?: components["schemas"]["FlowEntry"];
+            every?: components["schemas"]["FlowEvery"];
+            go?: string;
+            name?: string;
+            open?: components["schemas"]["FlowOpen"];
+            /** @description the matter is approved and carried out from here on, with these words */
+            phase?: string;
+            /** @description a notice; with a period the case waits while it hangs (公示) */
+            show?: components["schemas"]["FlowNotice"];
+            /** @description side by side, until all have ended */
+            side?: components["schemas"]["FlowLane"][];
+            wait?: components["schemas"]["FlowWait"];
+            /** @description all must hold, or the line is passed over */
+            when?: components["schemas"]["FlowTest"][];
+        };
+        FlowNaming: {
+            as: string;
+            levels?: ("city" | "district" | "department" | "street" | "community")[];
+            role: string;
+        };
+        FlowNotice: {
+            basis?: components["schemas"]["ProcedureBasis"];
+            for?: components["schemas"]["FlowPeriod"];
+            text: string;
+            title: string;
+        };
+        FlowOpen: {
+            kind: string;
+            /** @description its fields from ours */
+            take?: {
+                [key: string]: string;
+            };
+        };
+        FlowPeriod: {
+            /** @description by law: no copy changes it */
+            fixed?: boolean;
+            /** Format: int64 */
+            n: number;
+            /** @enum {string} */
+            unit: "hour" | "day" | "workday" | "month" | "year";
+            when?: components["schemas"]["FlowTest"][];
+        };
+        FlowShare: {
+            /** Format: int64 */
+            den: number;
+            /** Format: int64 */
+            num: number;
+            of: string;
+            strict: boolean;
+        };
+        FlowStage: {
+            /** @description instead of that of the procedure */
+            above?: components["schemas"]["FlowWho"];
+            answers: components["schemas"]["FlowAnswer"][];
+            /** @description earlier stages of its list to which it can return the matter (退回) */
+            back?: string[];
+            basis: components["schemas"]["ProcedureBasis"];
+            /** @description its answer cannot be taken back */
+            binding?: boolean;
+            /** @description it answers with the application corrected (补正) */
+            corrects?: boolean;
+            /** @description completes «现在等 某某 …» */
+            does: string;
+            /** @description a field that names its last day */
+            due?: string;
+            /** @description a clock on which it runs */
+            on?: string;
+            /** @description its part of the stage bar; absent: its title */
+            segment?: string;
+            /**
+             * @description absent: the first answer decides
+             * @enum {string}
+             */
+            sign?: "all" | "any" | "in_turn" | "collect";
+            /** @description the line, or next, at which it goes on when nobody answers in time; absent: the duty remains */
+            silence?: string;
+            title: string;
+            /** @description why it has no period */
+            undated?: string;
+            who: components["schemas"]["FlowWho"];
+            within?: components["schemas"]["FlowPeriod"][];
+        };
+        FlowTest: {
+            /** Format: int64 */
+            at_least?: number;
+            /** @description by law: no copy changes it */
+            fixed?: boolean;
+            is?: string[];
+            not?: boolean;
+            of: string;
+            share?: components["schemas"]["FlowShare"];
+        };
+        FlowWait: {
+            basis: components["schemas"]["ProcedureBasis"];
+            for?: components["schemas"]["FlowPeriod"];
+            title: string;
+            until?: string;
+        };
+        FlowWho: {
+            /** @description initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each */
+            at: string;
+            /** @description absent where an answer has named the holder */
+            role?: string;
+        };
+        FlowWording: {
+            /** @description of a stage, with where each leads */
+            answers: string[];
+            /** Format: int64 */
+            depth: number;
+            line: string;
+            /** @description 3, and within it 3.1 */
+            no: string;
+            text: string;
+        };
+        Followed: {
+            /** @description what he can answer now */
+            asks: components["schemas"]["FollowedAsk"][];
+            /** @description by when he has his answer, as a sentence */
+            due?: string;
+            /** @description of its procedure */
+            name: string;
+            number: string;
+            open: boolean;
+            /** @description where it stands */
+            sentence: string;
+            /** @description the oldest first */
+            steps: components["schemas"]["FollowedStep"][];
+            title: string;
+        };
+        FollowedAsk: {
+            answer: string;
+            label: string;
+            /** @description he must say why */
+            opinion: boolean;
+            task: string;
+        };
+        FollowedStep: {
+            /** Format: date-time */
+            at: string;
+            /** @description what was written to him, or by him */
+            note?: string;
+            text: string;
+        };
         Forecast: {
             certain: boolean;
             needs: components["schemas"]["Need"][];
@@ -5998,7 +6589,7 @@ export interface components {
              */
             first?: "password" | "factor";
             may: components["schemas"]["MeRights"];
-            menu: ("desk" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "ops" | "stats" | "admin")[];
+            menu: ("desk" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "ops" | "stats" | "definitions" | "admin")[];
             /** Format: date-time */
             now: string;
             posts: components["schemas"]["Post"][];
@@ -6086,6 +6677,10 @@ export interface components {
             return_to?: components["schemas"]["StageRef"][];
             target: boolean;
             to?: components["schemas"]["ProcedureAddressee"];
+        };
+        NewDefinition: {
+            file?: string;
+            template?: string;
         };
         NewDelegation: {
             /** Format: date */
@@ -6812,6 +7407,11 @@ export interface components {
         PostInput: {
             post: string;
         };
+        PostLevel: {
+            level: string;
+            name: string;
+            role: string;
+        };
         PreviewInput: {
             answer: string;
             form?: unknown;
@@ -6931,6 +7531,12 @@ export interface components {
             title: string;
             to?: string;
         };
+        ProcedureDiaryLine: {
+            /** Format: date-time */
+            at: string;
+            text: string;
+            type: string;
+        };
         ProcedureDisplay: {
             basis: components["schemas"]["ProcedureBasis"];
             before: string[];
@@ -7017,10 +7623,12 @@ export interface components {
             label: string;
             last?: boolean;
             opinion: boolean;
+            resident?: string;
             said?: string;
             stands?: string;
             then?: string[];
             to?: components["schemas"]["ProcedureAddressee"];
+            told?: boolean;
         };
         ProcedureSeat: {
             role: string;
@@ -7078,6 +7686,16 @@ export interface components {
             code?: string;
             password?: string;
         };
+        ProofRequest: {
+            definition: components["schemas"]["FlowDefinition"];
+            /** @description the day on which it is filed; absent: now */
+            from?: string;
+            /**
+             * Format: int64
+             * @description its place among the ways; one beyond them is the first
+             */
+            way?: number;
+        };
         ProposalView: {
             /** Format: date-time */
             at: string;
@@ -7127,6 +7745,24 @@ export interface components {
             document: string;
             platform: string;
             totals: components["schemas"]["Totals"];
+        };
+        PublicCommunity: {
+            code: string;
+            name: string;
+            /** @description by name */
+            street: string;
+        };
+        PublicForm: {
+            communities: components["schemas"]["PublicCommunity"][];
+            /** @description by name */
+            district: string;
+            duration?: string;
+            /** @description the one of type unit is the community */
+            fields: components["schemas"]["FlowField"][];
+            kind: string;
+            name: string;
+            notice: components["schemas"]["Notice"];
+            summary: string;
         };
         PublicPoll: {
             animal: string;
@@ -7186,6 +7822,11 @@ export interface components {
             state: "preparing" | "open" | "closed" | "counted" | "final" | "void";
             title: string;
             verifier: string;
+        };
+        PublicReceipt: {
+            /** @description 16 digits; the same Idempotency-Key gives the same */
+            code: string;
+            number: string;
         };
         Question: {
             /** @description the value that was chosen; empty: the question is open */
@@ -7349,6 +7990,15 @@ export interface components {
             /** Format: date-time */
             until: string;
         };
+        ResidentAnswer: {
+            answer: string;
+            code: string;
+            opinion?: string;
+            task: string;
+        };
+        ResidentCode: {
+            code: string;
+        };
         ResidentGroup: {
             name: string;
             /** Format: int64 */
@@ -7390,6 +8040,15 @@ export interface components {
             may_hold: boolean;
             /** @description empty: the case has no roll */
             parts: components["schemas"]["RetainedPart"][];
+        };
+        Retirement: {
+            retired: boolean;
+            /** Format: int64 */
+            revision: number;
+        };
+        Revision: {
+            /** Format: int64 */
+            revision: number;
         };
         RobotTrial: {
             /** @description why it did not, with the vendor's own words */
@@ -7829,6 +8488,12 @@ export interface components {
         TemplatePreview: {
             samples: components["schemas"]["TemplateSample"][];
         };
+        TemplateRow: {
+            name: string;
+            stages: string[];
+            summary: string;
+            template: string;
+        };
         TemplateSample: {
             /** @description of a mail */
             html: string;
@@ -8044,6 +8709,21 @@ export interface components {
             events: number;
             head: string;
             ok: boolean;
+        };
+        VersionView: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            changes: components["schemas"]["FlowDifference"][];
+            /** @description by whom */
+            confirmed?: string;
+            /**
+             * Format: int64
+             * @description cases that go on under it
+             */
+            running: number;
+            /** Format: int64 */
+            version: number;
         };
         ViewInput: {
             name: string;
@@ -10117,7 +10797,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -10159,7 +10839,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -10205,6 +10885,357 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Verification"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    definitions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionList"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDefinition"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    definition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    draftDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DefinitionDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    discardDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Revision"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    definitionFile: {
+        parameters: {
+            query?: {
+                /** @description absent: the draft, or else the version in force */
+                version?: number;
+            };
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    proveDefinition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProofRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionProof"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    retireDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Retirement"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reviewDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DefinitionReview"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    publishDefinition: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Revision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefinitionView"];
                 };
             };
             /** @description 出错 */
@@ -13758,6 +14789,150 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ArchiveKey"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    filePublicly: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** @description JSON */
+                    form: string;
+                    kind: string;
+                    /**
+                     * Format: int64
+                     * @description the version that was shown
+                     */
+                    notice: number;
+                    pictures?: string[];
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicReceipt"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    answerAsResident: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResidentAnswer"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Followed"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    followCase: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResidentCode"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Followed"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    publicForms: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicForm"][];
                 };
             };
             /** @description 出错 */

@@ -1,0 +1,122 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+type definitionRow struct {
+	Kind         string `gorm:"primaryKey"`
+	District     string
+	Revision     int64
+	Draft        string
+	Version      int
+	Retired      bool
+	Proposer     string
+	ProposerName string
+	Declined     string
+}
+
+func (definitionRow) TableName() string { return "definitions" }
+
+type definitionVersionRow struct {
+	Kind      string `gorm:"primaryKey"`
+	Version   int    `gorm:"primaryKey;autoIncrement:false"`
+	Body      string
+	ByName    string
+	Confirmed string
+	At        int64
+}
+
+func (definitionVersionRow) TableName() string { return "definition_versions" }
+
+// Definitions are those of a district, in the order of their kinds.
+func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Definition, error) {
+	var rows []definitionRow
+	if err := r.db.Read(ctx).Where("district = ?", district).Order("kind").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the definitions: %w", err)
+	}
+	all := make([]record.Definition, len(rows))
+	for i, row := range rows {
+		all[i] = record.Definition{Kind: procedure.Kind(row.Kind), District: row.District, Revision: row.Revision, Version: row.Version,
+			Retired: row.Retired, Proposer: row.Proposer, ProposerName: row.ProposerName, Declined: row.Declined}
+		if row.Draft != "" {
+			all[i].Draft = []byte(row.Draft)
+		}
+	}
+	return all, nil
+}
+
+// DefinitionVersions are all that were published of a kind, the first one first.
+func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error) {
+	var rows []definitionVersionRow
+	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the versions of %s: %w", kind, err)
+	}
+	var open []string
+	if err := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Pluck("body", &open).Error; err != nil {
+		return nil, fmt.Errorf("read the open cases of %s: %w", kind, err)
+	}
+	running := map[int]int{}
+	for _, body := range open {
+		c, err := db.Decode[caseDoc](body)
+		if err != nil {
+			return nil, err
+		}
+		running[c.Version]++
+	}
+	all := make([]record.DefinitionVersion, len(rows))
+	for i, row := range rows {
+		all[i] = record.DefinitionVersion{Version: row.Version, By: row.ByName, Confirmed: row.Confirmed, At: db.Moment(row.At),
+			Running: running[row.Version], Text: []byte(row.Body)}
+	}
+	return all, nil
+}
+
+// SaveDefinition writes one in the place of the revision that it names; revision 0 is new. With it goes a version that is published, and
+// a line for the record unless that is empty. One that has neither draft nor version is removed.
+func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, deed record.Deed) error {
+	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
+		return err
+	}
+	row := definitionRow{Kind: string(d.Kind), District: d.District, Revision: d.Revision + 1, Draft: string(d.Draft), Version: d.Version,
+		Retired: d.Retired, Proposer: d.Proposer, ProposerName: d.ProposerName, Declined: d.Declined}
+	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var written *gorm.DB
+		switch {
+		case d.Revision == 0:
+			written = tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+		case d.Draft == nil && d.Version == 0:
+			written = tx.Where("revision = ?", d.Revision).Delete(&row)
+		default:
+			written = tx.Model(&row).Where("revision = ?", d.Revision).Select("*").Updates(row)
+		}
+		if written.Error != nil {
+			return fmt.Errorf("store the definition: %w", written.Error)
+		}
+		if written.RowsAffected == 0 {
+			return record.StaleDefinition()
+		}
+		if v != nil {
+			version := definitionVersionRow{Kind: row.Kind, Version: d.Version, Body: string(v.Text), ByName: v.By, Confirmed: v.Confirmed, At: db.Micros(v.At)}
+			if err := tx.Create(&version).Error; err != nil {
+				return fmt.Errorf("publish the definition: %w", err)
+			}
+		}
+		if deed.What == "" {
+			return nil
+		}
+		return note(tx, deed)
+	})
+	if err != nil {
+		return err
+	}
+	return s.ReadPublished(ctx)
+}

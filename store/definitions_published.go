@@ -1,0 +1,107 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// published holds every version of every definition: each request asks for the catalogue, and a version never changes.
+type published struct {
+	compiled []procedure.Procedure // those that are written in Go
+	reading  sync.Mutex
+	last     atomic.Pointer[edition]
+}
+
+// edition is all that was published when it was last read. Nobody changes it.
+type edition struct {
+	versions  map[procedure.Kind][]*flow.Published // the first one first
+	catalogue []procedure.Procedure
+}
+
+func newPublished(compiled []procedure.Procedure) *published {
+	p := &published{compiled: compiled}
+	p.last.Store(&edition{catalogue: compiled})
+	return p
+}
+
+// Catalog lists the procedures of the program, and behind them the newest version of each that a district has published.
+func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
+
+// ReadPublished takes up what has been published or retired since it was last called, also by other programs.
+func (r *Reader) ReadPublished(ctx context.Context) error {
+	r.published.reading.Lock()
+	defer r.published.reading.Unlock()
+	var heads []definitionRow
+	if err := r.db.Read(ctx).Select("kind", "district", "version", "retired").Where("version > 0").Order("kind").Find(&heads).Error; err != nil {
+		return fmt.Errorf("read what is published: %w", err)
+	}
+	old := r.published.last.Load()
+	next := &edition{versions: map[procedure.Kind][]*flow.Published{}, catalogue: slices.Clip(r.published.compiled)}
+	for _, head := range heads {
+		kind := procedure.Kind(head.Kind)
+		versions := slices.Clip(old.versions[kind])
+		if len(versions) < head.Version {
+			var rows []definitionVersionRow
+			if err := r.db.Read(ctx).Where("kind = ? AND version > ?", head.Kind, len(versions)).Order("version").Find(&rows).Error; err != nil {
+				return fmt.Errorf("read the versions of %s: %w", kind, err)
+			}
+			for _, row := range rows {
+				v, err := flow.Publish([]byte(row.Body), head.District, kind, row.Version)
+				if err != nil {
+					return err
+				}
+				versions = append(versions, v)
+			}
+		}
+		newest := versions[len(versions)-1].Procedure
+		newest.Retired = head.Retired
+		next.versions[kind], next.catalogue = versions, append(next.catalogue, newest)
+	}
+	r.published.last.Store(next)
+	return nil
+}
+
+// Published is one version of a definition; nil: there is none.
+func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error) {
+	known := func() *flow.Published {
+		if versions := r.published.last.Load().versions[kind]; version >= 1 && version <= len(versions) {
+			return versions[version-1]
+		}
+		return nil
+	}
+	if p := known(); p != nil {
+		return p, nil
+	}
+	err := r.ReadPublished(ctx)
+	return known(), err
+}
+
+// Pinned is a filing with the text of its definition, as its workflow needs it. One of a procedure in Go stays as it is.
+func (r *Reader) Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
+	if f.Definition == "" {
+		return f, nil
+	}
+	p, err := r.Published(ctx, f.Kind, f.Version)
+	if err != nil {
+		return f, err
+	}
+	if p == nil || p.Procedure.Definition != f.Definition {
+		return f, fmt.Errorf("version %d of %s is not the one under which %s was filed", f.Version, f.Kind, f.Case)
+	}
+	f.Text = p.Text
+	return f, nil
+}
+
+// kindName is the Chinese name of a procedure on a row.
+func (r *Reader) kindName(k procedure.Kind) string {
+	if versions := r.published.last.Load().versions[k]; len(versions) > 0 {
+		return versions[len(versions)-1].Procedure.Name
+	}
+	return r.kinds[k]
+}

@@ -134,6 +134,10 @@ func (c *Client) Attach(ctx context.Context, name string, content []byte) (strin
 
 // Upload sends a file with the fields of a form.
 func (c *Client) Upload(ctx context.Context, path, name string, content []byte, fields map[string]string, into any) error {
+	return c.upload(ctx, path, "file", name, content, fields, into)
+}
+
+func (c *Client) upload(ctx context.Context, path, field, name string, content []byte, fields map[string]string, into any) error {
 	var body bytes.Buffer
 	w := multipart.NewWriter(&body)
 	for field, value := range fields {
@@ -141,12 +145,14 @@ func (c *Client) Upload(ctx context.Context, path, name string, content []byte, 
 			return err
 		}
 	}
-	part, err := w.CreateFormFile("file", name)
-	if err != nil {
-		return err
-	}
-	if _, err := part.Write(content); err != nil {
-		return err
+	if content != nil {
+		part, err := w.CreateFormFile(field, name)
+		if err != nil {
+			return err
+		}
+		if _, err := part.Write(content); err != nil {
+			return err
+		}
 	}
 	if err := w.Close(); err != nil {
 		return err

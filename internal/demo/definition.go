@@ -1,0 +1,144 @@
+package demo
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// editor is the page on which an administrator writes a procedure: it asks what that page asks.
+type editor struct {
+	*player
+	open struct {
+		Kind       procedure.Kind
+		Revision   int64
+		Version    int
+		Definition flow.Definition
+		Versions   []struct {
+			Running int
+			Changes []flow.Difference
+		}
+	}
+	proof struct {
+		Flaws []flow.Flaw
+		Ways  []string
+		Diary []procedure.DiaryLine
+	}
+}
+
+const designer = "admin.shui"
+
+// asks is the act of a request about the definition, whose answer is the definition as it is then.
+func (e *editor) asks(login, method, path string, body map[string]any) func() error {
+	return func() error {
+		c, err := e.as(login)
+		if err != nil {
+			return err
+		}
+		if e.open.Kind == "" {
+			return c.Do(e.ctx, method, "/definitions", body, &e.open)
+		}
+		body["revision"] = e.open.Revision
+		var next editor
+		if err := c.Do(e.ctx, method, "/definitions/"+string(e.open.Kind)+path, body, &next.open); err != nil {
+			return err
+		}
+		e.open = next.open
+		return nil
+	}
+}
+
+// edits is the act of changing the draft, and of reading what the page finds.
+func (e *editor) edits(what string, change func(d *flow.Definition)) func() error {
+	return func() error {
+		change(&e.open.Definition)
+		e.note("系统管理员%s", what)
+		if err := e.asks(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})(); err != nil {
+			return err
+		}
+		c, err := e.as(designer)
+		if err != nil {
+			return err
+		}
+		return c.Do(e.ctx, http.MethodPost, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
+	}
+}
+
+func (e *editor) publishes() error {
+	err := inTurn(e.asks(designer, http.MethodPost, "/versions", map[string]any{}), e.asks("ops.bai", http.MethodPost, "/review", map[string]any{"agree": true}))
+	e.note("运行监控复核以后，「%s」第 %d 版发布", e.open.Definition.Name, e.open.Version)
+	return err
+}
+
+// ownProcedure: 活动场地借用 is made from the smallest template, with a mistake on the way, and a case outlives its version.
+func (p *player) ownProcedure() error {
+	e := &editor{player: p}
+	return inTurn(
+		func() error { return p.at("2026-11-24 09:00") },
+		e.asks(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
+		e.edits("把「一般申请」改成「活动场地借用」，加上街道负责人审批和公示", lendRoom),
+		func() error {
+			p.expect("检查发现的问题", fmt.Sprint(e.proof.Flaws), "[{order.unreachable 「负责人审批」：没有哪条路会走到这一步 approval  }]")
+			refused := e.asks(designer, http.MethodPost, "/versions", map[string]any{})()
+			p.expect("有问题的不能发布", refused != nil && strings.Contains(refused.Error(), "definition.flawed"), true)
+			return nil
+		},
+		e.edits("让「同意」转到下一步", func(d *flow.Definition) { d.Order[0].Ask.Answers[0].Then = "" }),
+		func() error {
+			p.expect("剩下的问题", len(e.proof.Flaws), 0)
+			for _, line := range e.proof.Diary {
+				fmt.Fprintf(p.out, "                    预演 %s %s\n", line.At.In(zone).Format("01-02 15:04"), line.Text)
+			}
+			return nil
+		},
+		e.publishes,
+		func() error {
+			return p.files("sq0101.tao", e.open.Kind, map[string]any{"matter": "借街道礼堂办冬至联欢", "reason": "社区活动室坐不下。", "day": "2026-12-21"})()
+		},
+		p.stageEnds("review", "街道审核的期限（5 个工作日）", "2026-12-01"),
+		e.edits("把负责人审批从 3 个工作日改成 1 个", func(d *flow.Definition) { d.Stage("approval").Within[0].N = 1 }),
+		e.publishes,
+		func() error {
+			p.expect("第 2 版改了几处", len(e.open.Versions[0].Changes), 1)
+			p.expect("仍按第 1 版办理的件数", e.open.Versions[1].Running, 1)
+			return p.at("2026-11-25 10:00")
+		},
+		p.says("review", procedure.Agree, "", "jd01.jin"),
+		p.stageEnds("approval", "负责人审批的期限（仍是 3 个工作日）", "2026-11-30"),
+		p.says("approval", procedure.Agree, "", "jd01.shao"),
+		p.clockEnds("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
+		func() error { return p.at("2026-12-01 00:01") },
+		p.closes("街道已同意"),
+		p.verified)
+}
+
+// lendRoom changes the template. Its first answer passes the new stage by.
+func lendRoom(d *flow.Definition) {
+	own := procedure.Basis{Text: "本区设定", Tag: "D"}
+	d.Name, d.Prefix, d.Summary = "活动场地借用", "CD", "社区借用街道的场地，审批以后公示。"
+	d.Form = append(d.Form, flow.Field{Name: "day", Title: "哪天用", Type: procedure.FieldDate, Ahead: &flow.Period{N: 10, Unit: calendar.Workday}})
+	d.Order[0].Ask.Answers[0].Then = "hanging"
+	d.Order = slices.Insert(d.Order, 1,
+		flow.Line{Name: "approval", Ask: &flow.Stage{Title: "负责人审批", Does: "审批借用", Basis: own, Back: []string{"review"},
+			Who: flow.Who{Role: procedure.StreetHead, At: "streets"}, Within: []flow.Period{{N: 3, Unit: calendar.Workday}},
+			Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意并公示"}}}},
+		flow.Line{Name: "hanging", Show: &flow.Notice{Title: "场地借用公示", Text: "{day}：{matter}。", For: &flow.Period{N: 5, Unit: calendar.Day}, Basis: own}})
+}
+
+// closes is the act of waiting until the case has ended, with a result.
+func (p *player) closes(result string) func() error {
+	return func() error {
+		var d detail
+		err := until(p.ctx, "办结", func() (ended bool, err error) {
+			d, err = p.look()
+			return !d.Case.State.Open(), err
+		})
+		p.expect("结果", d.Case.Result, result)
+		return err
+	}
+}

@@ -213,7 +213,7 @@ func (a *App) serve(
 	player := a.forecaster(s, k)
 	o := server.Options{
 		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
-		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Contracts: s, Notifying: letters,
+		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Registers: s, Indicators: s, Contracts: s, Notifying: letters,
 		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: time.Now, Clock: k.Mapping, Bidding: safe,
 		Definitions: s, Residents: s, FormReads: judges, Forecaster: player, Rehearser: player,
 		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",

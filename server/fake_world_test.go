@@ -109,7 +109,7 @@ func newWorld(t *testing.T, change ...func(*Options)) *world {
 	o := Options{
 		Reader: f, Commands: f, Drafts: f, Files: f, People: f, Deeds: f.Store, Lists: f, Idempotency: f, Logins: f, Sessions: f.Sessions(), Engine: f, Blobs: f,
 		Polling:  polls.Options{Store: noVotes{}, Box: &ballot.Box{}, Keeper: &ballot.Keeper{}, Secret: testSecret()},
-		Counting: f.Store, Electorates: f.Store, Retention: f.Store, Terms: f.Store, Contracts: f.Store,
+		Counting: f.Store, Electorates: f.Store, Retention: f.Store, Terms: f.Store, Registers: f.Store, Indicators: f.Store, Contracts: f.Store,
 		Bidding:   bidding.Safe{Store: f.Store, Blobs: f, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { defer f.lock()(); return f.clock.Case(f.now) }},
 		Notifying: w.notifying(), Forecaster: foreseeing{}, SSO: obliging{},
 		Operations: Operations{Incidents: f.Store, Views: f.Store, Proposals: f.Store, Batches: f.Store,

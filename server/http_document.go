@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/contracts"
+	"gongzhi/internal/indicators"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -43,6 +44,7 @@ var titled = map[string]string{
 	reflect.TypeFor[flow.Definition]().PkgPath():     "Flow",
 	reflect.TypeFor[ops.Counts]().PkgPath():          "Ops",
 	reflect.TypeFor[contracts.Terms]().PkgPath():     "Contract",
+	reflect.TypeFor[indicators.Sheet]().PkgPath():    "Indicator",
 }
 
 // plain are types of those packages that carry their own names.

@@ -278,6 +278,15 @@ func (s *Server) routes() []route {
 		{get, "/reports/performance", "performance", visible, "效能报表", rest.Bind(s.performance), 0},
 		{get, "/reports/performance.xlsx", "performanceXLSX", visible, "下载效能报表", rest.Bind(s.performanceXLSX), 0},
 
+		{get, "/registers", "registers", visible, "台账", rest.Bind(s.listRegisters), 0},
+		{get, "/registers/rows", "registerRows", visible, "一本台账的各条", rest.Bind(s.registerRows), 0},
+		{get, "/registers/names", "registerNames", signedIn, "填表时提示台账里的名称", rest.Bind(s.registerNames), 0},
+		{get, "/registers.xlsx", "registerXLSX", visible, "下载一本台账", rest.Bind(s.registerXLSX), 0},
+		{get, "/indicators", "indicators", visible, "一个单位的指标", rest.Bind(s.reckonIndicators), 0},
+		{get, "/indicators/items", "indicatorItems", visible, "一项指标的来源", rest.Bind(s.indicatorItems), 0},
+		{get, "/indicators/sheets/{district}", "indicatorSheet", adminish, "一个区的指标设置", rest.Bind(s.indicatorSheet), 0},
+		{put, "/indicators/sheets/{district}", "saveIndicatorSheet", adminish, "修改指标", rest.Once(s.saveIndicatorSheet), 0},
+
 		{get, "/roles", "roles", signedIn, "岗位种类", rest.Bind(s.listRoles), 0},
 		{get, "/units", "units", signedIn, "单位", rest.Bind(s.listUnits), 0},
 		{post, "/units", "createUnit", adminish, "新建单位", rest.Once(s.createUnit), 0},

@@ -112,6 +112,7 @@ func (w *world) samples() map[string]sample {
 	maps.Copy(all, faultSamples())
 	maps.Copy(all, notifySamples())
 	maps.Copy(all, reportSamples())
+	maps.Copy(all, registerSamples())
 	maps.Copy(all, contractSamples())
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())

@@ -45,6 +45,8 @@ type Options struct {
 	Electorates Electorates
 	Retention   personal.Store
 	Terms       Terms
+	Registers   Registers
+	Indicators  Indicators
 	Contracts   contracts.Store
 	Bidding     bidding.Safe
 	Notifying   Notifying
@@ -98,6 +100,7 @@ func (o Options) missing() error {
 		"Clock": o.Clock == nil, "Counting": o.Counting == nil, "Electorates": o.Electorates == nil, "Retention": o.Retention == nil,
 		"Terms": o.Terms == nil, "Contracts": o.Contracts == nil, "Bidding": o.Bidding.Store == nil, "Logger": o.Logger == nil,
 		"Definitions": o.Definitions == nil, "Rehearser": o.Rehearser == nil, "Residents": o.Residents == nil, "FormReads": o.FormReads == nil,
+		"Registers": o.Registers == nil, "Indicators": o.Indicators == nil,
 	} {
 		if absent {
 			errs = append(errs, fmt.Errorf("server: option %s is missing", name))

@@ -52,12 +52,15 @@ func (s *Server) menu(role procedure.Role, district string) []string {
 	if slices.Contains(serving, role) || role == procedure.StreetHead || slices.Contains(districtRoles, role) {
 		menu = append(menu, "contracts")
 	}
-	menu = append(menu, "lists", "notices", "deadlines")
+	menu = append(menu, "lists", "notices", "deadlines", "registers")
 	if slices.Contains(watchers, role) {
 		menu = append(menu, "ops")
 	}
 	if slices.Contains(heads, role) || slices.Contains(districtRoles, role) {
 		menu = append(menu, "stats")
+	}
+	if measured(role) {
+		menu = append(menu, "indicators")
 	}
 	if slices.Contains(design.Roles, role) {
 		menu = append(menu, "definitions")

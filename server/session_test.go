@@ -38,7 +38,7 @@ func TestLoginAndLogout(t *testing.T) {
 	refusedWith(t, stale.do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 
 	me := read[Me](t, c.do(http.MethodGet, "/session", nil))
-	require.Equal(t, []string{"desk", "launch", "cases", "lists", "notices", "deadlines"}, me.Menu)
+	require.Equal(t, []string{"desk", "launch", "cases", "lists", "notices", "deadlines", "registers"}, me.Menu)
 	kept := c.cookie
 	_, token, _ := strings.Cut(kept, "=")
 	require.Equal(t, 1, w.rows("sessions"))

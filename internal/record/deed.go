@@ -29,13 +29,14 @@ const (
 	DeedRetention  DeedKind = "retention"  // the period of a roll is over, or it is held
 	DeedExport     DeedKind = "export"     // a case has left as an archive
 	DeedDefinition DeedKind = "definition" // a procedure that the district writes as data
+	DeedIndicators DeedKind = "indicators" // the indicator sheet of a district
 	DeedRecord     DeedKind = "record"     // of the record itself: its oldest part was removed
 )
 
 var deedTitles = map[DeedKind]string{
 	DeedAccount: "账号", DeedPost: "岗位", DeedUnit: "单位", DeedCalendar: "工作日历", DeedList: "清单", DeedTemplate: "通知模板", DeedTerm: "届满日期",
 	DeedDelegation: "委托", DeedSignIn: "登录", DeedRefusal: "越权被拒", DeedOperation: "运行监控", DeedRecord: "管理记录",
-	DeedSupplier: "供应商", DeedRoll: "查阅名单", DeedRetention: "保存期限", DeedExport: "导出档案", DeedDefinition: "事项设计",
+	DeedSupplier: "供应商", DeedRoll: "查阅名单", DeedRetention: "保存期限", DeedExport: "导出档案", DeedDefinition: "事项设计", DeedIndicators: "指标",
 }
 
 // Title is the kind as a screen shows it.
@@ -48,7 +49,7 @@ type Deed struct {
 	By      procedure.Actor `json:"by"`
 	Post    string          `json:"post,omitempty" doc:"unit and post of whoever did it, as they were called then"`
 	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself"`
-	Kind    DeedKind        `json:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,record"`
+	Kind    DeedKind        `json:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,record"`
 	What    string          `json:"what" doc:"what was done: 停用账号"`
 	Thing   string          `json:"thing,omitempty" doc:"to whom or what: a login, a code, an id"`
 	Name    string          `json:"name,omitempty" doc:"of that, as it was called then"`

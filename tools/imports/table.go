@@ -54,7 +54,7 @@ var Table = []Rule{
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/groupcommit", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure"}, Never: []string{temporal, gin}},
 	{Folder: "store/dump", Never: frameworks},
@@ -69,7 +69,7 @@ var Table = []Rule{
 	{Folder: "store/electorates", Ours: join(pure, []string{"internal/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
 	{Folder: "store/contracts", Ours: join(pure, []string{"internal/contracts", "store/db"}), Never: []string{temporal, gin}},
 	{Folder: "store/bidding", Ours: join(pure, []string{"internal/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/identity", "internal/table"}), Never: join(frameworks, effects)},
@@ -78,6 +78,8 @@ var Table = []Rule{
 	{Folder: "internal/count", Ours: pure, Never: join(frameworks, effects)},
 	// What a contract has come to is reckoned from its entries alone.
 	{Folder: "internal/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
+	// What is measured and how it is scored knows nothing of where it is counted.
+	{Folder: "internal/indicators", Ours: pure, Never: join(frameworks, effects)},
 	// An archive is checked by whoever gets it: it knows files, and no case.
 	{Folder: "internal/archive", Never: join(frameworks, effects)},
 	// There is one way of sealing, whatever is sealed.
@@ -97,7 +99,7 @@ var Table = []Rule{
 	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "server", Ours: join(pure, []string{"internal/archive", "internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
+	{Folder: "server", Ours: join(pure, []string{"internal/archive", "internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/indicators", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
 	// Votes go beside the engine: their routes know the server by an interface.
 	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
 	// The craft of HTTP does not know what the API is about.

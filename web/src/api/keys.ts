@@ -46,6 +46,8 @@ export const keys = {
   machine: ["machine"] as const,
   board: (filter: unknown) => ["board", filter] as const,
   performance: (filter: unknown) => ["performance", filter] as const,
+  registers: (...part: unknown[]) => ["registers", ...part] as const,
+  indicators: (...part: unknown[]) => ["indicators", ...part] as const,
   batches: ["batches"] as const,
   batch: (id: string, ...part: string[]) => ["batches", "one", id, ...part] as const,
   batchRemedies: (kind?: string) => ["batch-remedies", kind ?? ""] as const,

@@ -1783,6 +1783,58 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/indicators": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一个单位的指标 */
+        get: operations["indicators"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/indicators/items": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一项指标的来源 */
+        get: operations["indicatorItems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/indicators/sheets/{district}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一个区的指标设置 */
+        get: operations["indicatorSheet"];
+        /** 修改指标 */
+        put: operations["saveIndicatorSheet"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/lists": {
         parameters: {
             query?: never;
@@ -2934,6 +2986,74 @@ export interface paths {
          * @description 回执在账本里的证明，可以离线核对：gongzhi verify receipt。
          */
         get: operations["receipt"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/registers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 台账 */
+        get: operations["registers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/registers.xlsx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 下载一本台账 */
+        get: operations["registerXLSX"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/registers/names": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 填表时提示台账里的名称 */
+        get: operations["registerNames"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/registers/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 一本台账的各条 */
+        get: operations["registerRows"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5200,7 +5320,7 @@ export interface components {
             /** @description it covers this line and all before it */
             hash: string;
             /** @enum {string} */
-            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
+            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
             /** @description of that, as it was called then */
             name?: string;
             /** @description unit and post of whoever did it, as they were called then */
@@ -6340,6 +6460,146 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
+        Indicator: {
+            /** @description the target of a number is that of each community */
+            each?: boolean;
+            source: components["schemas"]["IndicatorSource"];
+            /**
+             * Format: int64
+             * @description of a share: percent; of cases: in a year; of rows: at any time
+             */
+            target: number;
+            /** @description no two of a sheet have the same */
+            title: string;
+            /**
+             * Format: int64
+             * @description points for reaching the target
+             */
+            weight: number;
+        };
+        IndicatorEditing: {
+            default: components["schemas"]["IndicatorSystem"][];
+            /** @description of the district */
+            name: string;
+            procedures: components["schemas"]["IndicatorProcedure"][];
+            registers: components["schemas"]["Register"][];
+            sheet: components["schemas"]["IndicatorSheet"];
+        };
+        IndicatorItem: {
+            /** @description empty: it is a row of a register */
+            case?: string;
+            counts: boolean;
+            /** @description on which it ended, fell due, or was written last */
+            day: string;
+            /** @description of the case, the task or the row */
+            id: string;
+            /** @description why it counts, or does not */
+            note: string;
+            title: string;
+            /** @description that filed the case, had the task, or has the row */
+            unit: string;
+        };
+        IndicatorProcedure: {
+            kind: string;
+            name: string;
+            /** @description those with more than one answer */
+            stages: components["schemas"]["IndicatorStage"][];
+        };
+        IndicatorScore: {
+            /** Format: int64 */
+            part: number;
+            /**
+             * Format: int64
+             * @description the part of the whole, rounded down
+             */
+            percent: number;
+            /** @description the target is a share in percent, and not a number */
+            share: boolean;
+            /**
+             * Format: int64
+             * @description for this unit and period
+             */
+            target: number;
+            /**
+             * Format: int64
+             * @description of points, rounded down
+             */
+            tenths: number;
+            /**
+             * Format: int64
+             * @description 0: there is nothing to count. That is no data, and not no points
+             */
+            whole: number;
+        };
+        IndicatorSheet: {
+            systems: components["schemas"]["IndicatorSystem"][];
+            /**
+             * Format: int64
+             * @description how often the district has changed it; 0: it has the default
+             */
+            version: number;
+        };
+        IndicatorSource: {
+            answers?: string[];
+            /** @description answers that are left out of the whole */
+            except?: string[];
+            /** @description the procedure */
+            kind?: string;
+            /** @description of the procedure, for as long as the catalogue lacks it */
+            name?: string;
+            register?: string;
+            stage?: string;
+            state?: string;
+            /** @enum {string} */
+            way: "cases" | "timely" | "answers" | "rows" | "states";
+        };
+        IndicatorStage: {
+            name: string;
+            options: components["schemas"]["ProcedureOption"][];
+            title: string;
+        };
+        IndicatorSum: {
+            /**
+             * Format: int64
+             * @description points that the indicators with data are worth
+             */
+            of: number;
+            /** Format: int64 */
+            tenths: number;
+            /**
+             * Format: int64
+             * @description points that all are worth
+             */
+            weight: number;
+            /**
+             * Format: int64
+             * @description how many indicators have no data
+             */
+            without: number;
+        };
+        IndicatorSystem: {
+            indicators: components["schemas"]["Indicator"][];
+            title: string;
+        };
+        IndicatorsView: {
+            /**
+             * Format: int64
+             * @description in use, at or below the unit
+             */
+            communities: number;
+            /** @description weights and targets are product defaults (tag D): the district has not made its own */
+            default: boolean;
+            district: string;
+            from: string;
+            may_change: boolean;
+            name: string;
+            /** @description paths of the units that can be chosen, with all below them */
+            oversees: string[];
+            sum: components["schemas"]["IndicatorSum"];
+            systems: components["schemas"]["ScoredSystem"][];
+            to: string;
+            unit: string;
+        };
         InsideView: {
             /** Format: int32 */
             attempt?: number;
@@ -6589,7 +6849,7 @@ export interface components {
              */
             first?: "password" | "factor";
             may: components["schemas"]["MeRights"];
-            menu: ("desk" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "ops" | "stats" | "definitions" | "admin")[];
+            menu: ("desk" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "registers" | "ops" | "stats" | "indicators" | "definitions" | "admin")[];
             /** Format: date-time */
             now: string;
             posts: components["schemas"]["Post"][];
@@ -7158,6 +7418,10 @@ export interface components {
             items: components["schemas"]["IncidentView"][];
             next?: string;
         };
+        PageItem: {
+            items: components["schemas"]["IndicatorItem"][];
+            next?: string;
+        };
         PageLine: {
             items: components["schemas"]["Line"][];
             next?: string;
@@ -7176,6 +7440,10 @@ export interface components {
         };
         PagePollRow: {
             items: components["schemas"]["PollRow"][];
+            next?: string;
+        };
+        PageRegisterRowView: {
+            items: components["schemas"]["RegisterRowView"][];
             next?: string;
         };
         PageSheet: {
@@ -7917,6 +8185,51 @@ export interface components {
             pending: number;
             refused: components["schemas"]["RedateRefusal"][];
         };
+        Register: {
+            /** @description in the order in which cases brought them; the first names the row */
+            columns: components["schemas"]["RegisterColumn"][];
+            /** Format: int64 */
+            rows: number;
+            /** @description that rows have or had */
+            states: string[];
+            title: string;
+        };
+        RegisterColumn: {
+            title: string;
+            type: string;
+        };
+        RegisterEntryView: {
+            /** Format: date-time */
+            at: string;
+            case: string;
+            /** @description values that it wrote over */
+            changes: components["schemas"]["DeedChange"][];
+            /** @description that it gave the row */
+            state?: string;
+            /** @description of a case that is visible */
+            title?: string;
+            /** @description the session may open the case */
+            visible: boolean;
+        };
+        RegisterList: {
+            district: string;
+            /** @description whose registers the session may read */
+            districts: string[];
+            items: components["schemas"]["Register"][];
+        };
+        RegisterRowView: {
+            /** @description the cases that wrote it, the last in front */
+            entries: components["schemas"]["RegisterEntryView"][];
+            id: string;
+            name: string;
+            state?: string;
+            unit: string;
+            unit_name: string;
+            /** @description in words, by the titles of their columns; those that were never filled are left out */
+            values: {
+                [key: string]: string;
+            };
+        };
         RemedyOffer: {
             allowed: boolean;
             label: string;
@@ -8162,6 +8475,33 @@ export interface components {
             secret?: string;
             /** @description where the browser goes; after a sign-out it may be missing */
             url?: string;
+        };
+        ScoredIndicator: {
+            /** @description the catalogue lacks its procedure */
+            absent?: boolean;
+            /** @description the target of a number is that of each community */
+            each?: boolean;
+            /** @description the source in words */
+            from: string;
+            score: components["schemas"]["IndicatorScore"];
+            source: components["schemas"]["IndicatorSource"];
+            /**
+             * Format: int64
+             * @description of a share: percent; of cases: in a year; of rows: at any time
+             */
+            target: number;
+            /** @description no two of a sheet have the same */
+            title: string;
+            /**
+             * Format: int64
+             * @description points for reaching the target
+             */
+            weight: number;
+        };
+        ScoredSystem: {
+            indicators: components["schemas"]["ScoredIndicator"][];
+            sum: components["schemas"]["IndicatorSum"];
+            title: string;
         };
         SeatView: {
             /** @description office */
@@ -10797,7 +11137,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -10839,7 +11179,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -12633,6 +12973,152 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["IncidentView"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    indicators: {
+        parameters: {
+            query?: {
+                /** @description with those below it; without: one's district if one oversees it, or else one's own unit */
+                unit?: string;
+                /** @description first month, 2026-01; without both: this year */
+                from?: string;
+                /** @description last month */
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IndicatorsView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    indicatorItems: {
+        parameters: {
+            query: {
+                /** @description with those below it; without: one's district if one oversees it, or else one's own unit */
+                unit?: string;
+                /** @description first month, 2026-01; without both: this year */
+                from?: string;
+                /** @description last month */
+                to?: string;
+                /** @description cursor of the previous page */
+                after?: string;
+                limit?: number;
+                /** @description its title */
+                indicator: string;
+                /** @description those that count, or the others; without: all that were looked at */
+                counts?: "yes" | "no";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PageItem"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    indicatorSheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                district: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IndicatorEditing"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    saveIndicatorSheet: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                district: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IndicatorSheet"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {
@@ -15025,6 +15511,155 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Proof"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    registers: {
+        parameters: {
+            query?: {
+                /** @description without: one's own, or the first of one's city */
+                district?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterList"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    registerXLSX: {
+        parameters: {
+            query: {
+                /** @description without: one's own, or the first of one's city */
+                district?: string;
+                /** @description its title */
+                register: string;
+                /** @description this unit and those below it */
+                unit?: string;
+                state?: string;
+                /** @description in what is or was written in the row, or in the number of one of its cases */
+                text?: string;
+                /** @description the row of this id only */
+                row?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    registerNames: {
+        parameters: {
+            query: {
+                /** @description its title */
+                register: string;
+                /** @description a part of the name */
+                text?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": string[];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    registerRows: {
+        parameters: {
+            query: {
+                /** @description without: one's own, or the first of one's city */
+                district?: string;
+                /** @description its title */
+                register: string;
+                /** @description this unit and those below it */
+                unit?: string;
+                state?: string;
+                /** @description in what is or was written in the row, or in the number of one of its cases */
+                text?: string;
+                /** @description the row of this id only */
+                row?: string;
+                /** @description cursor of the previous page */
+                after?: string;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PageRegisterRowView"];
                 };
             };
             /** @description 出错 */

@@ -88,6 +88,7 @@ export function refresh(client: QueryClient, cases: string[]): void {
     keys.elections(),
     keys.lists(),
     keys.notices(),
+    keys.registers(),
     keys.clock,
     keys.messages(),
   ]) {

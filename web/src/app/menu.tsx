@@ -1,4 +1,5 @@
 import {
+  AimOutlined,
   AlertOutlined,
   AppstoreAddOutlined,
   AuditOutlined,
@@ -9,6 +10,7 @@ import {
   FolderOpenOutlined,
   NotificationOutlined,
   SettingOutlined,
+  TableOutlined,
   TeamOutlined,
   UnorderedListOutlined,
 } from "@ant-design/icons";
@@ -33,8 +35,10 @@ const entries: Entry[] = [
   { key: "lists", to: "/lists", label: "清单", icon: <UnorderedListOutlined /> },
   { key: "notices", to: "/notices", label: "公告", icon: <NotificationOutlined /> },
   { key: "deadlines", to: "/deadlines", label: "期限看板", icon: <CalendarOutlined /> },
+  { key: "registers", to: "/registers", label: "台账", icon: <TableOutlined /> },
   { key: "ops", to: "/ops", label: "运行监控", icon: <AlertOutlined /> },
   { key: "stats", to: "/reports", label: "效能报表", icon: <BarChartOutlined /> },
+  { key: "indicators", to: "/indicators", label: "指标", icon: <AimOutlined /> },
   { key: "admin", to: "/admin", label: "管理", icon: <SettingOutlined /> },
 ];
 

@@ -57,6 +57,7 @@ export const deedKinds: Record<Deed["kind"], string> = {
   roll: "查阅名单",
   retention: "保存期限",
   export: "导出档案",
+  indicators: "指标",
   record: "管理记录",
 };
 

@@ -8,6 +8,7 @@ import { MoneyInput } from "../../components/MoneyInput";
 import { useDayCells } from "../../components/useDayCells";
 import { unitTitle, useUnits } from "../../components/useUnits";
 import { shortDay } from "../../lib/dates";
+import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 
 type Props = WidgetProps<FormData, RJSFSchema>;
@@ -254,6 +255,21 @@ function WordsWidget(props: Props) {
   );
 }
 
+/** register:驻区单位. What follows the colon comes as the level, as with units. */
+function RegisterWidget(props: Props) {
+  const { id, value, onChange, onBlur, options, schema } = props;
+  return (
+    <NameInput
+      {...common(props)}
+      register={String(options.level)}
+      value={value ?? ""}
+      maxLength={schema.maxLength}
+      onChange={(name) => onChange(name || undefined)}
+      onBlur={() => onBlur(id, value)}
+    />
+  );
+}
+
 export const widgets = {
   TextWidget,
   TextareaWidget,
@@ -268,4 +284,5 @@ export const widgets = {
   unit: UnitWidget,
   units: UnitsWidget,
   words: WordsWidget,
+  register: RegisterWidget,
 } as unknown as RegistryWidgetsType<FormData, RJSFSchema>;

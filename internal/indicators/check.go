@@ -1,0 +1,112 @@
+package indicators
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Codes of refusals.
+const (
+	CodeSheet = "indicators.sheet"
+	CodeMoved = "indicators.moved" // somebody else has changed the sheet meanwhile
+)
+
+// MostIndicators bounds the queries that one look at a sheet takes.
+const MostIndicators = 60
+
+func refuse(format string, args ...any) error {
+	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
+}
+
+// Checked is a sheet as it is kept: without spaces around its words, and without what its sources do not use. CodeSheet says what is
+// wrong with it. A procedure that the catalogue lacks is no mistake: it may be published later.
+func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
+	clean := Sheet{Version: s.Version}
+	systems, titles := map[string]bool{}, map[string]bool{}
+	for n, system := range s.Systems {
+		kept := System{Title: strings.TrimSpace(system.Title)}
+		switch {
+		case kept.Title == "":
+			return s, refuse("第 %d 个体系还没有名称。", n+1)
+		case systems[kept.Title]:
+			return s, refuse("有两个体系都叫「%s」，请改掉一个。", kept.Title)
+		}
+		systems[kept.Title] = true
+		for m, one := range system.Indicators {
+			switch one.Title = strings.TrimSpace(one.Title); {
+			case one.Title == "":
+				return s, refuse("「%s」的第 %d 项指标还没有名称。", kept.Title, m+1)
+			case titles[one.Title]:
+				return s, refuse("有两项指标都叫「%s」，请改掉一个。", one.Title)
+			}
+			titles[one.Title] = true
+			one.Source, one.Each = one.Source.bare(catalog), one.Each && !one.Source.Way.Share()
+			if why := one.wrong(catalog); why != "" {
+				return s, refuse("「%s」%s。", one.Title, why)
+			}
+			kept.Indicators = append(kept.Indicators, one)
+		}
+		clean.Systems = append(clean.Systems, kept)
+	}
+	if len(titles) > MostIndicators {
+		return s, refuse("指标最多 %d 项，现在有 %d 项。", MostIndicators, len(titles))
+	}
+	return clean, nil
+}
+
+// bare keeps of a source what its way uses.
+func (s Source) bare(catalog []procedure.Procedure) Source {
+	if s.Way.OfRegister() {
+		return Source{Way: s.Way, Register: strings.TrimSpace(s.Register), State: strings.TrimSpace(s.State)}
+	}
+	p, _ := s.Procedure(catalog)
+	kept := Source{Way: s.Way, Kind: s.Kind, Name: cmp.Or(p.Name, s.Name)}
+	if s.Way == Answers {
+		kept.Stage, kept.Answers = s.Stage, s.Answers
+		kept.Except = append(kept.Except, s.Except...) // none is nil, as when it is read back
+	}
+	return kept
+}
+
+// Procedure is that of a source, if the catalogue has it.
+func (s Source) Procedure(catalog []procedure.Procedure) (procedure.Procedure, bool) {
+	i := slices.IndexFunc(catalog, func(p procedure.Procedure) bool { return p.Kind == s.Kind })
+	if i < 0 {
+		return procedure.Procedure{}, false
+	}
+	return catalog[i], true
+}
+
+// wrong completes a sentence that begins with the title; empty: nothing is.
+func (i Indicator) wrong(catalog []procedure.Procedure) string {
+	s := i.Source
+	switch {
+	case s.Way.Share() && i.Target > 100:
+		return "的目标是百分比，不能超过 100"
+	case s.Way.OfRegister() && s.Register == "":
+		return "还没有选台账"
+	case s.Way == States && s.State == "":
+		return "还没有选状态"
+	case !s.Way.OfRegister() && s.Kind == "":
+		return "还没有选事项"
+	case s.Way == Answers && (s.Stage == "" || len(s.Answers) == 0):
+		return "还没有选环节和计入的答复"
+	case slices.ContainsFunc(s.Except, func(a procedure.Answer) bool { return slices.Contains(s.Answers, a) }):
+		return "里同一个答复不能既计入又剔除"
+	}
+	p, known := s.Procedure(catalog)
+	if s.Way != Answers || !known {
+		return ""
+	}
+	// An answer that nobody can give would read as a share of nought.
+	stage, _ := p.Stage(s.Stage)
+	for _, answer := range slices.Concat(s.Answers, s.Except) {
+		if !slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == answer }) {
+			return "所选的环节或答复在「" + p.Name + "」里已经没有，请重新选择"
+		}
+	}
+	return ""
+}

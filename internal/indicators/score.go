@@ -1,0 +1,114 @@
+package indicators
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Period is whole months: targets are reckoned by them.
+type Period struct {
+	First  calendar.Date // of the first month
+	Months int
+}
+
+// MonthLayout is how a month is written.
+const MonthLayout = "2006-01"
+
+// ReadPeriod reads the first and the last month, of at most twelve. Without both it is the year of today.
+func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
+	if from == "" && to == "" {
+		return Period{First: calendar.Date{Year: today.Year, Month: time.January, Day: 1}, Months: 12}, nil
+	}
+	first, err := calendar.ParseDate(from + "-01")
+	last, other := calendar.ParseDate(to + "-01")
+	months := (last.Year-first.Year)*12 + int(last.Month-first.Month) + 1
+	if err != nil || other != nil || months < 1 || months > 12 {
+		return Period{}, procedure.Errorf(procedure.Invalid, "indicators.period", "期间的起止月份应写作 2026-01，都要写，最长 12 个月。")
+	}
+	return Period{First: first, Months: months}, nil
+}
+
+// Last is the last day.
+func (p Period) Last() calendar.Date { return p.First.AddMonths(p.Months).AddDays(-1) }
+
+// Question says about whom and when a source is counted.
+type Question struct {
+	District string
+	Unit     string // with all below it
+	Period   Period
+	Now      time.Time // case time: what is open and was due before is late
+}
+
+// Tally is how many things a source has looked at, and how many of them count.
+type Tally struct{ Part, Whole int }
+
+// Item is one thing that a source has looked at: a case, a task of one, or a row of a register.
+type Item struct {
+	ID     string `json:"id" doc:"of the case, the task or the row"`
+	Counts bool   `json:"counts"`
+	Case   string `json:"case,omitempty" doc:"empty: it is a row of a register"`
+	Title  string `json:"title"`
+	Unit   string `json:"unit" doc:"that filed the case, had the task, or has the row"`
+	Day    string `json:"day" doc:"on which it ended, fell due, or was written last"`
+	Note   string `json:"note" doc:"why it counts, or does not"`
+}
+
+// Listing chooses a page of the things behind a tally.
+type Listing struct {
+	Counts *bool // nil: the whole
+	After  string
+	Limit  int
+}
+
+// Score (得分) is what an indicator comes to.
+type Score struct {
+	Part    int  `json:"part"`
+	Whole   int  `json:"whole" doc:"0: there is nothing to count. That is no data, and not no points"`
+	Share   bool `json:"share" doc:"the target is a share in percent, and not a number"`
+	Percent int  `json:"percent" doc:"the part of the whole, rounded down"`
+	Target  int  `json:"target" doc:"for this unit and period"`
+	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
+}
+
+// Score gives points in proportion to how much of the target is reached, and none for what goes beyond it. communities is how many the
+// unit has; one that has none is held to the target of one.
+func (i Indicator) Score(t Tally, p Period, communities int) Score {
+	s := Score{Part: t.Part, Whole: t.Whole, Share: i.Source.Way.Share(), Target: i.Target}
+	if i.Each && !s.Share {
+		s.Target *= max(communities, 1)
+	}
+	if i.Source.Way == Cases {
+		s.Target = (s.Target*p.Months + 11) / 12 // up: half a meeting cannot be held
+	}
+	if t.Whole == 0 {
+		return s
+	}
+	s.Percent = t.Part * 100 / t.Whole
+	reached, wanted := int64(t.Part), int64(s.Target)
+	if s.Share { // from the fraction itself, not from its rounded percentage
+		reached, wanted = reached*100, wanted*int64(t.Whole)
+	}
+	s.Tenths = int(int64(i.Weight) * 10 * min(reached, wanted) / wanted)
+	return s
+}
+
+// Sum adds scores up. What has no data is neither gained nor lost.
+type Sum struct {
+	Tenths  int `json:"tenths"`
+	Of      int `json:"of" doc:"points that the indicators with data are worth"`
+	Weight  int `json:"weight" doc:"points that all are worth"`
+	Without int `json:"without" doc:"how many indicators have no data"`
+}
+
+// Add takes one indicator into the sum.
+func (s *Sum) Add(i Indicator, score Score) {
+	s.Weight += i.Weight
+	if score.Whole == 0 {
+		s.Without++
+		return
+	}
+	s.Tenths += score.Tenths
+	s.Of += i.Weight
+}

@@ -1,0 +1,99 @@
+// Package indicators describes the indicator sheet of a district (指标: 体系, 指标, 来源, 得分) and reckons its points. Nobody reports a figure:
+// each is counted in the record when somebody looks. It is about units, and knows no person.
+package indicators
+
+import (
+	"bytes"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Sheet is what a district measures.
+type Sheet struct {
+	Version int64    `json:"version" minimum:"0" doc:"how often the district has changed it; 0: it has the default"`
+	Systems []System `json:"systems" minItems:"1" maxItems:"10"`
+}
+
+// System (体系) is a group of indicators.
+type System struct {
+	Title      string      `json:"title" maxLength:"20"`
+	Indicators []Indicator `json:"indicators" minItems:"1" maxItems:"20"`
+}
+
+// Indicator (指标) is one thing that is counted, with what it is worth.
+type Indicator struct {
+	Title  string `json:"title" maxLength:"30" doc:"no two of a sheet have the same"`
+	Source Source `json:"source"`
+	Target int    `json:"target" minimum:"1" maximum:"100000" doc:"of a share: percent; of cases: in a year; of rows: at any time"`
+	Each   bool   `json:"each,omitempty" doc:"the target of a number is that of each community"`
+	Weight int    `json:"weight" minimum:"1" maximum:"100" doc:"points for reaching the target"`
+}
+
+// Way is how a source is counted.
+type Way string
+
+// The ways. Each looks at some things (the whole), of which some count (the part).
+const (
+	Cases   Way = "cases"   // of the cases that ended in the period, the number of those completed
+	Timely  Way = "timely"  // of the tasks with a deadline that ended in the period, or fell due in it and are still open, the share in time
+	Answers Way = "answers" // of the answers at a stage, in the last round of each case, the share of some
+	Rows    Way = "rows"    // of the rows of a register at the end of the period, the number, or that of those in a state
+	States  Way = "states"  // of the same, the share of those in a state
+)
+
+// Share tells whether the part is held against the whole, and not against a number.
+func (w Way) Share() bool { return w == Timely || w == Answers || w == States }
+
+// OfRegister tells whether rows are counted, and not what happened in cases.
+func (w Way) OfRegister() bool { return w == Rows || w == States }
+
+// Source (来源) says where an indicator is counted.
+type Source struct {
+	Way      Way                `json:"way" enum:"cases,timely,answers,rows,states"`
+	Kind     procedure.Kind     `json:"kind,omitempty" maxLength:"64" doc:"the procedure"`
+	Name     string             `json:"name,omitempty" maxLength:"100" doc:"of the procedure, for as long as the catalogue lacks it"`
+	Stage    string             `json:"stage,omitempty" maxLength:"64"`
+	Answers  []procedure.Answer `json:"answers,omitempty" maxItems:"20"`
+	Except   []procedure.Answer `json:"except,omitempty" maxItems:"20" doc:"answers that are left out of the whole"`
+	Register string             `json:"register,omitempty" maxLength:"100"`
+	State    string             `json:"state,omitempty" maxLength:"100"`
+}
+
+// The weights and targets are product defaults [D]: no rule gives them.
+//
+//go:embed default.json
+var defaults []byte
+
+// Default is the sheet of a district that has not made its own. Its procedures are the templates as that district would publish them.
+func Default(district string) Sheet {
+	var sheet Sheet
+	d := json.NewDecoder(bytes.NewReader(defaults))
+	d.DisallowUnknownFields()
+	if err := d.Decode(&sheet); err != nil {
+		panic(fmt.Errorf("the default sheet: %w", err)) // it is embedded, and a test reads it
+	}
+	for _, system := range sheet.Systems {
+		for i := range system.Indicators {
+			if s := &system.Indicators[i].Source; s.Kind != "" {
+				s.Kind = procedure.Kind(strings.ToLower(district)+"-") + s.Kind
+			}
+		}
+	}
+	return sheet
+}
+
+// Find is the indicator of a title.
+func (s Sheet) Find(title string) (Indicator, bool) {
+	for _, system := range s.Systems {
+		for _, one := range system.Indicators {
+			if one.Title == title {
+				return one, true
+			}
+		}
+	}
+	return Indicator{}, false
+}

@@ -1,0 +1,90 @@
+package indicators
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Text says what a source counts.
+func (s Source) Text(catalog []procedure.Procedure) string {
+	p, _ := s.Procedure(catalog)
+	name := "「" + cmp.Or(p.Name, s.Name, string(s.Kind)) + "」"
+	switch s.Way {
+	case Cases:
+		return name + "办结的件数"
+	case Timely:
+		return name + "的待办按期办理的比例"
+	case Answers:
+		stage, known := p.Stage(s.Stage)
+		if !known {
+			return name + "某一环节答复的比例"
+		}
+		text := name + "在" + stage.Title + "时答复" + labels(stage, s.Answers, "或") + "的比例"
+		if len(s.Except) > 0 {
+			text += "，剔除" + labels(stage, s.Except, "和")
+		}
+		return text
+	case States:
+		return "台账「" + s.Register + "」里" + s.State + "的比例"
+	}
+	if s.State != "" {
+		return "台账「" + s.Register + "」里" + s.State + "的条数"
+	}
+	return "台账「" + s.Register + "」的条数"
+}
+
+func labels(stage procedure.Stage, answers []procedure.Answer, between string) string {
+	var list []string
+	for _, o := range stage.Options {
+		if slices.Contains(answers, o.Answer) {
+			list = append(list, "「"+o.Label+"」")
+		}
+	}
+	return strings.Join(list, between)
+}
+
+// Changes says for the record of deeds what is otherwise in a sheet than in the one before: a line for each indicator.
+func Changes(before, after Sheet, catalog []procedure.Procedure) []record.DeedChange {
+	was, first := before.lines(catalog)
+	is, second := after.lines(catalog)
+	var list []record.DeedChange
+	for _, title := range slices.Concat(second, first) {
+		if was[title] != is[title] && !slices.ContainsFunc(list, func(c record.DeedChange) bool { return c.Name == title }) {
+			list = append(list, record.DeedChange{Name: title, Before: was[title], After: is[title]})
+		}
+	}
+	return list
+}
+
+// lines are the indicators in words by their titles, and the titles in order.
+func (s Sheet) lines(catalog []procedure.Procedure) (map[string]string, []string) {
+	lines := map[string]string{}
+	var titles []string
+	for _, system := range s.Systems {
+		for _, one := range system.Indicators {
+			lines[one.Title] = fmt.Sprintf("%s，%s，目标%s，%d 分", system.Title, one.Source.Text(catalog), one.TargetText(), one.Weight)
+			titles = append(titles, one.Title)
+		}
+	}
+	return lines, titles
+}
+
+// TargetText is the target as it was set: 每个社区每年 4 件.
+func (i Indicator) TargetText() string {
+	each := ""
+	if i.Each {
+		each = "每个社区"
+	}
+	switch {
+	case i.Source.Way.Share():
+		return fmt.Sprintf(" %d%%", i.Target)
+	case i.Source.Way == Cases:
+		return fmt.Sprintf("%s每年 %d 件", each, i.Target)
+	}
+	return fmt.Sprintf("%s %d 条", each, i.Target)
+}

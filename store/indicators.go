@@ -1,0 +1,188 @@
+package store
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// 指标: each source is one query, of which a tally is the count and a listing the rows. So the two cannot differ.
+
+// lookedAt is a row of such a query.
+type lookedAt struct {
+	ID     string
+	Number string // of the case; empty for a row of a register
+	Unit   string
+	At     int64
+	Counts int    // 1 or 0: SQLite has no truth values
+	Note   string // of a row: its state
+}
+
+// source is the query for the things that a source looks at, in the units that the scope oversees.
+func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Question) (condition, error) {
+	first, last := q.Period.First, q.Period.Last()
+	from, until := db.Micros(first.Start()), db.Micros(last.End())
+	kind := string(src.Kind)
+	switch src.Way {
+	case indicators.Cases: // nothing follows the end of a case: its last change is that
+		c := where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).and(workedOn(s, q.Unit))
+		return condition{`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
+			'' AS note FROM cases WHERE ` + c.sql, c.args}, nil
+	case indicators.Timely: // whoever answers nothing must not look punctual
+		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
+			and(overseen(s, "p.unit", q.Unit))
+		late := where("t.open AND cases.kind = ? AND t.due > ? AND t.due <= ?", kind, from, min(until, db.Micros(q.Now))).
+			and(overseen(s, "t.holder_unit", q.Unit))
+		return condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql + `
+			UNION ALL SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''
+			FROM tasks t JOIN cases ON cases.number = t.case_number WHERE ` + late.sql, append(ended.args, late.args...)}, nil
+	case indicators.Answers:
+		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
+		body := "t.body"
+		if r.db.Postgres() {
+			body = "CAST(t.body AS json)"
+		}
+		c := where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
+			kind, src.Stage, dayNumber(first), dayNumber(last)).and(workedOn(s, q.Unit))
+		except := where("1 = 1")
+		if len(src.Except) > 0 {
+			except = where("answer NOT IN ?", src.Except)
+		}
+		return condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? THEN 1 ELSE 0 END AS counts, '' AS note FROM (
+			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, ` + body + ` ->> 'answer' AS answer,
+				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
+			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
+			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except), nil
+	case indicators.Rows, indicators.States:
+		rows := rowsBefore(q.District, src.Register, until, overseen(s, "unit", q.Unit))
+		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
+			FROM (` + rows.sql + `) stood`, append([]any{src.State}, rows.args...)}, nil
+	}
+	return condition{}, db.Invalid(CodeFilter, "指标的来源无效")
+}
+
+// workedOn are the cases that a unit has filed, or in which it has had a task to its end: what a street takes in and a community settles
+// is the work of both. A copy is no work.
+func workedOn(s record.Scope, unit string) condition {
+	worked := overseen(s, "w.unit", unit)
+	return either([]condition{
+		overseen(s, "cases.unit", unit),
+		{"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND " + worked.sql + ")",
+			append([]any{db.Never}, worked.args...)},
+	})
+}
+
+// IndicatorTally counts a source for a unit and those below it, as far as the scope oversees them.
+func (r *Reader) IndicatorTally(ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question) (indicators.Tally, error) {
+	var t indicators.Tally
+	c, err := r.source(s, src, q)
+	if err != nil {
+		return t, err
+	}
+	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
+		return among(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").Scan(&t).Error
+	})
+	if err != nil {
+		return t, fmt.Errorf("count an indicator: %w", err)
+	}
+	return t, nil
+}
+
+// IndicatorItems lists what IndicatorTally counts, the latest first, a page at a time. Whoever oversees a unit sees all cases in which it
+// had a hand, so none is named here that the scope could not open.
+func (r *Reader) IndicatorItems(
+	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question, l indicators.Listing,
+) (record.Page[indicators.Item], error) {
+	var page record.Page[indicators.Item]
+	c, err := r.source(s, src, q)
+	if err != nil {
+		return page, err
+	}
+	order := db.Descending("indicator", "at", "id")
+	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
+		chosen := among(tx, c)
+		if l.Counts != nil {
+			chosen = chosen.Where("(counts = 1) = ?", *l.Counts)
+		}
+		chosen, limit, err := order.Page(chosen, l.After, l.Limit)
+		if err != nil {
+			return err
+		}
+		var found []lookedAt
+		if err := chosen.Scan(&found).Error; err != nil {
+			return fmt.Errorf("list what an indicator counts: %w", err)
+		}
+		found, page.Next = db.Cut(order, found, limit, func(one lookedAt) (int64, string) { return one.At, one.ID })
+		page.Items, err = itemsOf(tx, src.Way, found)
+		return err
+	})
+	return page, err
+}
+
+// itemsOf says of each thing what it is, and why it counts or does not.
+func itemsOf(tx *gorm.DB, way indicators.Way, found []lookedAt) ([]indicators.Item, error) {
+	if len(found) == 0 {
+		return nil, nil
+	}
+	items, ids := make([]indicators.Item, len(found)), make([]string, len(found))
+	for i, one := range found {
+		ids[i] = one.ID
+		items[i] = indicators.Item{
+			ID: one.ID, Counts: one.Counts == 1, Case: one.Number, Unit: one.Unit, Day: calendar.DateOf(db.Moment(one.At)).String(), Note: one.Note,
+		}
+	}
+	switch {
+	case way.OfRegister():
+		rows, err := registerRows(tx, ids)
+		for i, row := range rows {
+			if json.Unmarshal(row.Name.Value, &items[i].Title) != nil {
+				items[i].Title = string(row.Name.Value)
+			}
+		}
+		return items, err
+	case way == indicators.Cases:
+		cases, err := casesByNumber(fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
+		for i, id := range ids {
+			items[i].Title, items[i].Note = cases[id].Title, cases[id].State.Ending()
+		}
+		return items, err
+	}
+	var bodies []string
+	if err := fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)).Pluck("body", &bodies).Error; err != nil {
+		return nil, fmt.Errorf("read the tasks: %w", err)
+	}
+	list, err := db.Convert(bodies, db.Decode[record.Task])
+	tasks := make(map[string]record.Task, len(list))
+	for _, t := range list {
+		tasks[t.ID] = t
+	}
+	for i, id := range ids {
+		t := tasks[id]
+		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+t.Label
+		if way == indicators.Timely {
+			items[i].Note = t.Title + "：" + punctuality(t)
+		}
+	}
+	return items, err
+}
+
+func punctuality(t record.Task) string {
+	switch {
+	case taskIsOpen(t):
+		return "超期未办"
+	case t.State == record.TaskClosed:
+		return procedure.WhySilent
+	case t.Late:
+		return "超期办理"
+	}
+	return "按期办理"
+}

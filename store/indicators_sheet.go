@@ -1,0 +1,61 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+type indicatorSheetRow struct {
+	District string `gorm:"primaryKey"`
+	Version  int64
+	Body     string
+}
+
+func (indicatorSheetRow) TableName() string { return "indicator_sheets" }
+
+// IndicatorSheet is the sheet of a district: its own, or the default.
+func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error) {
+	var row indicatorSheetRow
+	if err := r.db.Read(ctx).Where("district = ?", district).Limit(1).Find(&row).Error; err != nil {
+		return indicators.Sheet{}, fmt.Errorf("read the indicator sheet: %w", err)
+	}
+	if row.Version == 0 {
+		return indicators.Default(district), nil
+	}
+	systems, err := db.Decode[[]indicators.System](row.Body)
+	return indicators.Sheet{Version: row.Version, Systems: systems}, err
+}
+
+// SaveIndicatorSheet puts a sheet in the place of the version that it names, and notes the changes as a deed. indicators.CodeMoved when
+// that version is not the present one.
+func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.DeedChange) error {
+	body, err := db.Encode(sheet.Systems)
+	if err != nil {
+		return err
+	}
+	row := indicatorSheetRow{District: district.Code, Version: sheet.Version + 1, Body: body}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var written *gorm.DB
+		if sheet.Version == 0 {
+			written = db.Once(tx, "district").Create(&row)
+		} else {
+			written = tx.Model(&indicatorSheetRow{}).Where("district = ? AND version = ?", district.Code, sheet.Version).
+				Updates(map[string]any{"version": row.Version, "body": body})
+		}
+		if written.Error != nil {
+			return fmt.Errorf("save the indicator sheet: %w", written.Error)
+		}
+		if written.RowsAffected == 0 {
+			return db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。")
+		}
+		return note(tx, record.Deed{
+			Kind: record.DeedIndicators, What: "修改指标", Thing: district.Code, Name: district.Name, Area: district.Path, Changes: changes,
+		})
+	})
+}

@@ -1,0 +1,206 @@
+package storetest
+
+import (
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Ends closes a case.
+func (s *Script) Ends(state procedure.CaseState) *Script {
+	return s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: state}})
+}
+
+// inMonth asks about a unit in one month of 2026, on the 20th of September.
+func inMonth(unit string, month time.Month) indicators.Question {
+	return indicators.Question{
+		District: "XW", Unit: unit, Now: Now.AddDate(0, 0, 19),
+		Period: indicators.Period{First: calendar.Date{Year: 2026, Month: month, Day: 1}, Months: 1},
+	}
+}
+
+// behind says in a line each what a source looks at, and proves that its tally, and its two lists, are of exactly these.
+func behind(t *testing.T, b Bundle, s record.Scope, src indicators.Source, q indicators.Question) []string {
+	t.Helper()
+	list := func(counts *bool) (lines []string) {
+		for l := (indicators.Listing{Counts: counts, Limit: 2}); ; {
+			page, err := b.IndicatorItems(t.Context(), s, src, q, l)
+			require.NoError(t, err)
+			for _, i := range page.Items {
+				require.NotEmpty(t, i.Title)
+				require.True(t, counts == nil || *counts == i.Counts)
+				lines = append(lines, fmt.Sprint(i.Day[5:], " ", i.Unit, " ", i.Note, " ", i.Counts))
+			}
+			if l.After = page.Next; l.After == "" {
+				return lines
+			}
+		}
+	}
+	whole, part := list(nil), list(new(true))
+	require.Len(t, list(new(false)), len(whole)-len(part))
+	tally, err := b.IndicatorTally(t.Context(), s, src, q)
+	require.NoError(t, err)
+	require.Equal(t, indicators.Tally{Part: len(part), Whole: len(whole)}, tally)
+	return whole
+}
+
+var (
+	osmanthus   = procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}
+	otherStreet = record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}
+)
+
+func testIndicatorCases(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	n := 0
+	file := func(kind procedure.Kind, unit string) *Script {
+		n++
+		return File(t, b.Store, kind, "XW", unit, Now.AddDate(0, -1, n), `{}`)
+	}
+	AppendAll(t, b, file(Kind, "0101").at(time.August, 31, 23).Ends(procedure.Completed))
+	AppendAll(t, b, file(Kind, "0101").at(time.September, 1, 0).Ends(procedure.Completed))
+	AppendAll(t, b, file(Kind, "0101").at(time.September, 30, 23).Ends(procedure.Withdrawn))
+	AppendAll(t, b, file(Kind, "0101").at(time.October, 1, 0).Ends(procedure.Completed))
+	AppendAll(t, b, file(otherKind, "0101").at(time.September, 2, 9).Ends(procedure.Completed))
+	open := file(Kind, "0101").at(time.September, 2, 9)
+	open.Task(Office, 3)
+	AppendAll(t, b, open)
+	// The street files it, one community works on it twice, and another is only told.
+	shared := file(Kind, "XW-01").at(time.September, 3, 9)
+	for range 2 {
+		shared.answer(shared.spellTask("do", osmanthus, nil), "do", osmanthus, false)
+	}
+	shared.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: "c", To: procedure.Holder{Unit: "0201", Role: procedure.CommunityDirector}})
+	AppendAll(t, b, shared.Ends(procedure.Completed))
+
+	src := indicators.Source{Way: indicators.Cases, Kind: Kind}
+	want := []string{"09-30 0101 已撤销 false", "09-03 XW-01 已办结 true", "09-01 0101 已办结 true"}
+	for _, unit := range []string{"0101", "XW-01", "XW"} {
+		require.Equal(t, want, behind(t, b, Everything, src, inMonth(unit, time.September)), unit)
+	}
+	require.Empty(t, behind(t, b, Everything, src, inMonth("0201", time.September)))
+	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	require.Equal(t, want, behind(t, b, record.Scope{{Paths: []string{"/T/XW/XW-01/0101/"}}}, src, inMonth("XW", time.September)))
+}
+
+func testIndicatorTimely(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	s := NewScript(caseOwn)
+	open := func(day int, h procedure.Holder, due *time.Time) string {
+		return s.at(time.September, day, 9).spellTask("办理", h, due)
+	}
+	s.answer(open(1, osmanthus, endOf(time.September, 2)), "办理", osmanthus, false)
+	late := open(2, osmanthus, endOf(time.September, 2))
+	s.at(time.September, 4, 9).answer(late, "办理", osmanthus, true)
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Why: procedure.WhySilent})
+	open(6, osmanthus, endOf(time.September, 7))
+	s.answer(open(7, StreetB, endOf(time.September, 9)), "办理", StreetB, false)
+	// Not looked at: what is not due yet, what has no deadline, what was dropped, and what fell due in another month.
+	open(8, osmanthus, endOf(time.September, 25))
+	s.answer(open(9, osmanthus, nil), "办理", osmanthus, false)
+	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: open(10, osmanthus, endOf(time.September, 11)), Why: "办件已撤销"})
+	open(11, osmanthus, endOf(time.August, 31))
+	AppendAll(t, b, s)
+
+	src := indicators.Source{Way: indicators.Timely, Kind: Kind}
+	require.Equal(t, []string{
+		"09-07 0101 办理：超期未办 false", "09-05 0101 办理：逾期未反馈 false", "09-04 0101 办理：超期办理 false", "09-01 0101 办理：按期办理 true",
+	}, behind(t, b, Everything, src, inMonth("XW-01", time.September)))
+	require.Equal(t, []string{"08-31 0101 办理：超期未办 false"}, behind(t, b, Everything, src, inMonth("XW", time.August)))
+	require.Equal(t, []string{"09-07 XW-02 办理：按期办理 true"}, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	src.Kind = otherKind
+	require.Empty(t, behind(t, b, Everything, src, inMonth("XW", time.September)))
+}
+
+// Says opens a task of a stage and answers it.
+func (s *Script) Says(stage string, round int, h procedure.Holder, added string, answer procedure.Answer) string {
+	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: id, Stage: stage, Title: "回访", Round: round, Holder: h, Added: added})
+	s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{Task: id, Stage: stage, Round: round, Holder: h, Answer: answer, Label: string(answer)})
+	return id
+}
+
+func testIndicatorAnswers(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	file := func(day int) *Script { return File(t, b.Store, Kind, "XW", "0101", Now.AddDate(0, 0, day-1), `{}`) }
+	again, advised, several, back := file(1), file(2), file(3), file(5)
+	again.Says("callback", 9, StreetA, "", "unsolved")
+	again.Says("callback", 10, StreetA, "", "satisfied")
+	advised.Says("callback", 1, StreetA, "before", "satisfied")
+	advised.Says("callback", 1, StreetA, "", "unsolved")
+	advised.Says("other", 2, StreetA, "", "satisfied")
+	several.Says("callback", 1, StreetA, "", "explained")
+	several.Says("callback", 1, Office, "", "satisfied")
+	back.Add(procedure.TaskReopened, Officer, "", procedure.Tasked{Task: back.Says("callback", 1, StreetA, "", "satisfied")})
+	for _, s := range []*Script{again, advised, several, back} {
+		AppendAll(t, b, s)
+	}
+	src := indicators.Source{Way: indicators.Answers, Kind: Kind, Stage: "callback", Answers: []procedure.Answer{"satisfied", "explained"}}
+	require.Equal(t, []string{
+		"09-03 0101 回访：satisfied true", "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false", "09-01 0101 回访：satisfied true",
+	}, behind(t, b, Everything, src, inMonth("0101", time.September)), "of the community, although the street has asked")
+	require.Empty(t, behind(t, b, Everything, src, inMonth("0101", time.October)))
+	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	src.Answers, src.Except = []procedure.Answer{"explained"}, []procedure.Answer{"satisfied"}
+	require.Equal(t, []string{"09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
+		behind(t, b, Everything, src, inMonth("0101", time.September)), "no earlier round stands in for an answer that is left out")
+}
+
+// Rows count as they stood at the end of the period: what happens later changes no score.
+func testIndicatorRows(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	enter(t, b, "XW", "0101", 1, "结对中", `{"name":"医院"}`)
+	enter(t, b, "XW", "0101", 2, "", `{"name":"医院"}`)
+	enter(t, b, "XW", "0101", 35, "已解除", `{"name":"医院"}`)
+	enter(t, b, "XW", "0101", 36, "结对中", `{"name":"小学"}`)
+	enter(t, b, "XW", "0201", 3, "", `{"name":"银行"}`)
+	src := indicators.Source{Way: indicators.Rows, Register: Partners, State: "结对中"}
+	require.Empty(t, behind(t, b, Everything, src, inMonth("XW", time.August)))
+	require.Equal(t, []string{"09-03 0201  false", "09-02 0101 结对中 true"}, behind(t, b, Everything, src, inMonth("XW", time.September)))
+	require.Equal(t, []string{"10-06 0101 结对中 true", "10-05 0101 已解除 false"}, behind(t, b, Everything, src, inMonth("XW-01", time.October)))
+	src.State = ""
+	require.Equal(t, []string{"09-03 0201  true"}, behind(t, b, otherStreet, src, inMonth("XW", time.October)))
+}
+
+// Of those who change the same version at once, one does, and that is on record.
+func testIndicatorSheet(t *testing.T, b Bundle) {
+	ctx := record.WithDoer(t.Context(), record.Doer{By: Officer, At: Now})
+	district := record.Unit{Code: "XW", Name: "示例区", Path: "/T/XW/"}
+	for version := range int64(2) {
+		var g errgroup.Group
+		var saved atomic.Int64
+		errs := make([]error, 4)
+		for i := range errs {
+			g.Go(func() error {
+				sheet, err := b.IndicatorSheet(ctx, "XW")
+				sheet.Version, sheet.Systems[0].Indicators[0].Weight = version, 50+i
+				if errs[i] = b.SaveIndicatorSheet(ctx, district, sheet, nil); errs[i] == nil {
+					saved.Add(int64(50 + i))
+				}
+				return err
+			})
+		}
+		require.NoError(t, g.Wait())
+		for _, err := range errs {
+			if err != nil {
+				Refused(t, err, indicators.CodeMoved)
+			}
+		}
+		sheet, err := b.IndicatorSheet(ctx, "XW")
+		require.NoError(t, err)
+		require.Equal(t, version+1, sheet.Version)
+		require.EqualValues(t, saved.Load(), sheet.Systems[0].Indicators[0].Weight)
+	}
+	require.Len(t, Dump(t, b, "deeds"), 2)
+	other, err := b.IndicatorSheet(ctx, "LH")
+	require.NoError(t, err)
+	require.Equal(t, indicators.Default("LH"), other)
+}

@@ -1,0 +1,161 @@
+import { AutoComplete, Button, Checkbox, Input, InputNumber, Select } from "antd";
+import { Field } from "../../components/Field";
+import type { Editing, Indicator, Source, Way } from "./api";
+import { isShare, ofRegister } from "./words";
+
+const ways: { value: Way; label: string }[] = [
+  { value: "cases", label: "办结的件数" },
+  { value: "timely", label: "按期办理的比例" },
+  { value: "answers", label: "某些答复的比例" },
+  { value: "rows", label: "台账的条数" },
+  { value: "states", label: "台账某状态的比例" },
+];
+
+interface Props {
+  of: Indicator;
+  choices: Editing;
+  onChange: (next: Indicator) => void;
+  /** Without: it is the last one of its system. */
+  onRemove?: () => void;
+}
+
+/** One indicator: what it is called, where it is counted, and what it is worth. */
+export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
+  const { way } = i.source;
+  const share = isShare(way);
+  const setSource = (source: Source) => onChange({ ...i, source });
+  // A number of cases makes no sense as a percentage, nor the other way round.
+  const setWay = (next: Way) =>
+    onChange({ ...i, source: { ...i.source, way: next }, target: isShare(next) === share ? i.target : share ? 1 : 90 });
+  const whole = (key: "target" | "weight", max: number) => (id: string) => (
+    <InputNumber
+      id={id}
+      min={1}
+      max={max}
+      precision={0}
+      controls={false}
+      inputMode="numeric"
+      value={i[key]}
+      onChange={(n) => n !== null && onChange({ ...i, [key]: n })}
+    />
+  );
+  const Of = ofRegister(way) ? RegisterFields : ProcedureFields;
+  return (
+    <fieldset className="indicator-fields" aria-label={i.title || "新的指标"}>
+      <div className="indicator-what">
+        <Field label="指标名称">
+          {(id) => <Input id={id} maxLength={30} value={i.title} onChange={(e) => onChange({ ...i, title: e.target.value })} />}
+        </Field>
+        <Field label="来源">{(id) => <Select id={id} value={way} options={ways} onChange={setWay} />}</Field>
+        <Of of={i.source} choices={choices} onChange={setSource} />
+      </div>
+      <div className="indicator-worth">
+        <Field label={`目标（${share ? "%" : way === "cases" ? "件/年" : "条"}）`}>
+          {whole("target", share ? 100 : 100_000)}
+        </Field>
+        <Field label="分值">{whole("weight", 100)}</Field>
+        <Button type="text" danger disabled={!onRemove} onClick={onRemove} aria-label={`删除指标 ${i.title}`}>
+          删除
+        </Button>
+        {!share && (
+          <Checkbox checked={i.each} onChange={(e) => onChange({ ...i, each: e.target.checked })}>
+            这是每个社区的目标
+          </Checkbox>
+        )}
+      </div>
+    </fieldset>
+  );
+}
+
+interface SourceProps {
+  of: Source;
+  choices: Editing;
+  onChange: (next: Source) => void;
+}
+
+function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
+  const chosen = choices.procedures.find((p) => p.kind === s.kind);
+  const absent = Boolean(s.kind) && !chosen;
+  const kinds = choices.procedures.map((p) => ({ value: p.kind, label: p.name }));
+  const stages = chosen?.stages ?? [];
+  const later = absent ? "事项发布以后可以改" : undefined;
+  const answers = (key: "answers" | "except") => (id: string) => (
+    <Select
+      id={id}
+      mode="multiple"
+      disabled={!chosen || !s.stage}
+      placeholder={later}
+      value={chosen && s[key]}
+      options={stages.find((o) => o.name === s.stage)?.options.map((o) => ({ value: o.answer, label: o.label }))}
+      popupMatchSelectWidth={260}
+      onChange={(list: string[]) => onChange({ ...s, [key]: list })}
+    />
+  );
+  return (
+    <>
+      <Field label="事项">
+        {(id) => (
+          <Select
+            id={id}
+            value={s.kind}
+            options={absent ? [{ value: s.kind, label: `${s.name ?? s.kind}（未发布）` }, ...kinds] : kinds}
+            showSearch={{ optionFilterProp: "label" }}
+            popupMatchSelectWidth={260}
+            onChange={(kind) => onChange({ way: s.way, kind })}
+          />
+        )}
+      </Field>
+      {s.way === "answers" && (
+        <>
+          <Field label="环节">
+            {(id) => (
+              <Select
+                id={id}
+                disabled={!chosen}
+                placeholder={later}
+                value={chosen && s.stage}
+                options={stages.map((o) => ({ value: o.name, label: o.title }))}
+                notFoundContent="这个事项没有可以选答复的环节"
+                onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
+              />
+            )}
+          </Field>
+          <Field label="计入的答复">{answers("answers")}</Field>
+          <Field label="剔除的答复（不算在总数里）">{answers("except")}</Field>
+        </>
+      )}
+    </>
+  );
+}
+
+/** A register and its states are known once a case has written into it. Until then they are typed. */
+function RegisterFields({ of: s, choices, onChange }: SourceProps) {
+  const states = choices.registers.find((r) => r.title === s.register)?.states ?? [];
+  return (
+    <>
+      <Field label="台账">
+        {(id) => (
+          <AutoComplete
+            id={id}
+            value={s.register}
+            maxLength={100}
+            options={choices.registers.map((r) => ({ value: r.title }))}
+            onChange={(register: string) => onChange({ ...s, register })}
+          />
+        )}
+      </Field>
+      <Field label="状态">
+        {(id) => (
+          <AutoComplete
+            id={id}
+            value={s.state}
+            maxLength={100}
+            placeholder={s.way === "rows" ? "不限" : undefined}
+            options={states.map((value) => ({ value }))}
+            onChange={(state: string) => onChange({ ...s, state })}
+          />
+        )}
+      </Field>
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+import { Drawer, Radio } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { LoadMore } from "../../components/LoadMore";
+import { useUnitName } from "../../components/useUnitName";
+import { shortDay } from "../../lib/dates";
+import { rowLink } from "../registers/api";
+import { type Item, type Scored, type Scores, useItems } from "./api";
+import { fraction, points, target } from "./words";
+
+interface Props {
+  scores: Scores;
+  of: Scored;
+  onClose: () => void;
+}
+
+type Shown = "all" | "yes" | "no";
+
+/** Exactly what an indicator has counted. It lies in the address, so that a link shows the same. */
+export function SourceDrawer({ scores, of: i, onClose }: Props) {
+  const { part, whole, share, tenths } = i.score;
+  // A share stands on its whole too; a number on its part alone.
+  const [shown, setShown] = useState<Shown>(share || part === 0 ? "all" : "yes");
+  const pages = useItems(scores, i.title, shown === "all" ? undefined : shown);
+  const unitName = useUnitName();
+  const link = (item: Item) =>
+    item.case ? `/cases/${encodeURIComponent(item.case)}` : rowLink(scores.district, i.source.register ?? "", item.id);
+  return (
+    <Drawer open onClose={onClose} title={`${i.title}的来源`} size={560} destroyOnHidden>
+      <div className="stack">
+        <p className="num">
+          {scores.name}，{i.from}：
+          {whole > 0 ? `${fraction(i)}，目标 ${target(i)}，得 ${points(tenths)} 分。` : "没有数据。"}
+        </p>
+        <Radio.Group
+          aria-label="列出哪些"
+          optionType="button"
+          value={shown}
+          onChange={(e) => setShown(e.target.value as Shown)}
+          options={[
+            { value: "all", label: `全部 ${whole}` },
+            { value: "yes", label: `计入 ${part}` },
+            { value: "no", label: `未计入 ${whole - part}` },
+          ]}
+        />
+        <Loaded query={pages}>
+          {(items) =>
+            items.length === 0 ? (
+              <EmptyState title={shown === "no" ? "没有未计入的" : "没有计入的"} />
+            ) : (
+              <div>
+                <ul className="indicator-items">
+                  {items.map((item) => (
+                    <li key={item.id}>
+                      <div className="cell-title">
+                        <Link to={link(item)}>{item.title}</Link>
+                        {item.note && <span>{item.note}</span>}
+                        <span className="indicator-sub num">
+                          {[item.case, unitName(item.unit), shortDay(item.day)].filter(Boolean).join(" · ")}
+                        </span>
+                      </div>
+                      <span className={item.counts ? "tag tag-accent" : "tag tag-grey"}>
+                        {item.counts ? "计入" : "未计入"}
+                      </span>
+                    </li>
+                  ))}
+                </ul>
+                <LoadMore pages={pages} />
+              </div>
+            )
+          }
+        </Loaded>
+      </div>
+    </Drawer>
+  );
+}

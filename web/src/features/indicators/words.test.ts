@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { periods, points, summary } from "./words";
+
+test("points are written from their tenths", () => {
+  expect([0, 7, 45, 100].map(points)).toEqual(["0", "0.7", "4.5", "10"]);
+});
+
+test("what has no data is said to be neither gained nor lost", () => {
+  expect(summary("槐荫社区", { tenths: 0, of: 0, weight: 100, without: 16 })).toContain("还没有可计的数据");
+  expect(summary("槐荫社区", { tenths: 0, of: 8, weight: 100, without: 15 })).toBe(
+    "槐荫社区得 0 分，有数据的指标满分 8 分。另有 15 项（92 分）没有数据，不计分，也不算零分。",
+  );
+  expect(summary("槐荫社区", { tenths: 905, of: 100, weight: 100, without: 0 })).toBe("槐荫社区得 90.5 分，满分 100 分。");
+});
+
+test("periods are whole months", () => {
+  expect(periods("2027-02-10").map((g) => g.options[1]?.value)).toEqual([
+    "2026-01/2026-12",
+    "2026-10/2026-12",
+    "2027-01/2027-01",
+  ]);
+});

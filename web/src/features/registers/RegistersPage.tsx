@@ -1,0 +1,125 @@
+import { DownloadOutlined } from "@ant-design/icons";
+import { Button, Select, Tabs } from "antd";
+import { useCallback } from "react";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { LoadMore } from "../../components/LoadMore";
+import { SearchField } from "../../components/SearchField";
+import { UnitSelect } from "../../components/UnitSelect";
+import { useFilters } from "../../components/useFilters";
+import { useUnitName } from "../../components/useUnitName";
+import { compact } from "../../lib/filters";
+import { type Register, type RowFilter, useRegisters, useRows, workbookLink } from "./api";
+import { RowDrawer } from "./RowDrawer";
+import { RowTable } from "./RowTable";
+import "./registers.css";
+
+const unfiltered = { unit: undefined, state: undefined, text: undefined, row: undefined };
+
+/** What do we know already, and from which case? */
+export function Component() {
+  const [search, set] = useFilters();
+  const unitName = useUnitName();
+  const list = useRegisters(search.get("district") ?? undefined);
+  const districts = list.data?.districts ?? [];
+  return (
+    <div className="page">
+      <div className="page-head">
+        <div className="grow">
+          <h1>台账</h1>
+          <p className="muted">由办件自动记入，不用另外填报；全区共用，填过的下次不再重复填。</p>
+        </div>
+        {districts.length > 1 && (
+          <Select
+            aria-label="区"
+            value={list.data?.district}
+            onChange={(district) => set({ ...unfiltered, register: undefined, district })}
+            options={districts.map((code) => ({ value: code, label: unitName(code) }))}
+            style={{ width: 160 }}
+          />
+        )}
+      </div>
+      <Loaded query={list} rows={8}>
+        {({ district, items }) => {
+          const shown = items.find((r) => r.title === search.get("register")) ?? items[0];
+          return shown ? (
+            <Tabs
+              activeKey={shown.title}
+              onChange={(register) => set({ ...unfiltered, register })}
+              items={items.map((r) => ({
+                key: r.title,
+                label: (
+                  <>
+                    {r.title} <span className="muted num">{r.rows}</span>
+                  </>
+                ),
+                children: r === shown && <Rows district={district} of={r} />,
+              }))}
+            />
+          ) : (
+            <div className="panel">
+              <EmptyState
+                title="还没有台账"
+                hint="结对共建、三个清单对接这类办件办到记入台账的一步，驻区单位、资源、项目就会出现在这里。"
+              />
+            </div>
+          );
+        }}
+      </Loaded>
+    </div>
+  );
+}
+
+function Rows({ district, of: register }: { district: string; of: Register }) {
+  const [search, set] = useFilters();
+  const given = (name: string) => search.get(name) ?? undefined;
+  const narrowed = compact({ unit: given("unit"), state: given("state"), text: given("text") });
+  const filter: RowFilter = { district, register: register.title, ...narrowed };
+  const pages = useRows(filter);
+  const onSearch = useCallback((text: string | undefined) => set({ text }), [set]);
+  const row = given("row");
+  return (
+    <div className="stack">
+      <search className="filters" aria-label={`筛选${register.title}`}>
+        <SearchField label="搜索台账" placeholder="名称、内容或办件编号" value={filter.text ?? ""} onSearch={onSearch} />
+        <UnitSelect
+          label="记入单位（含下级）"
+          placeholder="全部单位"
+          value={filter.unit}
+          onChange={(unit) => set({ unit })}
+          width={170}
+        />
+        {register.states.length > 0 && (
+          <Select
+            aria-label="状态"
+            value={filter.state ?? ""}
+            onChange={(state) => set({ state: state || undefined })}
+            options={[{ value: "", label: "全部状态" }, ...register.states.map((s) => ({ value: s, label: s }))]}
+            style={{ width: 130 }}
+          />
+        )}
+        <Button className="register-export" icon={<DownloadOutlined aria-hidden />} href={workbookLink(filter)} download>
+          导出 Excel
+        </Button>
+      </search>
+      <div className="panel">
+        <Loaded query={pages} rows={8}>
+          {(rows) =>
+            rows.length === 0 ? (
+              <EmptyState
+                title="没有符合条件的记录"
+                hint="可以少输几个字，或者选上一级的单位。"
+                action={<Button onClick={() => set(unfiltered)}>清除筛选</Button>}
+              />
+            ) : (
+              <>
+                <RowTable of={register} rows={rows} onOpen={(id) => set({ register: register.title, row: id })} />
+                <LoadMore pages={pages} />
+              </>
+            )
+          }
+        </Loaded>
+      </div>
+      {row && <RowDrawer district={district} of={register} id={row} onClose={() => set({ row: undefined })} />}
+    </div>
+  );
+}

@@ -30,7 +30,7 @@ require (
 	go.temporal.io/sdk v1.50.0 // workflows, timers, retries; no scheduler of our own
 	go.temporal.io/server v1.32.1 // the embedded engine, for cmd/gongzhi only
 	go.uber.org/zap v1.28.0 // the embedded engine's log
-	go.yaml.in/yaml/v3 v3.0.5 // tests read the alert rules
+	go.yaml.in/yaml/v3 v3.0.5 // procedures as files; tests read the alert rules
 	gocloud.dev v0.47.0 // attachments in a folder or in S3
 	golang.org/x/mod v0.42.0 // hashes and notes of the ledger (RFC 6962); versions
 	golang.org/x/net v0.62.0 // tests

@@ -107,9 +107,9 @@ var (
 	SystemEngine   = Actor{Name: "系统·流程"}
 )
 
-// ResidentOf is a resident without an account, of a community: whoever has the code of his case. No login can be his.
-func ResidentOf(community string) Actor {
-	return Actor{User: "@resident", Name: "居民", Unit: community, Role: Resident}
+// ResidentOf is a resident without an account, whose case is filed in a unit: whoever has its code. No login can be his.
+func ResidentOf(unit string) Actor {
+	return Actor{User: "@resident", Name: "居民", Unit: unit, Role: Resident}
 }
 
 // System tells whether a machine acted.

@@ -151,7 +151,9 @@ var tellings = map[EventType]telling{
 		if p.Subject != "" {
 			text += "（" + p.Subject + "）"
 		}
-		if p.Due != nil {
+		if (Stage{}).UnitUntil(p.Due) == calendar.Hour {
+			text += "，" + dayOf(*p.Due, e.At) + p.Due.In(calendar.Zone).Format(" 15:04") + " 前"
+		} else if p.Due != nil {
 			text += "，" + dayOf(p.Due.Add(-time.Nanosecond), e.At) + " 前"
 		}
 		return text + "。"

@@ -117,6 +117,8 @@ func (d Docket) mayWithdraw(by Actor) *Error {
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
 	post := by.Unit == i.Unit && (by.Role == i.Role || i.Role == "" && d.Of.Starts(by.Role))
 	switch {
+	case i.Role == Resident:
+		return Errorf(Forbidden, "case.not_initiator", "居民提交的事不能撤销，要办到答复为止。")
 	case !person && !post:
 		return NotInitiator(d.Applicant)
 	case d.Sealed || d.Of.Bound:

@@ -258,6 +258,8 @@ type Option struct {
 	Then []string `json:"then,omitempty"`
 	// Last: nobody follows, the case is done.
 	Last bool `json:"last,omitempty"`
+	// After says what follows where that is no stage: 公示 15 日.
+	After string `json:"after,omitempty"`
 	// Told: the resident who has filed the case reads the opinion.
 	Told bool `json:"told,omitempty"`
 	// Resident are the words with which he may give the answer himself, in the place of the holder (回访); empty: he may not.

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -21,6 +22,7 @@ type asking struct {
 	names   *procedure.Holder // takes whom the answer names
 	by      *procedure.Actor  // takes who gave the answer
 	subject string            // «2026年10月»
+	series  *string           // within which rounds are counted; nil: for each unit
 	on      calendar.Date     // a due day fixed by the matter itself
 	kept    []*ticket         // answers that stand when a step is asked again after 撤回
 	undone  *ticket           // the answer that was taken back: its giver is asked again
@@ -54,6 +56,9 @@ func AnsweredBy(who *procedure.Actor) Option { return func(a *asking) { a.by = w
 
 // About says which of several like tasks this is.
 func About(subject string) Option { return func(a *asking) { a.subject = subject } }
+
+// counted counts the rounds of a stage within a series, whoever is asked in them.
+func counted(series string) Option { return func(a *asking) { a.series = &series } }
 
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *asking) { a.on = d } }
@@ -101,7 +106,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	for _, o := range opts {
 		o(&a)
 	}
-	key := stage.Name + a.target
+	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
 	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, moot: a.moot, stands: a.stands}
 	r.step = fmt.Sprintf("%s#%d", stage.Title, r.n)

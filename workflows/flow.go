@@ -40,10 +40,10 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 
 type flowCase struct {
 	Case
-	flow    *flow.Definition
-	matter  *flow.Facts
-	beside  *beside // the lanes of which this is one; nil: none
-	subject string  // which unit or period it is about
+	flow   *flow.Definition
+	matter *flow.Facts
+	beside *beside // the lanes of which this is one; nil: none
+	period string  // which of a repetition it is about
 }
 
 // beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
@@ -117,7 +117,11 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
 		return o.Effect != procedure.Back && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
 	})
-	opts := append([]Option{Until(c.moot), About(c.subject), Naming(&result.Named)}, again...)
+	unit, subject := values.Get(flow.Unit), c.period
+	if s.Who.At != flow.Unit {
+		subject = unit.Text + subject
+	}
+	opts := append([]Option{Until(c.moot), About(subject), Naming(&result.Named), counted(unit.Is)}, again...)
 	if named := values.Get(s.Who.At).Holders; stage.Seat.Where == procedure.AtTarget {
 		if opts = append(opts, To(&named[0])); named[0].Role != "" {
 			stage.Seat.Role = named[0].Role
@@ -148,9 +152,6 @@ func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values
 			one := c
 			one.Case, one.beside = k, b
 			began := known.With(own[i]...)
-			if len(own[i]) > 0 {
-				one.subject = began.Fill("{"+flow.Unit+"}") + c.subject
-			}
 			b.join(k.lane)
 			w := one.walk(list, began)
 			b.part(k.lane)

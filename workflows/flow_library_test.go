@@ -77,13 +77,15 @@ func TestLibrary(t *testing.T) {
 			for i, way := range proof.Ways {
 				events := rehearse(t, d, way)
 				last := events[len(events)-1]
-				require.Equal(t, procedure.CaseClosed, last.Type, d.Told(way))
-				require.Equal(t, d.Line(way.End).End.State, payload[procedure.Closed](last).Outcome.State, d.Told(way))
+				if way.Overdue == "" {
+					require.Equal(t, procedure.CaseClosed, last.Type, d.Told(way))
+					require.Equal(t, d.Line(way.End).End.State, payload[procedure.Closed](last).Outcome.State, d.Told(way))
+				}
 				if !way.Raced {
 					require.Equal(t, planned(d, way), said(events), d.Told(way))
 				}
 				fmt.Fprintf(&text, "\n== %s\n", d.Told(way))
-				if i > 0 && i < len(proof.Ways)-1 { // the usual way and the least usual one are written out
+				if i > 0 && way.Overdue == "" { // the usual way is written out, and what happens when time runs out
 					continue
 				}
 				for _, line := range forecast.Diary(events) {

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -73,7 +74,7 @@ func (c flowCase) turn(a flow.Act, values flow.Values) {
 			c.Stop(c.running(a.Clock))
 		}
 	case flow.Pause:
-		c.Pause(a.Clock, a.Why, "承办单位")
+		c.Pause(a.Clock, a.Why, "")
 	case flow.Resume:
 		c.Resume(a.Clock)
 	case flow.Extend:
@@ -97,7 +98,7 @@ func (c flowCase) start(k flow.Clock, values flow.Values) {
 }
 
 func (c flowCase) notice(name string, n flow.Notice, values flow.Values) {
-	paper := procedure.Posted{What: name, Title: values.Fill(n.Title), Text: values.Fill(n.Text), Signed: c.matter.Host}
+	paper := procedure.Posted{What: name, Title: values.Fill(n.Title), Text: values.Fill(n.Text), Signed: cmp.Or(n.Signed, c.matter.Host)}
 	if n.For == nil {
 		c.Post(paper)
 		return
@@ -138,7 +139,7 @@ func (c flowCase) until(w procedure.Waiting) {
 
 // every counts its periods from the day on which it begins: whoever is late with one does not move the next.
 func (c flowCase) every(name string, e flow.Every, known flow.Values) flow.Result {
-	first, about := c.day(), c.subject
+	first := c.day()
 	w := flow.Walk{Known: known}
 	for n := 1; n <= e.Times && w.Out == "" && !c.over() && !c.moot(); n++ {
 		last := first.AddDays(n * e.Period.N)
@@ -148,8 +149,8 @@ func (c flowCase) every(name string, e flow.Every, known flow.Values) flow.Resul
 		case calendar.Year:
 			last = first.AddMonths(12 * n * e.Period.N)
 		}
-		c.subject = fmt.Sprintf("%s第 %d 期", about, n)
-		c.until(procedure.Waiting{What: name, For: c.subject + "届满", Court: procedure.Time, Outside: true, Until: ptr(last.End()), Basis: e.Basis})
+		c.period = fmt.Sprintf("第 %d 期", n)
+		c.until(procedure.Waiting{What: name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true, Until: ptr(last.End()), Basis: e.Basis})
 		w = c.walk(e.Do, w.Known.With(flow.Value{Name: flow.Round, Is: strconv.Itoa(n)}))
 	}
 	return flow.Result{Go: w.Out, Learnt: w.Known.Since(known)}

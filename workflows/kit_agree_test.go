@@ -17,7 +17,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/store/storetest"
 )
 
@@ -119,7 +118,7 @@ func (c *court) everything(p procedure.Procedure) (list []procedure.Command) {
 // questioned plays a script and asks its case about everything, a minute after it has begun and after each scene.
 func questioned(t *testing.T, s script) (c *court, said []asked) {
 	var a asker
-	def, _ := catalog.Find(s.filing.Kind)
+	def, _ := definitionOf(s.filing)
 	c = performBefore(t, s, func(c *court) {
 		c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&a}})
 		moments := []time.Time{at(s.start)}
@@ -179,7 +178,7 @@ func helped() script {
 func TestButtonsAndCasesAgree(t *testing.T) {
 	t.Parallel()
 	for _, s := range append(scripts(), helped()) {
-		def, known := catalog.Find(s.filing.Kind)
+		def, known := definitionOf(s.filing)
 		if !known {
 			continue // the kit's own stories have no page
 		}

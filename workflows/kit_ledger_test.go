@@ -147,6 +147,7 @@ func (l *ledger) answered(e procedure.Event, p procedure.Answered) {
 		l.fault(e, "%s was not open", p.Task)
 		return
 	case sentBack:
+	case e.Actor.Role == procedure.Resident && slices.ContainsFunc(t.options, func(o procedure.Option) bool { return o.Answer == p.Answer && o.Resident != "" }):
 	case e.Actor.System():
 		l.fault(e, "a machine decided")
 	case !t.holder.Competent(e.Actor):

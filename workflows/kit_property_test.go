@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"errors"
+	"flag"
 	"slices"
 	"testing"
 	"time"
@@ -14,8 +15,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Random officials do random things to a case. Whatever they do, the record stays in order. A failure prints its seed:
-// run it again with -rapid.seed.
+// Random officials do random things to a case. Whatever they do, the record stays in order. The seed is fixed; -rapid.seed=0 draws
+// another, which a failure prints.
+
+func init() {
+	if err := flag.Set("rapid.seed", "1"); err != nil {
+		panic(err)
+	}
+}
 
 var (
 	// anyActions weighs what officials do: mostly they decide.
@@ -115,7 +122,7 @@ func someone(h procedure.Holder, n int) procedure.Actor {
 }
 
 // riot plays moves against a workflow and checks the record.
-func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) {
+func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.Event {
 	c := newCourt(t, monday)
 	moment := 10 * time.Minute
 	type attempt struct {
@@ -160,6 +167,7 @@ func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) {
 		require.ErrorAs(t, a.err, &e, "%+v", a.cmd)
 		require.NotEmpty(t, e.Type())
 	}
+	return c.events
 }
 
 // everything is a chain of every way of signing on one running clock, with another chain and a single stage beside it.

@@ -17,7 +17,7 @@ const trialKind procedure.Kind = "kit"
 // carriers are the procedures of the catalogue and that of the tests.
 func carriers() map[procedure.Kind]Func {
 	all := maps.Clone(Catalog())
-	all[trialKind], all[familyKind] = dispatched, renewal
+	all[trialKind], all[familyKind], all[procedure.Interpreter] = dispatched, renewal, Flow
 	return all
 }
 

@@ -65,6 +65,11 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 	defer w.Stop()
 
 	s.filing.Clock = procedure.Clock{Since: time.Now(), At: at(s.start), Speed: 1}
+	defer func() {
+		if t.Failed() {
+			t.Log(court.diary())
+		}
+	}()
 	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{ID: "case:" + s.name, TaskQueue: s.name}, string(s.filing.Kind), s.filing)
 	require.NoError(t, err)
 	rest(ctx, t, c, r)

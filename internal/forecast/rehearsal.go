@@ -23,7 +23,9 @@ type rehearsal struct {
 	host  procedure.Holder
 	form  flow.Values
 	left  []flow.Step           // that have not been come to
-	asked map[string]*flow.Step // what is said in the latest round of each stage
+	asked map[string]*flow.Step // what is said in the open round of each stage
+	late  string                // the clock that is let run out
+	idle  time.Time             // until when nobody answers for that
 	read  int                   // events
 	err   error
 }
@@ -31,7 +33,7 @@ type rehearsal struct {
 // Rehearse plays a way that the checker has found, from a moment on, and gives the record that comes of it. Of the case it needs Workflow,
 // Calendar, Plan and the district of the filing. Everybody answers on the next working day, or when half of a shorter period is over.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
-	r := &rehearsal{play: newPlay(ctx, c, now), def: def, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
+	r := &rehearsal{play: newPlay(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
 	r.host = r.cast(def.Starts[0])
 	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.Role.Title(), Unit: r.host.Unit, Role: r.host.Role}
 	if def.Public {
@@ -91,8 +93,12 @@ func (r *rehearsal) dress(form flow.Values, stage string, now time.Time) *proced
 
 // next takes the first step that is left for a line; nil: the way does not come there.
 func (r *rehearsal) next(line string) *flow.Step {
-	i := slices.IndexFunc(r.left, func(s flow.Step) bool { return s.Line == line })
-	if i < 0 {
+	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
+	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
+		r.left = r.left[1:]
+	}
+	i := slices.IndexFunc(r.left, func(s flow.Step) bool { return s.Line == line || leaves(s) })
+	if i < 0 || leaves(r.left[i]) {
 		return nil
 	}
 	step := r.left[i]
@@ -106,7 +112,15 @@ func (r *rehearsal) follow(ctx workflow.Context) {
 		switch e := r.diary.events[r.read]; e.Type {
 		case procedure.StageEntered:
 			stage := payload[procedure.Entered](r.diary, e).Stage
-			r.asked[stage] = r.next(stage)
+			if step := r.next(stage); step != nil {
+				r.asked[stage] = step
+			}
+		case procedure.StageLeft:
+			delete(r.asked, payload[procedure.Left](r.diary, e).Stage)
+		case procedure.ClockStarted:
+			if k := payload[procedure.Clocked](r.diary, e); k.Clock == r.late {
+				r.late, r.idle = "", k.Deadline.Due.Add(10*time.Hour)
+			}
 		case procedure.ChildOpened:
 			child := payload[procedure.Child](r.diary, e)
 			if step := r.next(flow.LineOf(child.Key)); step != nil {
@@ -142,6 +156,9 @@ func (r *rehearsal) run(ctx workflow.Context) {
 }
 
 func (r *rehearsal) moment(t *task) time.Time {
+	if t.from.Before(r.idle) {
+		return r.idle
+	}
 	day, _ := r.Calendar.AddWorkdays(calendar.DateOf(t.from), 1)
 	at := day.Start().Add(10 * time.Hour)
 	if t.Due != nil && !at.Before(*t.Due) {

@@ -274,7 +274,7 @@ func (c *checker) who(w Who, in place) {
 	case where == procedure.AtDistrict:
 		there = true
 	case where == procedure.AtInitiator:
-		there = starters(level)
+		there = starters(level) && (!c.d.Public || level == procedure.Community && len(c.d.Discreet) == 0)
 	case where == procedure.AtCommunities:
 		there = level == procedure.Community && (c.d.Concerned != "" || starters(procedure.Community))
 	case where == procedure.AtStreets:

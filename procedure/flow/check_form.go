@@ -25,6 +25,10 @@ func (c *checker) form() {
 	if d.Public && (concerned == nil || concerned.Type != procedure.FieldUnit) {
 		c.flaw("form.concerned", "居民提交的事项须让居民选一个社区，作为涉及的社区")
 	}
+	c.tests(d.Discreet)
+	if slices.ContainsFunc(d.Discreet, func(t Test) bool { return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != "" }) {
+		c.flaw("when.value", "不让社区看到的条件，只能用居民提交时填的栏目")
+	}
 	for i, f := range d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		if slices.ContainsFunc(d.Form[:i], func(o Field) bool { return o.Title == f.Title }) {

@@ -119,6 +119,7 @@ func (c *checker) plain(l Line, in place) {
 	case l.Show != nil:
 		c.said(l.Show.Title, "公告的标题", 60)
 		c.said(l.Show.Text, "公告的正文", 2000)
+		c.short(l.Show.Signed, "落款", 40)
 		if l.Show.For != nil {
 			c.period(*l.Show.For)
 			c.basis(l.Show.Basis)
@@ -164,8 +165,8 @@ func (c *checker) entry(e Entry) {
 		c.flaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
 	}
 	missing := slices.ContainsFunc(e.Fields, func(name string) bool { return c.d.Field(name) == nil })
-	if missing || len(e.Fields) == 0 || c.d.Field(e.Fields[0]).Type != procedure.FieldText || !c.always(e.Fields[0]) {
-		c.flaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是发起时必填的单行文字")
+	if missing || len(e.Fields) == 0 || c.d.Field(e.Fields[0]).Type != procedure.FieldText {
+		c.flaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字")
 	}
 }
 
@@ -310,8 +311,9 @@ func (c *checker) silence(list []Line, i int, in place) {
 	if s.Silence != Onward {
 		c.leads(s.Silence, in)
 	}
-	if s.Undated != "" || s.Sign == procedure.All || s.Sign == procedure.InTurn {
-		c.flaw("silence", "没有期限的环节和会签，不能到期自动往下走")
+	// A period that others use up could be over before anybody is asked.
+	if s.Undated != "" || s.On != "" || s.goesAside() || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+		c.flaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
 	}
 	where := func(then string) string {
 		if (then == "" || then == Onward) && i+1 < len(list) {

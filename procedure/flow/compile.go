@@ -97,19 +97,32 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	}
 	var to *Line
 	switch {
+	case a.Then == Back:
+		o.After = "回到申请的环节，接着办理"
 	case i < 0:
 		to = first(around, func(l Line) bool { return l.Name == a.Then })
 	case i < len(list):
 		to = &list[i]
 	}
+	if to == nil || len(to.When) > 0 {
+		return o, false
+	}
+	if to.End != nil && to.End.State != procedure.Completed {
+		o.Effect, o.Opinion, o.After = procedure.Stop, true, "办件结束，"+to.End.State.Ending()
+		return o, false
+	}
+	next = to.Ask != nil && i >= 0
+	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Phase != "") {
+		i++
+		to = &list[i] // people ask who comes next, not what is written down on the way
+	}
 	switch {
-	case to == nil || len(to.When) > 0:
 	case to.Ask != nil:
-		o.Then, next = []string{to.Name}, i >= 0
-	case to.End != nil && to.End.State == procedure.Completed:
-		o.Last = true
+		o.Then = []string{to.Name}
 	case to.End != nil:
-		o.Effect, o.Opinion = procedure.Stop, true
+		o.Last = true
+	case to.Show != nil && to.Show.For != nil:
+		o.After = "公示 " + to.Show.For.Length().String()
 	}
 	return o, next
 }

@@ -86,7 +86,7 @@ func (d *Definition) statements() []statement {
 	all.add("1", "名称", d.Name)
 	all.add("2", "说明", d.Summary, d.Duration, strings.Join(d.Prepare, "、"))
 	all.add("3", "编号前缀", d.Prefix)
-	all.add("4", "谁可以发起", joined(d.Starts, procedure.Role.Title), when(d.Public, "居民"))
+	all.add("4", "谁可以发起", joined(d.Starts, procedure.Role.Title), when(d.Public, "居民"), when(len(d.Discreet) > 0, d.all(d.Discreet)+"的不让社区看到"))
 	all.add("5", "办件的标题", d.text(d.Title))
 	all.add("6", "涉及的社区", when(d.Concerned != "", d.fieldWord(d.Concerned)))
 	all.add("7", "超期报给谁", d.who(d.Above))
@@ -116,7 +116,7 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 	more := func(key, part string, says ...string) { all.add(l.Name+"/"+key, what+"的"+part, says...) }
 	switch {
 	case l.Show != nil:
-		more("!text", "正文", d.text(l.Show.Text), basisWords(l.Show.Basis))
+		more("!text", "正文", d.text(l.Show.Text), l.Show.Signed, basisWords(l.Show.Basis))
 	case l.Wait != nil:
 		more("basis", "依据", basisWords(l.Wait.Basis))
 	case l.Every != nil:
@@ -144,7 +144,7 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 	}
 }
 
-// Weakened finds what the law has fixed in a template, and a copy of it has changed or left out.
+// Weakened finds what the law has fixed in a template, and a copy of it has changed, left out or goes around.
 func Weakened(template, d *Definition) []Flaw {
 	c := &checker{d: d}
 	for _, l := range template.Lines() {
@@ -153,8 +153,11 @@ func Weakened(template, d *Definition) []Flaw {
 			continue
 		}
 		c.at = Flaw{Line: when(mine != nil, l.Name), Message: template.called(l.Name)}
-		if mine == nil || !slices.Equal(d.fixed(*mine), fixed) {
+		switch {
+		case mine == nil || !slices.Equal(d.fixed(*mine), fixed):
 			c.flaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", template.onlyIf(l.When)+template.verb(*l))
+		case d.completesWithout(l.Name) && !template.completesWithout(l.Name):
+			c.flaw("fixed", "这是法律规定的，不能绕过它办成")
 		}
 	}
 	return c.flaws
@@ -174,4 +177,11 @@ func (d *Definition) fixed(l Line) (all []string) {
 		all = append(all, joined(l.When, plain), l.Go, string(cmp.Or(l.End, &End{}).State))
 	}
 	return all
+}
+
+// completesWithout tells whether some way completes a case and does not come to a line.
+func (d *Definition) completesWithout(line string) bool {
+	e := newExplorer(&checker{d: d})
+	e.barred = line
+	return slices.ContainsFunc(e.all(), func(t trail) bool { return t.end != "" && d.Line(t.end).End.State == procedure.Completed })
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,13 +18,14 @@ const mostStates = 40_000
 
 // Way is one through a definition, from the filing to an end.
 type Way struct {
-	Form  Values // as filed
-	Steps []Step
-	End   string // the line
-	Raced bool   // it leaves lanes that run side by side: another of them may be quicker
+	Form    Values // as filed
+	Steps   []Step
+	End     string // the line
+	Overdue string // a clock that everybody lets run out on it
+	Raced   bool   // time decides whether it comes out so: a clock runs out, or it leaves lanes of which another may be quicker
 }
 
-// Step is what people do at a stage, or how a linked case ends.
+// Step is what people do at a stage, or how a linked case ends. One without an answer says that the lanes of its line are left here.
 type Step struct {
 	Line string
 	Result
@@ -57,10 +59,18 @@ type trail struct {
 	marks []string // the lines and answers that it passes
 	takes bool     // time
 	raced bool
+
+	unusual int
 }
 
 func (t trail) then(next trail) trail {
-	return trail{next.state, slices.Concat(t.steps, next.steps), slices.Concat(t.marks, next.marks), t.takes || next.takes, t.raced || next.raced}
+	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks),
+		takes: t.takes || next.takes, raced: t.raced || next.raced}
+}
+
+// way is a trail through the whole order.
+func (t trail) way() Way {
+	return Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced}
 }
 
 type explorer struct {
@@ -69,12 +79,13 @@ type explorer struct {
 	conditions []Test
 	tested     []string // names whose value matters
 	needed     []string // names of which it matters whether they have one
+	barred     string   // a line at which every way stops
 	states     int
 	reached    map[string]bool             // marks
 	dials      map[[2]string]map[dial]bool // how a clock has stood at a stage
 }
 
-func (c *checker) explore() Proof {
+func newExplorer(c *checker) *explorer {
 	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, dials: map[[2]string]map[dial]bool{}}
 	for _, l := range c.d.Lines() {
 		e.needed, e.conditions = append(e.needed, l.needs()...), append(e.conditions, c.d.tests(*l)...)
@@ -87,22 +98,42 @@ func (c *checker) explore() Proof {
 			e.tested = append(e.tested, t.Share.Of)
 		}
 	}
-	var ways []Way
-	var all []trail
+	return e
+}
+
+// all are the ways through the order, for every form; the first step of each is its filing.
+func (e *explorer) all() (all []trail) {
 	for _, form := range e.forms(nil, "") {
-		for _, t := range e.through(c.d.Order, state{form: form}, true) {
+		for _, t := range e.through(e.d.Order, state{form: form}, true) {
 			t.steps = append([]Step{{Form: form}}, t.steps...)
 			all = append(all, t)
 		}
 	}
-	for _, t := range covering(all) {
-		ways = append(ways, Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced})
+	return all
+}
+
+func (c *checker) explore() Proof {
+	e := newExplorer(c)
+	var ways []Way
+	few := e.covering(e.all())
+	for _, t := range few {
+		ways = append(ways, t.way())
+	}
+	for _, k := range c.d.Clocks {
+		if t := first(few, func(t trail) bool { return t.clocks[k.Name] != 0 }); t != nil && (k.Late != nil || k.Lapses != "") {
+			late := t.way()
+			late.Overdue, late.Raced = k.Name, true
+			ways = slices.Insert(ways, 1, late)
+		}
 	}
 	if e.states > mostStates {
 		return Proof{Flaws: []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}}, States: e.states}
 	}
-	e.unreached(c.d.Order)
+	met := c.flaws // on the way: mostly they follow from those below
+	c.flaws = nil
 	e.lostClocks()
+	c.flaws = append(c.flaws, met...)
+	e.unreached(c.d.Order)
 	if len(c.flaws) > 0 {
 		ways = nil
 	}
@@ -174,10 +205,10 @@ func (e *explorer) through(list []Line, begin state, top bool) []trail {
 	if e.states > mostStates {
 		return nil
 	}
-	e.deadEnds(list, nodes)
 	for _, n := range nodes {
 		e.spin(list, n)
 	}
+	e.deadEnds(list, nodes)
 	return trails(nodes)
 }
 
@@ -266,16 +297,22 @@ func trails(nodes []*node) (all []trail) {
 	return all
 }
 
-// covering picks short trails that together pass all that any does. The first is the usual one: it has the fewest answers that are not
-// the first of their stage.
-func covering(all []trail) (few []trail) {
+// covering picks short trails that together pass all that any does. The first is the usual one: it completes the case, with the
+// fewest answers that are not the first of their stage.
+func (e *explorer) covering(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
+		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {
+			n = mostLines
+		}
 		for _, mark := range t.marks {
 			n += strings.Count(mark, "!")
 		}
 		return n
 	}
-	slices.SortStableFunc(all, func(a, b trail) int { return (unusual(a)-unusual(b))*1000 + len(a.steps) - len(b.steps) })
+	for i := range all {
+		all[i].unusual = unusual(all[i])
+	}
+	slices.SortStableFunc(all, func(a, b trail) int { return cmp.Or(a.unusual-b.unusual, len(a.steps)-len(b.steps)) })
 	passed := map[string]bool{}
 	for _, t := range all {
 		if slices.ContainsFunc(t.marks, func(mark string) bool { return !passed[mark] }) {

@@ -19,6 +19,9 @@ func mark(l Line, n int, what string) string {
 // line lists all that can come of the line at which a list stands.
 func (e *explorer) line(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
+	if l.Name == e.barred {
+		return nil
+	}
 	after := func(t trail, r Result) {
 		var acts []Act
 		t.Walk, acts = s.Next(list, r)
@@ -147,7 +150,7 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 		for _, list := range lists {
 			for _, inner := range e.through(list, t.state, false) {
 				if inner.raced = true; left(inner) {
-					all = append(all, t.then(inner))
+					all = append(all, t.then(inner).then(trail{state: inner.state, steps: []Step{{Line: l.Name}}}))
 				}
 			}
 		}

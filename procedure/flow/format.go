@@ -23,7 +23,10 @@ type Definition struct {
 	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
 	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it"`
 	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
-	Title    string           `json:"title" doc:"of a case: a text"`
+	// Discreet says when the case of a resident is filed with the district instead of his community, which may be what he complains of:
+	// nobody there sees it unless it is given to him.
+	Discreet []Test `json:"discreet,omitempty"`
+	Title    string `json:"title" doc:"of a case: a text"`
 	// Concerned is the field that names the communities concerned; empty: the unit that files.
 	Concerned string         `json:"concerned,omitempty"`
 	Above     Who            `json:"above" doc:"is told when a stage is late"`
@@ -192,10 +195,11 @@ type Every struct {
 
 // Notice is a 公告, or with a period a 公示.
 type Notice struct {
-	Title string          `json:"title"`
-	Text  string          `json:"text"`
-	For   *Period         `json:"for,omitempty"`
-	Basis procedure.Basis `json:"basis,omitzero"`
+	Title  string          `json:"title"`
+	Text   string          `json:"text" text:"lines"`
+	For    *Period         `json:"for,omitempty"`
+	Basis  procedure.Basis `json:"basis,omitzero"`
+	Signed string          `json:"signed,omitempty" doc:"who publishes it; absent: the unit that has filed the case"`
 }
 
 // Copy is a 抄送.

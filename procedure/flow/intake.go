@@ -135,7 +135,7 @@ func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err 
 	case procedure.FieldNumber, procedure.FieldMoney:
 		r.number(f, v.Is)
 	case procedure.FieldChoice:
-		if c := first(f.Choices, func(c Choice) bool { return c.Title == v.Is }); c != nil {
+		if c := f.choice(v.Is); c != nil {
 			v.Group = c.Group
 		} else {
 			r.block("form.choice", f, "「%s」没有这个选项", f.Title)
@@ -237,12 +237,24 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 		}
 		codes = append(codes, h.Unit)
 	}
+	if own := r.own(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
+		r.block("form.unit", f, "社区只能为自己发起")
+	}
 	names, err := r.UnitNames(ctx, codes...)
 	for i, name := range names {
 		v.Holders[i].UnitName = name
 	}
 	v.Text = strings.Join(names, "、")
 	return err
+}
+
+// own is the community of whoever files, where the form asks for the one that is concerned; empty: he may choose.
+func (r *reading) own() string {
+	f := r.Definition.Field(r.Definition.Concerned)
+	if f == nil || f.Type != procedure.FieldUnit || r.who.Case != "" || r.who.Actor.Role.Level() != procedure.Community {
+		return ""
+	}
+	return r.who.Actor.Unit
 }
 
 // Check implements procedure.Intake.
@@ -258,6 +270,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 // propose offers fields from the rows of registers that the form names: nobody is asked twice.
 func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
+	if own := r.own(); own != "" {
+		proposed[r.Definition.Concerned] = own
+	}
 	for _, e := range r.Definition.entries() {
 		name := r.values.Get(e.Fields[0]).Is
 		if name == "" {
@@ -280,6 +295,26 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 		}
 	}
 	return proposed, nil
+}
+
+// FiledIn is the unit in which the form of a resident is filed. What is wrong with the form is for Check to say.
+func (p *Published) FiledIn(raw []byte) string {
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(raw, &form)
+	var values Values
+	for _, f := range p.Definition.Form {
+		v, _ := f.value(form[f.Name])
+		v.Group = cmp.Or(f.choice(v.Is), &Choice{}).Group
+		values = append(values, v)
+	}
+	if discreet := p.Definition.Discreet; len(discreet) > 0 && values.Hold(discreet) {
+		return p.Procedure.District
+	}
+	return values.Get(p.Definition.Concerned).Is
+}
+
+func (f Field) choice(title string) *Choice {
+	return first(f.Choices, func(c Choice) bool { return c.Title == title })
 }
 
 // mostTitle is how long the title of a case is at most, in characters.

@@ -107,11 +107,12 @@ func (d *Definition) layout() map[string]any {
 		if len(f.When) > 0 {
 			when[f.Name] = d.asked(f)
 		}
-		if f.At == "" && !f.Optional && f.Type != procedure.FieldYes && len(f.When)+len(f.Only) == 0 {
+		if f.At == "" && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes && len(f.When) == 0 {
 			brief = append(brief, f.Name)
 		}
 	}
-	return map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief, "submit": "提交"}
+	return map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
+		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
 }
 
 func (d *Definition) widget(f Field) string {

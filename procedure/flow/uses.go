@@ -77,6 +77,8 @@ func (l Line) needs() (names []string) {
 		names = append(names, variables(l.Copy.Why)...)
 	case l.Wait != nil:
 		names = []string{l.Wait.Until}
+	case l.Enter != nil:
+		names = slices.Clone(l.Enter.Fields[:min(1, len(l.Enter.Fields))])
 	case l.End != nil:
 		names = variables(l.End.Text)
 	default:

@@ -216,6 +216,11 @@ func (d *Definition) test(t Test) string {
 		return either("达到 ", "不到 ") + rules.Yuan(*t.AtLeast) + " 元"
 	case t.AtLeast != nil:
 		return either("达到 ", "不到 ") + strconv.FormatInt(*t.AtLeast, 10)
+	case t.Share != nil && t.Share.Num == t.Share.Den:
+		if t.Share.Strict {
+			return either("超过", "没有超过") + d.fieldWord(t.Share.Of)
+		}
+		return either("达到", "不到") + d.fieldWord(t.Share.Of)
 	case t.Share != nil && t.Share.Strict:
 		return either("超过", "没有超过") + fmt.Sprintf("%s的 %d/%d", d.fieldWord(t.Share.Of), t.Share.Num, t.Share.Den)
 	case t.Share != nil:
@@ -273,6 +278,9 @@ func (d *Definition) answers(s *Stage) []string {
 
 // Told tells a way by what is unusual on it, and by its end.
 func (d *Definition) Told(w Way) string {
+	if k := d.Clock(w.Overdue); k != nil {
+		return "拖到「" + k.Title + "」过了还没有办"
+	}
 	var parts []string
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
@@ -287,6 +295,7 @@ func (d *Definition) Told(w Way) string {
 	for _, step := range w.Steps {
 		chosen(step.Form, step.Line)
 		switch s := d.Stage(step.Line); {
+		case step.Answer == procedure.NoAnswer:
 		case s == nil:
 			parts = append(parts, "另一个事项"+procedure.CaseState(step.Answer).Ending())
 		case step.Answer == procedure.Return:

@@ -8,6 +8,7 @@ prepare: [什么事、在哪里, 居民的电话（可以不留）]
 prefix: BS
 starts: [hotline, grid.worker, community.director]
 public: true
+discreet: [{of: topic, is: [投诉]}]
 title: "{topic}：{place}"
 concerned: community
 above: {role: hotline, at: district}
@@ -31,7 +32,7 @@ form:
   - {name: what, title: 怎么回事, type: long, most: 500, help: 办理的人会看到这段话，请不要写自己的姓名和电话}
   - {name: community, title: 在哪个社区, type: unit, level: community}
   - {name: place, title: 具体位置, type: text, most: 60, help: 如：3 号楼 1 单元门口}
-  - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。只有区城运中心看得到，用于回访}
+  - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；不勾下一项，办理的人看不到}
   - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
 clocks:
   - name: total
@@ -109,13 +110,13 @@ order:
     ask:
       title: 签收
       segment: 办理
-      does: 签收，或者写明依据退单
+      does: 签收
       who: {at: handler}
       within: [{n: 1, unit: workday}]
       basis: {text: 参照唐山市 12345 条例：1 个工作日内签收或退单, tag: D}
       answers:
         - {answer: sign, label: 签收, said: 已签收}
-        - {answer: decline, label: 退单，写明依据和建议的单位, said: 退单, opinion: true, then: ruling}
+        - {answer: decline, label: 退单，写明依据和建议的单位, said: 退单, opinion: true, danger: true, then: ruling}
   - name: handle
     ask:
       title: 承办单位办理
@@ -140,31 +141,31 @@ order:
       answers:
         - {answer: satisfied, label: 已解决，居民满意, said: 满意, resident: 解决了，满意}
         - {answer: explained, label: 要求超出规定，已解释, said: 已解释, opinion: true, told: true}
-        - {answer: unreached, label: 联系不上居民，已核实办理情况, said: 未联系上居民, opinion: true}
+        - {answer: unreached, label: 联系不上居民，已核实办理情况, said: 没有联系上，已核实, opinion: true}
         - {answer: unsolved, label: 没有解决，重办, said: 重办, opinion: true, resident: 还没有解决, clocks: [{do: start, clock: total}], then: dispatch}
   - {name: done, end: {state: completed, text: "已答复居民，回访：{callback}"}}
   - name: ruling
     ask:
       title: 裁定
       segment: 办理
-      does: 裁定由谁办理，裁定后不能再退单
+      does: 裁定由谁办理
       who: *hotline
       above: *office
       within: [{n: 1, unit: workday}]
       basis: {text: 本区设定；裁定后不得再退单，参照潍坊市 12345 条例第二十二条, tag: D}
       answers:
-        - {answer: uphold, label: 维持，由原单位办理, said: 维持, opinion: true, then: handle}
+        - {answer: uphold, label: 维持，由原单位办理, said: 仍由原单位办理, opinion: true, then: handle}
         - {<<: *department, label: 改派给部门…, said: 已改派, then: handle}
         - {<<: *street, label: 改派给街道…, said: 已改派, then: handle}
   - name: extension
     ask:
       title: 延期审批
       segment: 办理
-      does: 审批延期；一件只能申请一次
+      does: 审批延期申请
       who: *hotline
       above: *office
       within: [{n: 1, unit: workday}]
-      basis: {text: 本区设定：延期一次，5 个工作日；参照保定市接诉即办条例, tag: D}
+      basis: {text: 本区设定：一件只能申请一次延期，延长 5 个工作日；参照保定市接诉即办条例, tag: D}
       answers:
         - answer: agree
           label: 同意延期，告知居民
@@ -184,7 +185,7 @@ order:
       within: [{n: 1, unit: workday}]
       basis: &lasts {text: 本区设定：挂账的每 30 日报告一次进展；参照保定市接诉即办条例第十九条, tag: D}
       answers:
-        - {answer: agree, label: 同意挂账，告知居民, said: 同意挂账, opinion: true, told: true, clocks: [{do: pause, clock: total, why: 长期问题挂账}]}
+        - {answer: agree, label: 同意挂账，告知居民, said: 同意挂账, opinion: true, told: true, clocks: [{do: pause, clock: total, why: 解决挂账的长期问题}]}
         - {answer: object, label: 不同意，按原期限办理, said: 不同意挂账, opinion: true, danger: true, then: back}
   - {name: of_handler, when: [{of: dispatch, is: [assign, assign_street]}], go: review}
   - name: street_review

@@ -137,7 +137,7 @@ func newVoting(t *testing.T) (voting, *votes) {
 	require.NoError(t, err)
 	api, err := server.New(server.Options{
 		Reader: oneCase{reads{s.Reader(), k}}, Commands: p, Drafts: s, Files: s, People: p, Deeds: s, Idempotency: s, Logins: s, Sessions: s.Sessions(), Engine: noEngine{},
-		Blobs: blobs{bucket}, Polling: v.polling("https://vote.example", nil), Counting: s, Electorates: s, Retention: s, Terms: s, Registers: s, Indicators: s, Contracts: s, Bidding: safe, Notifying: letters,
+		Blobs: blobs{bucket}, Polling: v.polling("https://vote.example", nil), Counting: s, Electorates: s, Retention: s, Terms: s, Definitions: s, Residents: s, FormReads: applying{}, Rehearser: forecaster{}, Registers: s, Indicators: s, Contracts: s, Bidding: safe, Notifying: letters,
 		Operations: server.Operations{Incidents: s, Views: s, Sweeper: noEngine{}, Proposals: s, Machine: repairer{}, Batches: s, Starter: noEngine{}, Vitals: vitals{}}, Catalog: catalog.All, Now: time.Now, Clock: k.Mapping, Console: web.Handler(), Logger: log,
 	})
 	require.NoError(t, err)

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -32,6 +33,15 @@ func (s *Server) procedureOf(ctx context.Context, kind procedure.Kind, version i
 		return procedure.Procedure{}, err
 	}
 	return published.Procedure, nil
+}
+
+// procedureAt is the same for a row of a list, which reads nothing: the versions before the one in the catalogue are at hand.
+func (s *Server) procedureAt(t record.Task) procedure.Procedure {
+	p, _ := s.catalogued(t.Kind)
+	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
+		p, _ = s.procedureOf(context.Background(), t.Kind, version)
+	}
+	return p
 }
 
 // intakeOf is the judge of a procedure's applications.

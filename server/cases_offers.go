@@ -146,7 +146,7 @@ func (m matter) answer(t record.Task, option procedure.Option) offer {
 	m = m.judged()
 	o := offer{ActionOffer: ActionOffer{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
-		Needs: Needs{Opinion: option.Opinion, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
+		Needs: Needs{Opinion: option.Opinion, Told: option.Told && m.kase.InitiatorRole == procedure.Resident, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
 			Form: m.corrects(t) && option.Effect == procedure.Forward}, Next: m.next(option, t),
 	}}
 	o = m.ask(o, m.as(t))
@@ -171,6 +171,8 @@ func (m matter) next(option procedure.Option, t record.Task) string {
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里。"
 	case t.Added != "" || t.Owner != nil:
 		return "下一步：交回原办理人决定。"
+	case option.After != "":
+		return "下一步：" + option.After + "。"
 	case option.Effect == procedure.Stop:
 		return "下一步：本环节到此为止，不再转入后续环节。"
 	}
@@ -188,7 +190,11 @@ func (m matter) next(option procedure.Option, t record.Task) string {
 		if !ok {
 			continue
 		}
-		who = append(who, stage.Title+"（"+m.post(stage.Seat).Title()+"）")
+		if stage.Seat.Where == procedure.AtTarget && m.kind.Definition != "" { // its post may be one that an answer names
+			who = append(who, stage.Title)
+		} else {
+			who = append(who, stage.Title+"（"+m.post(stage.Seat).Title()+"）")
+		}
 		if within == "" && stage.Within != nil {
 			within = m.within(*stage.Within)
 		}

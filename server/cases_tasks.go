@@ -97,7 +97,7 @@ func (m matter) asked(t record.Task) *Asked {
 
 // alone is the matter of a task of which only the task is known. Its case is open as long as the task is.
 func (s *Server) alone(who *Principal, t record.Task) matter {
-	kind, _ := s.catalogued(t.Kind)
+	kind := s.procedureAt(t)
 	return matter{who: who, now: s.now(), kind: kind, kase: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, tasks: []record.Task{t}}
 }
 

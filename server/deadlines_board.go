@@ -169,8 +169,7 @@ func (s *Server) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Reply
 	}
 	list := record.Page[DueTask]{Next: page.Next, Items: make([]DueTask, 0, len(page.Items))}
 	for _, t := range page.Items {
-		kind, _ := s.catalogued(t.Kind)
-		stage, _ := kind.Stage(t.Stage)
+		stage, _ := s.procedureAt(t).Stage(t.Stage)
 		list.Items = append(list.Items, DueTask{
 			ID: t.ID, Case: t.Case, CaseTitle: t.CaseTitle, KindName: t.KindName, Title: t.Title, Subject: t.Subject, Holder: t.Holder,
 			Basis: stage.Basis, Due: t.Due, Day: t.Day, Paused: t.Paused, Card: t.Card, Unmanned: t.Unmanned,

@@ -67,8 +67,7 @@ func sayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 
 // taskLeft is what is left of a task's deadline.
 func (s *Server) taskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
-	kind, _ := s.catalogued(t.Kind)
-	stage, _ := kind.Stage(t.Stage)
+	stage, _ := s.procedureAt(t).Stage(t.Stage)
 	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
 }
 

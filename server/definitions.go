@@ -81,14 +81,14 @@ type VersionView struct {
 // NewDefinition says from what one is made: a template, or the text of a file.
 type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
-	File     string `json:"file,omitempty" maxLength:"100000"`
+	File     string `json:"file,omitempty" maxLength:"100000" text:"lines"`
 }
 
 // DefinitionDraft is what an administrator has written: a definition, or the text of a file.
 type DefinitionDraft struct {
 	Revision   int64            `json:"revision"`
 	Definition *flow.Definition `json:"definition,omitempty"`
-	File       string           `json:"file,omitempty" maxLength:"100000"`
+	File       string           `json:"file,omitempty" maxLength:"100000" text:"lines"`
 }
 
 type draftDefinitionInput struct {

@@ -36,7 +36,7 @@ type proofInput struct {
 // DefinitionProof is what has been found of a definition.
 type DefinitionProof struct {
 	Flaws   []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
-	Words   []flow.Wording         `json:"words" doc:"its order"`
+	Words   []flow.Wording        `json:"words" doc:"its order"`
 	Changes []flow.Difference     `json:"changes" doc:"against the version in force, or else its template"`
 	Ways    []string              `json:"ways" doc:"few that together pass every answer; none while it has flaws of its own"`
 	Way     int                   `json:"way"`
@@ -57,7 +57,7 @@ type revisionInput struct {
 type DefinitionReview struct {
 	Revision int64  `json:"revision"`
 	Agree    bool   `json:"agree"`
-	Reason   string `json:"reason,omitempty" maxLength:"500" doc:"needed when he does not"`
+	Reason   string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed when he does not"`
 }
 
 type reviewInput struct {

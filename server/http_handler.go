@@ -77,6 +77,9 @@ func withLimit(next http.Handler) http.Handler {
 		if strings.HasPrefix(r.URL.Path, rest.Prefix+"/public/") && strings.HasSuffix(r.URL.Path, "/export") {
 			within = exportWithin
 		}
+		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") { // the work begins when the files have arrived
+			within += rest.FileWithin
+		}
 		ctx, cancel := context.WithTimeout(r.Context(), within)
 		defer cancel()
 		if r.Method == http.MethodGet && r.Header.Get(unattended) != "" {

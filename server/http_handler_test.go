@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -190,4 +191,16 @@ func TestPeople(t *testing.T) {
 	hits := read[[]procedure.ListHit](t, member.do(http.MethodGet, "/lists/XW/search?q=%E5%95%86%E6%88%B7%E6%89%AB%E7%A0%81%E7%8E%8795%25", nil))
 	require.Len(t, hits, 1)
 	require.Equal(t, []string{"扫码率"}, hits[0].Words)
+}
+
+// On a slow line the pictures of a resident take longer than the work may.
+func TestTheTimeOfAnUploadIsNotThatOfTheWork(t *testing.T) {
+	t.Parallel()
+	for kind, longer := range map[string]bool{"multipart/form-data; boundary=x": true, "application/json": false} {
+		r := httptest.NewRequest(http.MethodPost, "/api/v1/public/cases", nil)
+		r.Header.Set("Content-Type", kind)
+		var end time.Time
+		withLimit(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { end, _ = r.Context().Deadline() })).ServeHTTP(httptest.NewRecorder(), r)
+		require.Equal(t, longer, time.Until(end) > requestWithin, kind)
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -52,7 +51,7 @@ type publicCaseInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		Kind     string          `form:"kind" required:"true" maxLength:"64"`
 		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"JSON"`
-		Notice   int             `form:"notice" doc:"the version that was shown"`
+		Notice   int             `form:"notice" required:"false" doc:"the version that was shown"`
 		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
 	}]
 }
@@ -96,8 +95,8 @@ const mostReports = 60
 
 // asResident lets a request go on as one of a resident. Its key is his secret, and officials see the ids of commands: so the id is
 // made of it.
-func asResident(ctx context.Context, community, digest string) context.Context {
-	by := procedure.ResidentOf(community)
+func asResident(ctx context.Context, unit, digest string) context.Context {
+	by := procedure.ResidentOf(unit)
 	who := &Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
 	return withWho(rest.WithCall(ctx, rest.Call{User: by.User, Key: "r-" + rest.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
 }
@@ -125,10 +124,8 @@ func (s *Server) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	var fields map[string]any
-	_ = json.Unmarshal(form, &fields) // the intake says what is wrong with it
-	community, _ := fields[version.Definition.Concerned].(string)
-	ctx = asResident(ctx, community, rest.Digest(sent.Kind, form, len(pictures)))
+	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
+	ctx = asResident(ctx, version.FiledIn(form), rest.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.storedCommand(ctx)
 	if err != nil {
 		return nil, err

@@ -25,7 +25,7 @@ type ResidentAnswer struct {
 	ResidentCode
 	Task    string           `json:"task" maxLength:"80"`
 	Answer  procedure.Answer `json:"answer" maxLength:"40"`
-	Opinion string           `json:"opinion,omitempty" maxLength:"500"`
+	Opinion string           `json:"opinion,omitempty" maxLength:"500" text:"lines"`
 }
 
 // Followed is a case as the resident who has filed it sees it: units, never persons, and only the opinions that are meant for him.

@@ -113,6 +113,8 @@ func (w *world) samples() map[string]sample {
 	maps.Copy(all, notifySamples())
 	maps.Copy(all, reportSamples())
 	maps.Copy(all, registerSamples())
+	maps.Copy(all, definitionSamples())
+	maps.Copy(all, residentSamples())
 	maps.Copy(all, contractSamples())
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())

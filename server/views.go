@@ -216,6 +216,7 @@ type Needs struct {
 	Form       bool        `json:"form,omitempty"`     // the application itself can be corrected with the answer
 	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
 	Least      int         `json:"least,omitempty"`    // days of a display: fewer do not mend what it is for
+	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
 	// To limits the target of an answer (派单): the post, and the levels of the units that have it.
 	To *procedure.Addressee `json:"to,omitempty"`
 }

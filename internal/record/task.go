@@ -25,6 +25,7 @@ type Task struct {
 	Applicant   string               `json:"applicant,omitempty"` // the unit that filed the case; in lists only
 	Kind        procedure.Kind       `json:"kind"`
 	KindName    string               `json:"kind_name"`
+	Version     int                  `json:"version,omitempty"` // of its procedure; absent: the first
 	Stage       string               `json:"stage"`
 	Title       string               `json:"title"`
 	Does        string               `json:"does"`

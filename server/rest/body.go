@@ -34,7 +34,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type", "只接受 JSON 格式（application/json）。")
 	}
 	if media == "multipart/form-data" {
-		defer readWithin(g, now.Add(fileWithin))()
+		defer readWithin(g, now.Add(FileWithin))()
 		return nil, limitUpload(g)
 	}
 	defer readWithin(g, now.Add(textWithin))()
@@ -62,7 +62,7 @@ func Strict(raw []byte) ([]byte, error) {
 // The time in which a body must have arrived.
 const (
 	textWithin = 20 * time.Second
-	fileWithin = 2 * time.Minute // 20 MiB over a slow line
+	FileWithin = 2 * time.Minute // 20 MiB over a slow line
 )
 
 // readWithin bounds the reading of a body, against callers who send it drop by drop. The function it returns lifts the bound:

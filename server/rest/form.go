@@ -29,7 +29,7 @@ const mostDrained = 10 * MaxFile
 
 // ReadForm reads the form of a page, with files of so many bytes together. now is the time of the machine, for the deadlines of connections.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
-	defer readWithin(g, now.Add(fileWithin))()
+	defer readWithin(g, now.Add(FileWithin))()
 	const overhead = 64 << 10
 	body := g.Request.Body
 	g.Request.Body = http.MaxBytesReader(nil, body, files+overhead)

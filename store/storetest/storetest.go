@@ -104,6 +104,8 @@ func (b Bundle) Postgres() bool { return !strings.HasPrefix(b.URL, "sqlite:") }
 // Run runs the suite of the store, without that of votes; url gives each test an empty database of its own.
 func Run(t *testing.T, url func(testing.TB) string) {
 	Suite(t, url, map[string]func(*testing.T, Bundle){
+		"Definitions":             testDefinitions,
+		"ResidentCodes":           testResidentCodes,
 		"Append/Retry":            testAppendRetry,
 		"Append/Refusals":         testAppendRefusals,
 		"Append/Concurrent":       testAppendConcurrent,

@@ -5990,6 +5990,7 @@ export interface components {
             above: components["schemas"]["FlowWho"];
             clocks?: components["schemas"]["FlowClock"][];
             concerned?: string;
+            discreet?: components["schemas"]["FlowTest"][];
             /** @description how long it takes, in words */
             duration?: string;
             form: components["schemas"]["FlowField"][];
@@ -6106,6 +6107,8 @@ export interface components {
         FlowNotice: {
             basis?: components["schemas"]["ProcedureBasis"];
             for?: components["schemas"]["FlowPeriod"];
+            /** @description who publishes it; absent: the unit that has filed the case */
+            signed?: string;
             text: string;
             title: string;
         };
@@ -6937,6 +6940,7 @@ export interface components {
             return_to?: components["schemas"]["StageRef"][];
             target: boolean;
             to?: components["schemas"]["ProcedureAddressee"];
+            told?: boolean;
         };
         NewDefinition: {
             file?: string;
@@ -7884,6 +7888,7 @@ export interface components {
             valid_until?: string;
         };
         ProcedureOption: {
+            after?: string;
             answer: string;
             attachment?: boolean;
             danger?: boolean;
@@ -8815,6 +8820,8 @@ export interface components {
             urged_at?: string;
             /** Format: int64 */
             urged_today?: number;
+            /** Format: int64 */
+            version?: number;
             why_closed?: string;
         };
         TemplateInput: {
@@ -15308,7 +15315,7 @@ export interface operations {
                      * Format: int64
                      * @description the version that was shown
                      */
-                    notice: number;
+                    notice?: number;
                     pictures?: string[];
                 };
             };

@@ -1,0 +1,89 @@
+package system
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/internal/record"
+)
+
+// TestTheAccusedNeverSeesWhoReported: a complaint is given to the very street that it is about, and the program is killed on the way. A
+// second report, whose resident has allowed it, is the control.
+func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
+	t.Parallel()
+	const phone = "13900000731"
+	dir := t.TempDir()
+	p := up(t, nil, dir, "--demo")
+	w := newTown(p.url, demo.Password)
+	report := func(form map[string]any) demo.Reported {
+		form["what"], form["community"], form["place"], form["phone"] = "请处理", "0101", "服务大厅", phone
+		r, err := demo.Anonymous(p.url).Report(t.Context(), "xw-report", form, nil)
+		require.NoError(t, err)
+		return r
+	}
+	open := func(number string) (task record.Task) {
+		eventually(t, "an open task", time.Minute, func() bool {
+			var d detail
+			w.as(t, "ops.bai").get(t, "/cases/"+number, &d)
+			if len(d.Tasks) > 0 {
+				task = d.Tasks[len(d.Tasks)-1]
+			}
+			return task.State == record.TaskOpen
+		})
+		return task
+	}
+	says := func(login, number string, body map[string]any) {
+		body["action"] = "answer"
+		w.as(t, login).post(t, "/tasks/"+open(number).ID+"/actions", body, nil)
+	}
+	reads := func(login, number string) (all string) {
+		c := w.as(t, login)
+		for _, path := range []string{"/cases/" + number, "/cases/" + number + "/events", "/cases/" + number + "/archive", "/cases/" + number + "/deliveries",
+			"/tasks", "/tasks/" + open(number).ID, "/me/messages", "/cases?text=" + phone} {
+			all += string(c.do(t, request{method: http.MethodGet, path: path}).body)
+		}
+		file := c.do(t, request{method: http.MethodPost, path: "/cases/" + number + "/archive.zip", body: map[string]any{}}).body
+		if archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file))); err == nil {
+			for _, f := range archive.File {
+				r, err := f.Open()
+				require.NoError(t, err)
+				content, err := io.ReadAll(r)
+				require.NoError(t, err)
+				all += string(content)
+			}
+		}
+		return all
+	}
+
+	complaint := report(map[string]any{"topic": "投诉单位或工作人员"})
+	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
+		require.Equal(t, http.StatusNotFound, w.as(t, login).do(t, request{method: http.MethodGet, path: "/cases/" + complaint.Number}).status, "a complaint is nobody's until it is given to him")
+	}
+	says("cy.ye", complaint.Number, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
+	p.kill()
+	p = up(t, nil, dir, "--demo")
+	w = w.moved(p.url)
+	says("jd01.jin", complaint.Number, map[string]any{"answer": "sign"})
+	for login, sees := range map[string]bool{"jd01.jin": false, "sq0101.tao": false, "ops.bai": false, "admin.shui": false, "cy.ye": true, "audit.dou": true} {
+		require.Equal(t, sees, bytes.Contains([]byte(reads(login, complaint.Number)), []byte(phone)), login)
+	}
+	var found record.Page[record.Case]
+	w.as(t, "jd01.jin").get(t, "/cases?text="+phone, &found)
+	require.Empty(t, found.Items, "nor can he try numbers")
+	followed, err := demo.Anonymous(p.url).Follow(t.Context(), complaint.Code)
+	require.NoError(t, err)
+	require.Contains(t, fmt.Sprint(followed), "梧桐里街道：已签收")
+
+	allowed := report(map[string]any{"topic": "垃圾、卫生", "share": true})
+	require.Contains(t, reads("wg0101.gu", allowed.Number), phone)
+	require.NotContains(t, reads("jd01.jin", allowed.Number), phone, "he sees the case, and does not handle it")
+	require.Contains(t, reads("cy.ye", allowed.Number), "请处理", "the hotline sees what lower levels settle")
+}

@@ -30,7 +30,7 @@ func read(t *testing.T) project {
 			return fs.SkipDir
 		}
 		p.files[name] = ""
-		if err == nil && !d.IsDir() && slices.Contains([]string{"", ".go", ".md", ".yml", ".json", ".ts", ".tsx", ".html"}, path.Ext(name)) {
+		if err == nil && !d.IsDir() && slices.Contains([]string{"", ".go", ".md", ".yml", ".yaml", ".json", ".ts", ".tsx", ".html"}, path.Ext(name)) {
 			var text []byte
 			text, err = fs.ReadFile(root, name)
 			p.files[name] = string(text)

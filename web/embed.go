@@ -23,7 +23,6 @@ var dist embed.FS
 
 const (
 	index       = "index.html"
-	resident    = "v.html" // the residents' pages (居民表决): a program of its own, so that a phone does not load the console
 	placeholder = "placeholder.html"
 	packed      = ".gz"     // the build puts the compressed twin of a file beside it
 	hashed      = "assets/" // Vite puts a content hash into the name of every file in this folder
@@ -56,7 +55,8 @@ func handler(files fs.FS) http.Handler {
 		if name != "" && name != placeholder && path.Ext(name) != packed && serve(w, r, files, name) {
 			return
 		}
-		if name == "v" && serve(w, r, files, resident) {
+		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not load the console.
+		if (name == "v" || name == "bs") && serve(w, r, files, name+".html") {
 			return
 		}
 		if isPage(name) && (serve(w, r, files, index) || serve(w, r, files, placeholder)) {

@@ -13,6 +13,7 @@ func built() fstest.MapFS {
 	return fstest.MapFS{
 		"index.html":             file("entry"),
 		"v.html":                 file("resident"),
+		"bs.html":                file("report"),
 		"placeholder.html":       file("placeholder"),
 		"favicon.svg":            file("<svg/>"),
 		"assets/index-B1x2.js":   file("code"),
@@ -40,6 +41,7 @@ func TestHandler(t *testing.T) {
 		{"page of an id with a dot", "GET", "/notices/XW-ZR-2026-014.n66", 200, "entry", html, ask},
 		{"residents' page", "GET", "/v", 200, "resident", html, ask},
 		{"below the residents' page", "GET", "/v/any", 200, "entry", html, ask},
+		{"page for reports, as a notice board names it", "GET", "/bs?kind=xw-report&community=0101", 200, "report", html, ask},
 		{"entry by name", "GET", "/index.html", 200, "entry", html, ask},
 		{"script", "GET", "/assets/index-B1x2.js", 200, "code", "text/javascript; charset=utf-8", forever},
 		{"style", "GET", "/assets/index-B1x2.css", 200, "style", "text/css; charset=utf-8", forever},

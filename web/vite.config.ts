@@ -63,7 +63,7 @@ export default defineConfig({
     emptyOutDir: false,
     // The residents' pages must work in Chromium 78; the console is built with them.
     target: "chrome78",
-    rolldownOptions: { input: ["index.html", "v.html"] },
+    rolldownOptions: { input: ["index.html", "v.html", "bs.html"] },
     manifest: "manifest.json",
     // Inlined assets would need data: in the content security policy.
     assetsInlineLimit: 0,

@@ -166,7 +166,7 @@ export async function visit(browser, base, size, work, { own = false } = {}) {
 /** Tells a page of the console from those of votes, notices and suppliers. */
 function inConsole(page) {
   const { origin, pathname } = new URL(page.url());
-  return origin === served && !/^\/(v|gs|gys)(\/|$)/.test(pathname);
+  return origin === served && !/^\/(v|bs|gs|gys)(\/|$)/.test(pathname);
 }
 
 /**

@@ -1,5 +1,5 @@
 // Prints what the first page of the console loads, compressed as it is sent: the entry, everything it imports at once, and its
-// styles; and what the residents' page loads. It fails when a page loads more than an old phone on a slow line should have to.
+// styles; and what the residents' pages load. It fails when a page loads more than an old phone on a slow line should have to.
 import { readFileSync, statSync } from "node:fs";
 
 const dist = new URL("../dist/", import.meta.url);
@@ -44,9 +44,13 @@ if (login > loginBudget) {
   console.error(`the login page loads ${(login / 1000).toFixed(0)} kB, more than ${loginBudget / 1000} kB`);
   process.exit(1);
 }
-const resident = sum(load("v.html", new Set()));
-console.log(`${"v.html".padEnd(26)} ${(resident / 1000).toFixed(0)} kB`);
-if (resident > residentBudget) {
-  console.error(`the residents' page loads ${(resident / 1000).toFixed(0)} kB, more than ${residentBudget / 1000} kB`);
-  process.exit(1);
+for (const page of ["v.html", "bs.html"]) {
+  const size = sum(load(page, new Set()));
+  console.log(`${page.padEnd(26)} ${(size / 1000).toFixed(0)} kB`);
+  if (size > residentBudget) {
+    console.error(
+      `the residents' page ${page} loads ${(size / 1000).toFixed(0)} kB, more than ${residentBudget / 1000} kB`,
+    );
+    process.exit(1);
+  }
 }

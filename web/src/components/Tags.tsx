@@ -1,6 +1,6 @@
 import type { Left } from "../api/types";
 import { useToday } from "../app/now";
-import { shortDay } from "../lib/dates";
+import { hourOf, shortDay } from "../lib/dates";
 import { holderTitle } from "../lib/names";
 
 /** 黄牌 or 红牌, in words as well as in colour. */
@@ -14,8 +14,16 @@ export function CardTag({ card }: { card?: string }) {
   return null;
 }
 
+interface DueProps {
+  day?: string;
+  due?: string | null;
+  left?: Left;
+  card?: string;
+  paused?: boolean;
+}
+
 /** What is left of a deadline, in the words of the server: the phrase first, then the day with its weekday. */
-export function DueTag({ day, left, card, paused }: { day?: string; left?: Left; card?: string; paused?: boolean }) {
+export function DueTag({ day, due, left, card, paused }: DueProps) {
   const year = useToday().slice(0, 4);
   if (paused) {
     return <span className="due due-paused">时钟已暂停</span>;
@@ -28,7 +36,7 @@ export function DueTag({ day, left, card, paused }: { day?: string; left?: Left;
       <span className="due-left">
         {left.text} <CardTag card={card ?? (left.tone === "red" ? "red" : undefined)} />
       </span>
-      <span className="due-day">{shortDay(day, year)}前</span>
+      <span className="due-day">{`${shortDay(day, year)}${hourOf(due)}前`}</span>
     </span>
   );
 }

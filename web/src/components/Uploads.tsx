@@ -135,7 +135,10 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
   );
 }
 
-export function FileList({ files }: { files: Attachment[] }) {
+/** A picture that is small enough to be shown without being asked for. */
+const isShown = (f: Attachment) => /^image\/(jpeg|png)$/.test(f.type) && f.size < 1 << 20;
+
+export function FileList({ files, pictures }: { files: Attachment[]; pictures?: boolean }) {
   return (
     <ul className="files">
       {files.map((f) => (
@@ -145,6 +148,11 @@ export function FileList({ files }: { files: Attachment[] }) {
             {f.name}
           </a>
           <span className="muted num">{formatBytes(f.size)}</span>
+          {pictures && isShown(f) && (
+            <span className="file-picture">
+              <img src={attachmentUrl(f.id)} alt={`${f.name} 的内容`} loading="lazy" />
+            </span>
+          )}
         </li>
       ))}
     </ul>

@@ -116,3 +116,8 @@ export function spansOf(days: Day[], year?: string): string[] {
     from === to ? shortDay(from, year) : `${shortDay(from, year)}至${shortDay(to, year)}`,
   );
 }
+
+/** The time of a deadline that ends within its day, to stand behind that day; nothing for one that ends with it. */
+export function hourOf(due: string | null | undefined): string {
+  return due && clockTime(due) !== "00:00" ? clockTime(due) : "";
+}

@@ -58,6 +58,7 @@ export const deedKinds: Record<Deed["kind"], string> = {
   retention: "保存期限",
   export: "导出档案",
   indicators: "指标",
+  definition: "事项设计",
   record: "管理记录",
 };
 

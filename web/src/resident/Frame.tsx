@@ -8,7 +8,7 @@ const sizes = [
 const remembered = "gongzhi.text-size";
 
 /** What every screen for residents has: the name, and the switch of the size of the text. */
-export function Frame({ children }: { children: ReactNode }) {
+export function Frame({ name, children }: { name: string; children: ReactNode }) {
   const [size, setSize] = useState(() => read() ?? 18);
   useEffect(() => {
     document.documentElement.style.fontSize = `${size}px`;
@@ -21,7 +21,7 @@ export function Frame({ children }: { children: ReactNode }) {
   return (
     <>
       <header className="r-top">
-        <p className="r-brand">共治 · 表决</p>
+        <p className="r-brand">共治 · {name}</p>
         <fieldset className="r-sizes">
           <legend className="r-hidden">文字大小</legend>
           {sizes.map((s) => (

@@ -10,7 +10,7 @@ const root = document.getElementById("root");
 if (root) {
   createRoot(root).render(
     <StrictMode>
-      <Frame>
+      <Frame name="表决">
         <VotePage />
       </Frame>
     </StrictMode>,

@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
 import { FileList } from "../../components/Uploads";
-import { shortDay } from "../../lib/dates";
+import { hourOf, shortDay } from "../../lib/dates";
 import { AnswerDots, Dot } from "../case/AnswerDots";
 import { hearings, isMany, markOf, voices } from "../case/answers";
 import { useEvents } from "../case/api";
@@ -12,7 +12,7 @@ export function Question({ detail, task }: { detail: CaseDetail; task: Task }) {
   return (
     <section aria-label="请您办什么">
       <p className="asked-text">
-        请您{task.day && task.card !== "red" ? `在${shortDay(task.day)}以前` : ""}
+        请您{task.day && task.card !== "red" ? `在${shortDay(task.day)}${hourOf(task.due)}以前` : ""}
         {task.does}。
       </p>
       {basis && <p className="muted">依据：{basis}</p>}
@@ -72,7 +72,7 @@ export function Papers({ detail }: { detail: CaseDetail }) {
   const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];
   return (
     <section className="said" aria-label="已有的材料">
-      {files.length > 0 && <FileList files={files} />}
+      {files.length > 0 && <FileList files={files} pictures />}
       <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">
         在新窗口看申请表全文
       </Link>

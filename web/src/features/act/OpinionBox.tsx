@@ -10,12 +10,14 @@ interface Props {
 }
 
 export function OpinionBox({ offer, value, onChange, required }: Props) {
-  const common = phrases[offer.answer ?? ""] ?? [];
+  const { told } = offer.needs;
+  const common = told ? [] : (phrases[offer.answer ?? ""] ?? []);
   return (
     <div className="field">
       <label className="field-label" htmlFor="opinion">
         {opinionLabels[offer.action] ?? "说明"}
         {required ? <span className="must">必须填写</span> : <span className="muted">可不填写</span>}
+        {told && <span className="muted">居民会看到这段话</span>}
       </label>
       <Input.TextArea
         id="opinion"
@@ -25,7 +27,7 @@ export function OpinionBox({ offer, value, onChange, required }: Props) {
         maxLength={4000}
         showCount={value.length > 3000}
         required={required}
-        placeholder="写明意见和理由，会记入办件经过"
+        placeholder={told ? "写给居民：办了什么、结果怎样" : "写明意见和理由，会记入办件经过"}
       />
       {common.length > 0 && (
         <fieldset className="phrases" aria-label="常用语">

@@ -31,7 +31,7 @@ export function MaterialTab({ detail }: { detail: CaseDetail }) {
       <section className="form-read">
         <h3>附件</h3>
         {filing.attachments.length > 0 ? (
-          <FileList files={filing.attachments} />
+          <FileList files={filing.attachments} pictures />
         ) : (
           <EmptyState title="申请时没有上传附件" hint="办理中上传的附件在「经过」和「意见」里。" />
         )}

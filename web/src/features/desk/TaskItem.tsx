@@ -61,7 +61,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
       <Who row={row} />
       <div className="task-due">
         {open ? (
-          <DueTag day={task.day} left={task.left} card={task.card} paused={task.paused} />
+          <DueTag day={task.day} due={task.due} left={task.left} card={task.card} paused={task.paused} />
         ) : (
           <span className="due">
             {task.label || task.why_closed || "已办"}

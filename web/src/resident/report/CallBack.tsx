@@ -1,0 +1,109 @@
+import { useState } from "react";
+import { ApiError, sentenceOf } from "../../api/errors";
+import { newKey } from "../../lib/ids";
+import { Problem } from "../Screen";
+import { type Ask, answer, type Field, type Followed } from "./api";
+import { FieldBox, showField } from "./FieldBox";
+import { check } from "./form";
+import { read, write } from "./storage";
+
+interface Props {
+  code: string;
+  asks: Ask[];
+  /** Without the case as it is now, it has to be read again. */
+  onDone: (words: string, now?: Followed) => void;
+}
+
+/** An answer that is not yet acknowledged. Its key changes with its words: a task takes one answer, whatever the key. */
+interface Pending {
+  of: string;
+  label: string;
+  opinion: string;
+  key: string;
+}
+
+const why: Field = {
+  name: "opinion",
+  title: "现在是什么情况",
+  type: "long",
+  most: 500,
+  help: "办理的人会看到这段话，请不要写自己的姓名和电话",
+};
+
+/** The resident's own answer to the call back (回访). */
+export function CallBack({ code, asks, onDone }: Props) {
+  const of = `${code} ${asks[0]?.task}`;
+  const [pending, setPending] = useState<Pending>(() => {
+    const kept = read<Pending>("answer", "sessionStorage");
+    return kept?.of === of ? kept : { of, label: "", opinion: "", key: newKey() };
+  });
+  const [problems, setProblems] = useState<Record<string, string>>({});
+  const [busy, setBusy] = useState(false);
+  const chosen = asks.find((a) => a.label === pending.label);
+  const which: Field = {
+    name: "answer",
+    title: "您的答复",
+    type: "choice",
+    choices: asks.map((a) => ({ title: a.label })),
+  };
+
+  const change = (part: Partial<Pending>) => {
+    const next = { ...pending, ...part, key: newKey() };
+    write("answer", next, "sessionStorage");
+    setPending(next);
+    setProblems({});
+  };
+  const done: Props["onDone"] = (words, now) => {
+    write("answer", undefined, "sessionStorage");
+    onDone(words, now);
+  };
+  const send = async () => {
+    const opinion = chosen?.opinion ? pending.opinion.trim() : "";
+    const slips = chosen?.opinion ? check({ asked: [why], values: opinion ? { opinion } : {} }) : {};
+    setProblems(chosen ? slips : { answer: "请先选一项。" });
+    if (!chosen || slips.opinion) {
+      return showField(chosen ? why.name : which.name);
+    }
+    setBusy(true);
+    try {
+      done("您的答复已收到。", await answer({ code, task: chosen.task, answer: chosen.answer, opinion }, pending.key));
+    } catch (error) {
+      if (error instanceof ApiError && error.code === "resident.not_asked") {
+        done("这件事已经有了回访结果，不用再答复。");
+      } else {
+        setProblems({ all: sentenceOf(error) });
+      }
+    } finally {
+      setBusy(false);
+    }
+  };
+
+  return (
+    <form
+      noValidate
+      onSubmit={(e) => {
+        e.preventDefault();
+        void send();
+      }}
+    >
+      <FieldBox
+        field={which}
+        value={pending.label}
+        problem={problems.answer}
+        onChange={(v) => change({ label: String(v) })}
+      />
+      {chosen?.opinion && (
+        <FieldBox
+          field={why}
+          value={pending.opinion}
+          problem={problems.opinion}
+          onChange={(v) => change({ opinion: String(v) })}
+        />
+      )}
+      {problems.all && <Problem>{problems.all}</Problem>}
+      <button type="submit" className="r-button r-main-button" disabled={busy}>
+        {busy ? "正在发送…" : "提交答复"}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,64 @@
+import { useRef, useState } from "react";
+import { Problem, Screen } from "../Screen";
+import { follow, whyNotRead } from "./api";
+import { codeProblem, plainCode } from "./code";
+import type { Go } from "./place";
+
+/** A code from a slip of paper, or that of a link which was cut short. A wrong one is mended here, in its field. */
+export function CodeScreen({ typed = "", go }: { typed?: string; go: Go }) {
+  const [text, setText] = useState(typed);
+  const [problem, setProblem] = useState(typed ? codeProblem(typed) : undefined);
+  const [busy, setBusy] = useState(false);
+  const field = useRef<HTMLInputElement>(null);
+
+  const open = async () => {
+    const code = plainCode(text);
+    setProblem(undefined);
+    setBusy(true);
+    const wrong = codeProblem(text) ?? (await follow(code).then(() => undefined, whyNotRead));
+    setBusy(false);
+    if (wrong) {
+      setProblem(wrong);
+      field.current?.focus();
+    } else if (field.current) {
+      go({ at: "follow", code }, "instead");
+    }
+  };
+
+  return (
+    <Screen title="输入查询码">
+      <p id="code-hint">查询码是提交以后给您的 16 位数字，四位一组。空格可以不输。</p>
+      <form
+        noValidate
+        onSubmit={(e) => {
+          e.preventDefault();
+          void open();
+        }}
+      >
+        <label className="r-label" htmlFor="code">
+          查询码
+        </label>
+        <input
+          id="code"
+          ref={field}
+          className="r-input"
+          value={text}
+          onChange={(e) => setText(e.target.value)}
+          aria-describedby={problem ? "code-problem code-hint" : "code-hint"}
+          aria-invalid={problem ? true : undefined}
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={64}
+        />
+        {problem && <Problem id="code-problem">{problem}</Problem>}
+        <button type="submit" className="r-button r-main-button" disabled={busy}>
+          {busy ? "正在查询…" : "查看进展"}
+        </button>
+      </form>
+      <p className="r-quiet">查询码丢了不能补发，事情照样办理。想知道进展，请问社区，或者拨 12345。</p>
+      <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
+        回到首页
+      </button>
+    </Screen>
+  );
+}

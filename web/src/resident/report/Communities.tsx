@@ -1,0 +1,90 @@
+import { Fragment, useEffect, useState } from "react";
+import type { Community } from "./api";
+import { Option } from "./Option";
+
+interface Props {
+  name: string;
+  all: Community[];
+  /** Its code. */
+  chosen: string;
+  onChange: (code: string) => void;
+}
+
+/** More than so many do not fit on a screen: they are searched, or opened street by street. */
+const few = 10;
+
+/** The communities by their streets. One that the notice board or a draft has named stands alone until another is wanted. */
+export function Communities({ name, all, chosen, onChange }: Props) {
+  const own = all.find((c) => c.code === chosen);
+  const [alone, setAlone] = useState(own !== undefined);
+  const [search, setSearch] = useState("");
+  const [opened, setOpened] = useState(own?.street);
+  // The button that had the focus is gone.
+  useEffect(() => {
+    if (!alone && document.activeElement === document.body) {
+      document.querySelector<HTMLElement>(`#box-${name} input:checked`)?.focus();
+    }
+  }, [alone, name]);
+
+  const option = (c: Community, words = c.name) => (
+    <Option key={c.code} name={name} checked={c.code === chosen} onChange={() => onChange(c.code)}>
+      {words}
+    </Option>
+  );
+  if (alone && own) {
+    return (
+      <>
+        {option(own, `${own.street} ${own.name}`)}
+        {all.length > 1 && (
+          <button type="button" className="r-button r-minor" onClick={() => setAlone(false)}>
+            换一个社区
+          </button>
+        )}
+      </>
+    );
+  }
+
+  const many = all.length > few;
+  const words = search.split(/\s+/).filter(Boolean);
+  const found = all.filter((c) => words.every((word) => (c.street + c.name).includes(word)));
+  const streets = Array.from(new Set(found.map((c) => c.street)));
+  const folded = found.length > few && streets.length > 1;
+  return (
+    <>
+      {many && (
+        <>
+          <label htmlFor={`search-${name}`}>输入社区或街道名字里的一两个字，或者在下面点街道</label>
+          <input
+            id={`search-${name}`}
+            className="r-input r-words"
+            type="search"
+            autoComplete="off"
+            value={search}
+            onChange={(e) => setSearch(e.target.value)}
+          />
+          <p role="status" className="r-quiet">
+            {words.length > 0 && (found.length > 0 ? `找到 ${found.length} 个。` : "没有找到，请少写几个字试试。")}
+            {own && `已选：${own.street} ${own.name}`}
+          </p>
+        </>
+      )}
+      {streets.map((street) => (
+        <Fragment key={street}>
+          {folded ? (
+            <button
+              type="button"
+              className="r-button r-street"
+              aria-expanded={street === opened}
+              onClick={() => setOpened(street === opened ? undefined : street)}
+            >
+              {street}
+            </button>
+          ) : (
+            <p className="r-quiet">{street}</p>
+          )}
+          {(!folded || street === opened) && found.filter((c) => c.street === street).map((c) => option(c))}
+        </Fragment>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+const numbers = [
+  ["110", "报警"],
+  ["119", "火警"],
+  ["120", "急救"],
+];
+
+/** A report waits for hours at best. */
+export function Danger() {
+  return (
+    <div className="r-danger">
+      <p>
+        <strong>有危险，先打电话</strong>
+      </p>
+      <div className="r-row">
+        {numbers.map(([number, name]) => (
+          <a key={number} className="r-call" href={`tel:${number}`}>
+            <strong>{number}</strong> {name}
+          </a>
+        ))}
+      </div>
+    </div>
+  );
+}

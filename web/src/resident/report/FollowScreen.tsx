@@ -1,0 +1,131 @@
+import { useCallback, useEffect, useRef, useState } from "react";
+import { ApiError } from "../../api/errors";
+import { moment } from "../../lib/dates";
+import { Problem, Screen } from "../Screen";
+import { type Followed, follow, whyNotRead } from "./api";
+import { CallBack } from "./CallBack";
+import { forget, isKept, keep } from "./mine";
+import type { Go } from "./place";
+import { Keeping, Slip } from "./Slip";
+
+/** Where a report stands, by when it is answered, and what has been done. */
+export function FollowScreen({ code, go }: { code: string; go: Go }) {
+  const [seen, setSeen] = useState<Followed>();
+  const [error, setError] = useState<unknown>();
+  const [busy, setBusy] = useState(true);
+  const [said, setSaid] = useState("");
+  const state = useRef<HTMLDivElement>(null);
+  // On a slow line answers overtake each other: only that to the last question is shown.
+  const asked = useRef(0);
+
+  const load = useCallback(
+    async (words = "") => {
+      const n = ++asked.current;
+      setBusy(true);
+      setSaid("");
+      setError(undefined);
+      const [now, failure] = await follow(code).then(
+        (f) => [f] as const,
+        (e: unknown) => [undefined, e] as const,
+      );
+      if (n !== asked.current) {
+        return;
+      }
+      setBusy(false);
+      setError(failure);
+      if (now) {
+        setSeen(now);
+        setSaid(words);
+        if (now.title && isKept(code)) {
+          keep({ code, number: now.number, title: now.title });
+        }
+      }
+    },
+    [code],
+  );
+  // A tab stays open for days; who comes back to it reads what is now.
+  useEffect(() => {
+    const look = () => document.hidden || void load();
+    void load();
+    document.addEventListener("visibilitychange", look);
+    return () => document.removeEventListener("visibilitychange", look);
+  }, [load]);
+
+  const problem = error !== undefined && <Problem>{whyNotRead(error)}</Problem>;
+  if (!seen) {
+    const wrong = error instanceof ApiError && error.code === "resident.code";
+    const retype = () => {
+      forget(code);
+      go({ at: "code", typed: code }, "instead");
+    };
+    return (
+      <Screen title="办理进展">
+        {problem || <p role="status">正在查询，请稍候…</p>}
+        {problem && (
+          <button type="button" className="r-button r-main-button" onClick={wrong ? retype : () => void load()}>
+            {wrong ? "核对查询码" : "再试一次"}
+          </button>
+        )}
+        <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
+          回到首页
+        </button>
+      </Screen>
+    );
+  }
+
+  const report = { code, number: seen.number, title: seen.title || seen.name };
+  const steps = (seen.steps ?? []).map((step, n) => ({ ...step, n })).reverse();
+  const asks = seen.asks ?? [];
+  const answered = (words: string, now?: Followed) => {
+    state.current?.focus();
+    if (!now) {
+      return void load(words);
+    }
+    asked.current++;
+    setBusy(false);
+    setSeen(now);
+    setSaid(words);
+  };
+  return (
+    <Screen title="办理进展">
+      <p className="r-question">{report.title}</p>
+      <div ref={state} className="r-state" tabIndex={-1}>
+        <p>
+          <strong>{seen.sentence}</strong>
+        </p>
+        {seen.due && <p>{seen.due}</p>}
+        {/* He is asked about the reply: it stands before the question, not only among the steps below. */}
+        {asks.length > 0 && steps[0]?.note && <p className="r-pre r-note">{steps[0].note}</p>}
+        <p role="status" className="r-ok r-said">
+          {said}
+        </p>
+      </div>
+      {problem}
+      {asks.length > 0 && <CallBack key={asks[0]?.task} code={code} asks={asks} onDone={answered} />}
+      {seen.open && asks.length === 0 && (
+        <button
+          type="button"
+          className="r-button"
+          aria-disabled={busy}
+          onClick={() => busy || void load("这是最新的进展。")}
+        >
+          {busy ? "正在查询…" : "刷新进展"}
+        </button>
+      )}
+      <section aria-labelledby="steps">
+        <h2 id="steps">经过</h2>
+        <ol className="r-steps" reversed>
+          {steps.map((step) => (
+            <li key={step.n}>
+              <p className="r-quiet">{moment(step.at)}</p>
+              <p>{step.text}</p>
+              {step.note && <p className="r-pre r-note">{step.note}</p>}
+            </li>
+          ))}
+        </ol>
+      </section>
+      <Slip report={report} />
+      <Keeping report={report} go={go} />
+    </Screen>
+  );
+}

@@ -1,0 +1,190 @@
+import { useEffect, useRef, useState } from "react";
+import { ApiError, sentenceOf } from "../../api/errors";
+import { newKey } from "../../lib/ids";
+import { Problem, Screen } from "../Screen";
+import { file, type PublicForm, type Receipt } from "./api";
+import { arrived, type Draft, drafts, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
+import { FieldBox, showField } from "./FieldBox";
+import { check, fill, type Problems, titleOf } from "./form";
+import { keep } from "./mine";
+import { PictureBox, picturesName } from "./PictureBox";
+import { blobOf } from "./pictures";
+import type { Go } from "./place";
+import { Sure } from "./Sure";
+
+interface Props {
+  form: PublicForm;
+  /** The one that the notice board names. */
+  community: string | null;
+  go: Go;
+  /** The server has refused something: the form may have been published anew meanwhile. */
+  onStale: () => void;
+}
+
+const unsureWords = "还不知道刚才是否送到。您写的都还在，请再点一次「提交」，不会重复登记。";
+
+/** The form of a public procedure, with pictures and the notice about personal data. */
+export function FormScreen({ form, community, go, onStale }: Props) {
+  const { kind } = form;
+  const [draft, setDraft] = useState(() => drafts()[kind] ?? newDraft());
+  const [pictures, setPictures] = useState(() => savedPictures(kind));
+  const [problems, setProblems] = useState<Problems>({});
+  const [problem, setProblem] = useState(draft.unsure.length > 0 ? unsureWords : undefined);
+  const [shrinking, setShrinking] = useState(false);
+  const [percent, setPercent] = useState<number>();
+  // He goes on typing while a picture is made smaller, and may leave while the report is on its way.
+  const latest = useRef(draft);
+  const onScreen = useRef<HTMLFormElement>(null);
+  const [wrong, setWrong] = useState<{ name: string }>();
+  useEffect(() => wrong && showField(wrong.name), [wrong]);
+
+  const communities = form.communities ?? [];
+  const unit = form.fields.find((f) => f.type === "unit")?.name ?? "";
+  const typed = { [unit]: (communities.length === 1 ? communities[0]?.code : community) ?? "", ...draft.typed };
+  const filled = fill(form, typed);
+
+  const save = (part: Partial<Draft>) => {
+    latest.current = { ...latest.current, ...part };
+    saveDraft(kind, latest.current);
+    setDraft(latest.current);
+  };
+  const mended = (name: string) => setProblems(({ [name]: _, ...rest }) => rest);
+  const mark = (found: Problems): boolean => {
+    const name = [...filled.asked.map((f) => f.name), picturesName].find((n) => found[n]);
+    setProblems(found);
+    setWrong(name ? { name } : undefined);
+    return name !== undefined;
+  };
+  const done = (receipt: Receipt, title: string, changed: boolean) => {
+    savePictures(kind, []); // they may fill the storage in which the code has to find room
+    keep({ ...receipt, title });
+    saveDraft(kind, undefined);
+    go({ at: "receipt", receipt, title, changed }, onScreen.current ? "instead" : undefined);
+  };
+
+  const send = async () => {
+    setProblem(undefined);
+    if (mark(check(filled))) {
+      return;
+    }
+    const sent = { form: JSON.stringify(filled.values), pictures: pictures.length, title: titleOf(form, filled) };
+    const filing = { kind, form: sent.form, notice: form.notice.version, pictures: pictures.map(blobOf) };
+    const others = draft.unsure.filter((s) => s.form !== sent.form || s.pictures !== sent.pictures);
+    save({ typed, unsure: [...others, sent] }); // before it leaves: the page may not live to see the answer
+    setPercent(0);
+    try {
+      done(await file(filing, draft.key, setPercent), sent.title, false);
+    } catch (error) {
+      if (isTaken(error)) {
+        await arrived({ ...draft, unsure: others }, filing).then(
+          (first) => (first ? done(first.receipt, first.sent.title, true) : takenElsewhere()),
+          () => setProblem(unsureWords),
+        );
+      } else if (error instanceof ApiError && error.status >= 400 && error.status < 500) {
+        save({ unsure: draft.unsure });
+        refused(error);
+      } else {
+        setProblem(
+          `${error instanceof ApiError && error.status === 0 ? "网络不通" : "系统暂时没有回应"}，${unsureWords}`,
+        );
+      }
+    } finally {
+      setPercent(undefined);
+    }
+  };
+  const takenElsewhere = () => {
+    save({ key: newKey(), unsure: [] });
+    setProblem("这份表在另一个页面上提交过，请回到首页，看看「我报过的事」。这是另一件事的话，请再点一次「提交」。");
+  };
+  const refused = (error: ApiError) => {
+    const found: Problems = error.code.startsWith("picture.") ? { [picturesName]: error.sentence } : {};
+    for (const { path, message } of error.fields) {
+      found[path.replace(/^form\./, "")] = message;
+    }
+    if (!mark(found)) {
+      setProblem(error.fields.map((f) => f.message).join("；") || sentenceOf(error));
+    }
+    if (error.status === 422) {
+      onStale();
+    }
+  };
+
+  const sending = percent !== undefined;
+  return (
+    <Screen title={`${form.district} · ${form.name}`}>
+      {form.duration && <p className="r-quiet">办理时限：{form.duration}。</p>}
+      <form
+        ref={onScreen}
+        noValidate
+        onSubmit={(e) => e.preventDefault()} // the keyboard's 前往 must not send what is half filled in
+      >
+        <fieldset className="r-fields" disabled={sending}>
+          {filled.asked.map((field) => (
+            <FieldBox
+              key={field.name}
+              field={field}
+              value={typed[field.name]}
+              problem={problems[field.name]}
+              communities={communities}
+              onChange={(value) => {
+                save({ typed: { ...draft.typed, [field.name]: value } });
+                mended(field.name);
+              }}
+            />
+          ))}
+          <PictureBox
+            pictures={pictures}
+            problem={problems[picturesName]}
+            busy={shrinking}
+            onBusy={setShrinking}
+            onChange={(all) => {
+              save({});
+              savePictures(kind, all);
+              setPictures(all);
+              mended(picturesName);
+            }}
+          />
+        </fieldset>
+        <section className="r-state" aria-labelledby="notice">
+          <h2 id="notice">您的个人信息</h2>
+          <p>{form.notice.text}</p>
+        </section>
+        {problem && <Problem>{problem}</Problem>}
+        <button
+          type="button"
+          className="r-button r-main-button"
+          disabled={sending || shrinking}
+          onClick={() => void send()}
+        >
+          {sending
+            ? `正在发送${percent > 0 && percent < 100 ? ` ${percent}%` : ""}，请稍候…`
+            : shrinking
+              ? "正在处理照片…"
+              : "提交"}
+        </button>
+      </form>
+      {!sending && !shrinking && (
+        <>
+          <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
+            先不提交，回到首页
+          </button>
+          {(Object.keys(draft.typed).length > 0 || pictures.length > 0) && (
+            <Sure
+              label="清空填写的内容"
+              warning={
+                draft.unsure.length > 0
+                  ? "刚才发出的可能已经送到。清空以后就拿不到它的查询码了，最好先再点一次「提交」。"
+                  : "写的字和放的照片都会从这里去掉，相册里的照片不受影响。"
+              }
+              yes="清空"
+              onYes={() => {
+                saveDraft(kind, undefined);
+                go({ at: "home" }, "instead");
+              }}
+            />
+          )}
+        </>
+      )}
+    </Screen>
+  );
+}

@@ -1,0 +1,83 @@
+import { Problem, Screen } from "../Screen";
+import type { PublicForm } from "./api";
+import { Danger } from "./Danger";
+import { drafts } from "./draft";
+import { mine } from "./mine";
+import type { Go } from "./place";
+
+interface Props {
+  /** None while they are on their way. */
+  forms?: PublicForm[];
+  problem?: string;
+  go: Go;
+  onRetry: () => void;
+}
+
+/** The first screen: danger, a new report, and those that this phone keeps. */
+export function HomeScreen({ forms, problem, go, onRetry }: Props) {
+  const kept = mine();
+  const begun = drafts();
+  const only = forms?.length === 1 ? forms[0] : undefined;
+  return (
+    <Screen title="我要报事">
+      <Danger />
+      {!forms && !problem && <p role="status">正在打开，请稍候…</p>}
+      {!forms && problem && (
+        <>
+          <Problem>{problem}</Problem>
+          <button type="button" className="r-button r-main-button" onClick={onRetry}>
+            再试一次
+          </button>
+        </>
+      )}
+      {forms?.length === 0 && <p className="r-state">这里还没有开通网上报事。请拨 12345，或者找网格员、社区。</p>}
+      {only && (
+        <>
+          <p>{only.summary}不用注册。</p>
+          <button type="button" className="r-button r-main-button" onClick={() => go({ at: "form", kind: only.kind })}>
+            {begun[only.kind] ? "接着填写" : "开始填写"}
+          </button>
+        </>
+      )}
+      {forms && forms.length > 1 && (
+        <section aria-labelledby="forms">
+          <h2 id="forms">请选一项</h2>
+          <div className="r-choices">
+            {forms.map((f) => (
+              <button
+                key={f.kind}
+                type="button"
+                className="r-button r-card"
+                onClick={() => go({ at: "form", kind: f.kind })}
+              >
+                {f.district} · {f.name}
+                <span>{begun[f.kind] ? "上次没有填完，可以接着填写。" : f.summary}</span>
+              </button>
+            ))}
+          </div>
+        </section>
+      )}
+      {kept.length > 0 && (
+        <section aria-labelledby="mine">
+          <h2 id="mine">我报过的事</h2>
+          <div className="r-choices">
+            {kept.map((m) => (
+              <button
+                key={m.code}
+                type="button"
+                className="r-button r-card"
+                onClick={() => go({ at: "follow", code: m.code })}
+              >
+                {m.title}
+                <span>{m.number}</span>
+              </button>
+            ))}
+          </div>
+        </section>
+      )}
+      <button type="button" className="r-button" onClick={() => go({ at: "code" })}>
+        用查询码看进展
+      </button>
+    </Screen>
+  );
+}

@@ -1,0 +1,97 @@
+import { type ChangeEvent, useState } from "react";
+import { Problem } from "../Screen";
+import { mostPictures, shrink } from "./pictures";
+
+/** Stands for the pictures among the names of fields, none of which has a hyphen. */
+export const picturesName = "the-pictures";
+
+interface Props {
+  pictures: string[];
+  /** What the server has against them. */
+  problem?: string;
+  /** One is being made smaller. */
+  busy: boolean;
+  onBusy: (busy: boolean) => void;
+  onChange: (pictures: string[]) => void;
+}
+
+/** Camera and album have a button each: asked for both at once, many phones offer only one of them. */
+export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props) {
+  const [slip, setSlip] = useState<string>();
+
+  const add = async ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const all = [...pictures];
+    setSlip(undefined);
+    onBusy(true);
+    // One after the other: an old phone has no room for three photographs at their full size.
+    for (const file of Array.from(target.files ?? [])) {
+      if (all.length === mostPictures) {
+        setSlip(`最多 ${mostPictures} 张，多选的没有放进来。`);
+        break;
+      }
+      try {
+        const picture = await shrink(file);
+        if (!all.includes(picture)) {
+          all.push(picture);
+        }
+      } catch {
+        setSlip("有一张照片打不开。请重新拍一张，不带照片也可以提交。");
+      }
+    }
+    target.value = ""; // the same file can be chosen again
+    onBusy(false);
+    onChange(all);
+  };
+  const remove = (picture: string) => {
+    setSlip(undefined);
+    onChange(pictures.filter((p) => p !== picture));
+  };
+
+  return (
+    <section id={`box-${picturesName}`} className="r-field" aria-labelledby="pictures">
+      <p id="pictures" className="r-question">
+        照片（可以不放）
+      </p>
+      <p className="r-quiet" role="status">
+        {busy
+          ? "正在处理照片…"
+          : `最多 ${mostPictures} 张${pictures.length > 0 ? `，已放 ${pictures.length} 张` : ""}。`}
+      </p>
+      <p className="r-quiet">办理的人看得到，请不要拍到自己。</p>
+      {(slip ?? problem) && <Problem>{slip ?? problem}</Problem>}
+      {pictures.map((picture, i) => (
+        <div key={picture} className="r-shot">
+          <img src={picture} alt={`第 ${i + 1} 张照片`} />
+          <button
+            type="button"
+            className="r-button"
+            disabled={busy}
+            aria-label={`去掉第 ${i + 1} 张照片`}
+            onClick={() => remove(picture)}
+          >
+            去掉
+          </button>
+        </div>
+      ))}
+      {pictures.length < mostPictures && (
+        <div className="r-row">
+          <label className="r-button r-file">
+            拍照
+            <input
+              className="r-hidden"
+              type="file"
+              accept="image/*"
+              capture="environment"
+              disabled={busy}
+              onChange={add}
+            />
+          </label>
+          <label className="r-button r-file">
+            从相册选
+            <input className="r-hidden" type="file" accept="image/*" multiple disabled={busy} onChange={add} />
+          </label>
+        </div>
+      )}
+    </section>
+  );
+}

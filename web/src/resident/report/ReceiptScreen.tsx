@@ -1,0 +1,39 @@
+import { Problem, Screen } from "../Screen";
+import type { Receipt } from "./api";
+import { isKept } from "./mine";
+import type { Go } from "./place";
+import { Keeping, Slip } from "./Slip";
+
+interface Props {
+  receipt: Receipt;
+  title: string;
+  /** It is that of an earlier attempt, after which the words were changed. */
+  changed: boolean;
+  go: Go;
+}
+
+/** The report has arrived, and this is how to find it again. */
+export function ReceiptScreen({ receipt, title, changed, go }: Props) {
+  const report = { ...receipt, title };
+  return (
+    <Screen title="您报的事已收到">
+      <p className="r-question">{title}</p>
+      {changed && <Problem>先前发出的那一次已经送到，就按那一次办理。后来的改动没有送出，也没有重复登记。</Problem>}
+      <Slip report={report} />
+      <p>
+        {isKept(receipt.code)
+          ? "这部手机已经记住查询码。最好再抄下来，或者截屏，"
+          : "这部手机没有记住查询码。请抄下来，或者截屏，"}
+        丢了不能补发。
+      </p>
+      <button
+        type="button"
+        className="r-button r-main-button"
+        onClick={() => go({ at: "follow", code: receipt.code }, "instead")}
+      >
+        查看进展
+      </button>
+      <Keeping report={report} go={go} />
+    </Screen>
+  );
+}

@@ -1,0 +1,95 @@
+import { useState } from "react";
+import { grouped, linkOf } from "./code";
+import { forget, isKept, keep, type Mine } from "./mine";
+import type { Go } from "./place";
+import { Sure } from "./Sure";
+
+/** Number and code, as they would stand on a slip from the counter. */
+export function Slip({ report }: { report: Mine }) {
+  return (
+    <div className="r-receipt">
+      <p>
+        查询码
+        <br />
+        <span className="r-tracker">{grouped(report.code)}</span>
+      </p>
+      <p>
+        办件编号
+        <br />
+        <span className="r-code">{report.number}</span>
+      </p>
+      <p className="r-quiet">有查询码就能看进展、替您答复，只给信得过的人。工作人员问起，说办件编号就行。</p>
+    </div>
+  );
+}
+
+/** The ways to find a report again, and to leave nothing of it on a phone that is somebody else's. */
+export function Keeping({ report, go }: { report: Mine; go: Go }) {
+  const [kept, setKept] = useState(() => isKept(report.code));
+  const [said, setSaid] = useState("");
+  const [shown, setShown] = useState(false);
+  const link = linkOf(report.code);
+
+  const copy = async () => {
+    setSaid((await copied(link)) ? "链接已复制。发给自己或者家里人，点开就能看进展。" : "请长按下面的链接，选择复制。");
+    setShown(true);
+  };
+  const remember = () => {
+    keep(report);
+    setKept(isKept(report.code));
+    setSaid(isKept(report.code) ? "已记住，下次在「我报过的事」里找。" : "这部手机记不住，请把查询码抄下来。");
+  };
+
+  return (
+    <>
+      <div>
+        <button type="button" className="r-button" onClick={() => void copy()}>
+          复制查询链接
+        </button>
+        <p role="status" className="r-ok r-said">
+          {said}
+        </p>
+        {shown && (
+          <a className="r-address" href={link}>
+            {link}
+          </a>
+        )}
+      </div>
+      <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
+        回到首页
+      </button>
+      {kept ? (
+        <Sure
+          label="从这部手机上删除"
+          warning="删除以后，事情照样办理，但要输入查询码才能再看。请先把查询码抄下来。"
+          yes="删除查询码"
+          onYes={() => {
+            forget(report.code);
+            go({ at: "home" }, "instead");
+          }}
+        />
+      ) : (
+        <button type="button" className="r-button r-minor" onClick={remember}>
+          记在这部手机上
+        </button>
+      )}
+    </>
+  );
+}
+
+/** The browsers within messengers refuse the clipboard, and plain HTTP has none: there the old command still copies. */
+async function copied(text: string): Promise<boolean> {
+  const write = (e: ClipboardEvent) => {
+    e.clipboardData?.setData("text/plain", text);
+    e.preventDefault();
+  };
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    document.addEventListener("copy", write);
+    return document.execCommand("copy");
+  } finally {
+    document.removeEventListener("copy", write);
+  }
+}

@@ -1,0 +1,48 @@
+import { useEffect, useRef, useState } from "react";
+
+interface Props {
+  label: string;
+  /** What will be lost. */
+  warning: string;
+  yes: string;
+  onYes: () => void;
+}
+
+/** A button whose deed cannot be undone. Where it stood comes the warning: an unsteady finger that taps twice does no harm. */
+export function Sure({ label, warning, yes, onYes }: Props) {
+  const [asking, setAsking] = useState<boolean>();
+  const words = useRef<HTMLParagraphElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (asking !== undefined) {
+      (asking ? words : button).current?.focus();
+    }
+  }, [asking]);
+  if (!asking) {
+    return (
+      <button ref={button} type="button" className="r-button r-minor" onClick={() => setAsking(true)}>
+        {label}
+      </button>
+    );
+  }
+  return (
+    <div className="r-problem r-choices">
+      <p ref={words} tabIndex={-1}>
+        {warning}
+      </p>
+      <button type="button" className="r-button" onClick={() => setAsking(false)}>
+        先留着
+      </button>
+      <button
+        type="button"
+        className="r-button"
+        onClick={() => {
+          setAsking(undefined);
+          onYes();
+        }}
+      >
+        {yes}
+      </button>
+    </div>
+  );
+}

@@ -59,6 +59,9 @@ func demoCommand() *cobra.Command {
 		}}, &cobra.Command{Use: "report", Short: "我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return demo.Report(c.Context(), base, c.OutOrStdout())
+		}}, &cobra.Command{Use: "library", Short: "事项模板：协商议事、述职评议、惠民资金等十个，各办一件", Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			return demo.Library(c.Context(), base, c.OutOrStdout())
 		}}, consent, jump)
 	return c
 }

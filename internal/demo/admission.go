@@ -118,6 +118,7 @@ func (p *player) expect(what string, got, want any) {
 type detail struct {
 	Case      record.Case           `json:"case"`
 	Tasks     []record.Task         `json:"tasks"`
+	Waits     []record.Wait         `json:"waits"`
 	Deadlines []record.Deadline     `json:"deadlines"`
 	Sentence  struct{ Text string } `json:"sentence"`
 }

@@ -35,7 +35,7 @@ type entry struct {
 	do  func() error
 }
 
-// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with forty cases in all
+// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with some fifty cases in all
 // states. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
 func Past(ctx context.Context, base string) error {
 	a := &agenda{player: &player{ctx: ctx, base: base, out: io.Discard, clients: map[string]*Client{}}}
@@ -66,6 +66,7 @@ func (a *agenda) play() error {
 	a.others()
 	a.disputed()
 	a.grants()
+	a.library()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := homeCare(a.story()) // it has its own days
 	b.meanwhile = a.until

@@ -63,10 +63,19 @@ func (u *user) send(ctx context.Context, method, path string, body any) (status 
 	return u.sendAs(ctx, method, path, rand.Text(), body)
 }
 
+// parts is a body that is a form with files.
+type parts struct {
+	content []byte
+	kind    string
+}
+
 // sendAs sends under a key: sent again with the same one, it is the same act.
 func (u *user) sendAs(ctx context.Context, method, path, key string, body any) (status int, answer []byte, err error) {
 	var content io.Reader
-	if body != nil {
+	kind := "application/json"
+	if p, ok := body.(parts); ok {
+		content, kind = bytes.NewReader(p.content), p.kind
+	} else if body != nil {
 		raw, err := json.Marshal(body)
 		if err != nil {
 			return 0, nil, err
@@ -78,7 +87,7 @@ func (u *user) sendAs(ctx context.Context, method, path, key string, body any) (
 		return 0, nil, err
 	}
 	if method != http.MethodGet {
-		r.Header.Set("Content-Type", "application/json")
+		r.Header.Set("Content-Type", kind)
 		r.Header.Set("Idempotency-Key", key)
 	}
 	resp, err := u.http.Do(r)

@@ -39,6 +39,7 @@ type options struct {
 	closed    int
 	deadlines int
 	faults    int
+	reports   int
 	rest      time.Duration
 	seed      uint64
 	binary    string
@@ -63,6 +64,7 @@ func parse(args []string) (options, error) {
 	f.IntVar(&o.closed, "closed", 100_000, "closed cases beside them; SQLite has a tenth")
 	f.IntVar(&o.deadlines, "deadlines", 10_000, "deadlines in the same moment")
 	f.IntVar(&o.faults, "faults", 3, "rounds of injected faults")
+	f.IntVar(&o.reports, "reports", 5_000, "reports of residents")
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
 	f.StringVar(&o.binary, "binary", "", "the program gongzhi (default: built from this checkout)")
@@ -75,7 +77,7 @@ func parse(args []string) (options, error) {
 		given := map[string]bool{}
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 		for name, value := range map[string]string{"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s",
-			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1"} {
+			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4"} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
 					return o, err
@@ -84,7 +86,7 @@ func parse(args []string) (options, error) {
 		}
 	}
 	if o.cases < 1 || o.decisions < rounds || o.clients < 1 || o.seconds < 1 || o.open < 1 || o.starts < 1 ||
-		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 {
+		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 {
 		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10", rounds)
 	}
 	if !slices.Contains([]string{"", "sqlite", "postgresql"}, o.database) {
@@ -119,6 +121,7 @@ func figures() []figure {
 		{"elections", "The board of very many elections", elections},
 		{"people", "The choice of a person among very many accounts", people},
 		{"votes", "Ballots through the API against bare commits, and a vote of very many", votes},
+		{"reports", "A day of residents' reports", reports},
 		{"stuck", "What stands still among very many open cases", stuck},
 		{"batches", "What would happen to the cases of the largest batch", batches},
 		{"reminders", "Very many deadlines in the same minute", reminders},

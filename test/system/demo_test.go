@@ -1,8 +1,10 @@
 package system
 
 import (
+	"encoding/json"
 	"net/http"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -50,6 +52,21 @@ func TestDemoPlaysAPurchase(t *testing.T) {
 	out, code := runs(t, "", "demo", "procurement", "--url", p.url)
 	require.NotZero(t, code)
 	require.Contains(t, out, "--now "+demo.PurchaseFrom)
+}
+
+// TestDemoPlaysWhatIsWrittenAsData: 我要报事, a procedure of one's own, and every other template from its filing to its end.
+func TestDemoPlaysWhatIsWrittenAsData(t *testing.T) {
+	t.Parallel()
+	p, w := demonstration(t)
+	diary := must(t, "demo", "report", "--url", p.url)
+	require.Contains(t, diary, "✓ 全程时限（5 个工作日）：2026-11-27")
+	require.Contains(t, diary, "✓ 仍按第 1 版办理的件数：1")
+	require.Equal(t, 10, strings.Count(must(t, "demo", "library", "--url", p.url), "✓ 结束状态：completed"))
+	var registers json.RawMessage
+	w.as(t, "sq0101.tao").get(t, "/registers", &registers)
+	for _, title := range []string{"驻区单位", "需求清单", "资源清单", "项目清单"} {
+		require.Contains(t, string(registers), title)
+	}
 }
 
 // TestDemoFlagsNeedDemo: virtual time exists in a demonstration only.

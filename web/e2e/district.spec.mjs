@@ -34,8 +34,8 @@ async function type(field, text) {
 }
 
 describe("a district at work", () => {
-  it("has forty cases of every procedure, some late and one stuck, and each that runs can be played ahead", async () => {
-    assert.equal(cases.length, 40);
+  it("has cases of every procedure, some late and one stuck, and each that runs can be played ahead", async () => {
+    assert.equal(cases.length, 53);
     const kindsOf = (all) => new Set(all.map((c) => c.kind));
     assert.deepEqual(kindsOf(cases), kindsOf(await play.ask("audit.dou", "GET", "/procedures")));
     assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);

@@ -1,0 +1,248 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// sample is a case of a template: who files it, and what is written where the form wants words.
+type sample struct {
+	template, by string
+	texts        map[string]string
+}
+
+func samples() []sample {
+	type words = map[string]string
+	return []sample{
+		{"deliberation", "sq0101.tao", words{"matter": "小广场增设座椅", "proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。", "parties": "周边楼栋的居民、物业",
+			"scheme": "沿花坛北侧加六条带靠背的长椅。", "owner": "居委会环境委员", "outcome": "六条长椅已经装好。"}},
+		{"appraisal", "jd01.dang", words{"year": "2026 年度", "topics": "去年问题的整改，三个清单的进展。", "place": "9 点，街道三楼会议室"}},
+		{"major", "sq0101.jing", words{"detail": "党群服务中心屋顶漏水，拟支出 4.8 万元维修。", "outcome": "已经修好，实际支出 4.6 万元。"}},
+		{"pairing", "sq0101.jing", words{"partner": "示例中学", "needs": "假期里孩子没有地方去。", "offers": "周末开放操场，暑假派两位老师。",
+			"goals": "开放操场，合办暑托班。", "owner": "学校党支部副书记"}},
+		{"conference", "jd01.dang", words{"theme": "学校门口的交通", "agenda": "放学时段的停车和护学岗。", "place": "14 点，街道三楼会议室",
+			"tasks": "划出临时停车位，排好护学岗。", "outcome": "停车位已经划好，护学岗已经上岗。"}},
+		{"matching", "sq0101.tao", words{"matter": "为独居老人每月义诊", "needs": "独居老人下楼看病不方便。", "provider": "示例卫生服务中心",
+			"offers": "每月一个上午，两位医生。", "scheme": "每月第一个周三在活动室义诊。", "funding": "不需要", "owner": "居委会卫生委员"}},
+		{"fund", "sq0101.jing", words{"matter": "老楼加装楼道扶手", "purpose": "给没有电梯的六栋楼装扶手。", "scheme": "六栋楼共装扶手 420 米。",
+			"owner": "居委会副主任", "items": "材料和安装。"}},
+		{"recruitment", "jd01.jin", words{"batch": "2026 年秋季", "reason": "两人退休，一人调离。", "terms": "大专以上学历，笔试加面试。", "apply": "到街道服务大厅报名",
+			"list": "示例-甲（2026001）"}},
+		{"transfer", "sq0101.jing", words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"}},
+		{"survey", "jd01.jin", words{"theme": "物业服务", "method": "每栋楼随机抽五户，无记名。", "findings": "希望多清几次楼道。", "measures": "楼道改为每周清两次。"}},
+	}
+}
+
+// Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the diaries.
+func Library(ctx context.Context, base string, out io.Writer) error {
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	for _, s := range samples() {
+		w := p.walking(s)
+		fmt.Fprintf(out, "\n%s\n", w.def.Name)
+		if err := inTurn(w.file, w.toTheEnd, p.verified); err != nil {
+			return errors.Join(append(p.wrong, fmt.Errorf("%s：%w", w.def.Name, err))...)
+		}
+	}
+	return errors.Join(p.wrong...)
+}
+
+// walk is a sample on the first way that the checker finds.
+type walk struct {
+	*player
+	sample
+	def  *flow.Definition
+	way  flow.Way
+	form map[string]any
+	said map[string]flow.Step // by round: all who are asked in one say the same
+}
+
+func (p *player) walking(s sample) *walk {
+	def := flow.Template(s.template)
+	return &walk{player: p, sample: s, def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, said: map[string]flow.Step{}}
+}
+
+// fill makes a form of what the way needs at a stage.
+func (w *walk) fill(values flow.Values, stage string) error {
+	now, err := w.now()
+	form := map[string]any{}
+	for _, v := range values {
+		f := w.def.Field(v.Name)
+		units := map[procedure.Level]string{procedure.Community: "0101", procedure.Street: "XW-01", procedure.Department: "XW-WJJ"}
+		switch text := w.texts[f.Name]; {
+		case f.At != stage:
+			form[f.Name] = w.form[f.Name]
+		case text != "":
+			form[f.Name] = text
+		case f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney:
+			form[f.Name], _ = strconv.Atoi(v.Is) // the checker has written it
+		case f.Type == procedure.FieldDate:
+			day := calendar.DateOf(now)
+			if bound, ok := form[f.Within].(calendar.Date); ok && bound.After(day) {
+				day = bound
+			}
+			form[f.Name] = day.AddDays(21)
+		case f.Type == procedure.FieldUnit:
+			form[f.Name] = units[f.Level]
+		case f.Type == procedure.FieldUnits:
+			form[f.Name] = []string{units[f.Level]}
+		case f.Type == procedure.FieldYes:
+			form[f.Name] = true
+		case f.Type == procedure.FieldChoice:
+			form[f.Name] = v.Is
+		case f.Type == procedure.FieldPhone:
+			form[f.Name] = "13900000000"
+		case !f.Optional:
+			form[f.Name] = "示例"
+		}
+	}
+	w.form = form
+	return err
+}
+
+func (w *walk) file() error {
+	if err := w.fill(w.way.Form, ""); err != nil {
+		return err
+	}
+	return w.files(w.by, kindOf(w.template), w.form)()
+}
+
+// next answers the first open task that the way comes to. It tells whether there was one.
+func (w *walk) next(d detail) (bool, error) {
+	for _, t := range d.Tasks {
+		round := fmt.Sprint(t.Stage, "#", t.Round)
+		i := slices.IndexFunc(w.way.Steps, func(s flow.Step) bool { return s.Line == t.Stage })
+		if _, known := w.said[round]; !known && i >= 0 {
+			w.said[round] = w.way.Steps[i]
+			w.way.Steps = slices.Delete(w.way.Steps, i, i+1)
+		}
+		if step, known := w.said[round]; known && t.State == record.TaskOpen && step.Answer != procedure.Silent {
+			return true, w.say(t, step)
+		}
+	}
+	return false, nil
+}
+
+func (w *walk) say(t record.Task, step flow.Step) error {
+	people := People()
+	holding := func(is func(Seat) bool) Person {
+		return people[slices.IndexFunc(people, func(p Person) bool { return is(p.Posts[0]) })]
+	}
+	login, a, body := holding(func(s Seat) bool { return s == Seat{t.Holder.Unit, t.Holder.Role} }).Login, w.def.Stage(t.Stage).Answer(step.Answer), map[string]any{}
+	if a.Opinion {
+		body["opinion"] = "情况属实。"
+	}
+	if a.Names != nil {
+		body["target"] = map[string]any{"unit": holding(func(s Seat) bool { return s.Role == a.Names.Role }).Posts[0].Unit, "role": a.Names.Role}
+	}
+	if step.Form != nil {
+		if err := w.fill(step.Form, t.Stage); err != nil {
+			return err
+		}
+		body["form"] = w.form
+	}
+	if a.Attachment {
+		c, err := w.as(login)
+		if err != nil {
+			return err
+		}
+		file, err := c.Attach(w.ctx, t.Title+".pdf", voucher)
+		if body["files"] = []string{file}; err != nil {
+			return err
+		}
+	}
+	return w.do(login, t.Stage, step.Answer, body)
+}
+
+// goesOn is the act of answering what is open.
+func (w *walk) goesOn() error {
+	d, err := w.look()
+	if err == nil {
+		_, err = w.next(d)
+	}
+	return err
+}
+
+// toTheEnd answers what is asked, and lets time pass when nothing is.
+func (w *walk) toTheEnd() error {
+	for {
+		d, err := w.look()
+		if err != nil {
+			return err
+		}
+		if !d.Case.State.Open() {
+			w.note("%s", d.Sentence.Text)
+			w.expect("结束状态", d.Case.State, procedure.Completed)
+			return nil
+		}
+		answered, err := w.next(d)
+		if err == nil && !answered {
+			err = w.waits(d)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// waits lets the time pass for which a case waits, and then waits for the case.
+func (w *walk) waits(d detail) error {
+	c, err := w.as("ops.bai")
+	if err != nil {
+		return err
+	}
+	now, err := w.now()
+	if err != nil {
+		return err
+	}
+	open := slices.DeleteFunc(d.Waits, func(wait record.Wait) bool { return wait.Closed != nil || wait.Until == nil })
+	if len(open) > 0 {
+		first := slices.MinFunc(open, func(a, b record.Wait) int { return a.Until.Compare(*b.Until) })
+		if first.Until.After(now) {
+			w.note("等%s", first.For)
+			if err := c.Do(w.ctx, http.MethodPost, "/clock/jump", map[string]any{"to": first.Until.Add(9 * time.Hour)}, nil); err != nil {
+				return err
+			}
+		}
+	}
+	return until(w.ctx, "下一步", func() (bool, error) {
+		later, err := w.look()
+		return later.Case.Seq > d.Case.Seq, err
+	})
+}
+
+// library plans a case of every template, each a step or two on its way, and three reports.
+func (a *agenda) library() {
+	for i, s := range samples() {
+		w := a.story().walking(s)
+		a.in(lastWeek, w.file)
+		if i%2 == 1 {
+			a.in(lastWeek, w.goesOn)
+		}
+	}
+	for i, r := range []struct{ topic, what, place string }{
+		{"垃圾、卫生", "装修垃圾堆了一个星期。", "5 号楼北侧"},
+		{"道路、绿化、设施损坏", "人行道的砖翘起来了，已经绊倒过人。", "小区南门外"},
+		{"停车、占道", "消防通道上天天停着车。", "2 号楼和 3 号楼之间"},
+	} {
+		p := a.story()
+		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place}, nil, new(Reported)),
+			p.says("grid", "up", "网格上处理不了。", "wg0101.gu"))
+		switch i {
+		case 0:
+			a.in(lastWeek-2, p.says("local", "solved", "已经运走。", "sq0101.tao"), p.says("callback", "unreached", "没有留电话，到现场看过了。", "cy.ye"))
+		case 1:
+			a.in(lastWeek, p.says("local", "up", "人行道归市政管。", "sq0101.tao"))
+		}
+	}
+}

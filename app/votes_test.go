@@ -130,7 +130,7 @@ func newVoting(t *testing.T) (voting, *votes) {
 	bucket, err := blob.OpenBucket(ctx, "file://"+t.TempDir()+"?no_tmp_dir=true")
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, bucket.Close()) })
-	p := people{s, k, nil}
+	p := people{s, k, kinds{}}
 	letters, err := notifying(Config{}, s)
 	require.NoError(t, err)
 	safe, err := v.safe(blobs{bucket})

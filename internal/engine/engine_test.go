@@ -32,6 +32,10 @@ type recorder struct {
 	err error
 }
 
+func (r *recorder) Pinned(_ context.Context, f procedure.Filing) (procedure.Filing, error) {
+	return f, nil
+}
+
 func (r *recorder) Append(_ context.Context, number string, events []procedure.Event) (int64, error) {
 	r.got[number] = append(r.got[number], events...)
 	return 0, r.err

@@ -32,8 +32,9 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	}
 	kind := def.Procedure()
 	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
-	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter}
+	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, unsettled: new([]flow.Entry)}
 	c.OnAmend(facts)
+	c.OnAbort(c.settle) // a line that ends the case comes before Close too
 	c.walk(def.Order, nil)
 	return c.Close(procedure.Completed, "") // a line has said how it ends
 }
@@ -44,6 +45,8 @@ type flowCase struct {
 	matter *flow.Facts
 	beside *beside // the lanes of which this is one; nil: none
 	period string  // which of a repetition it is about
+
+	unsettled *[]flow.Entry // what is written into registers if the case ends now
 }
 
 // beside are lanes that run side by side. When one of them leaves for a line outside, the others end.

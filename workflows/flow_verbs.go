@@ -39,7 +39,7 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 	case line.Clock != nil:
 		c.turn(*line.Clock, values)
 	case line.Enter != nil:
-		c.Enter(c.flow.Row(*line.Enter))
+		c.enter(*line.Enter)
 	case line.Phase != "":
 		c.Approve()
 		c.Phase(procedure.Executing, values.Fill(line.Phase))
@@ -47,6 +47,21 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 		c.end(procedure.Outcome{State: line.End.State, Result: values.Fill(line.End.Text)}, procedure.SystemEngine, "")
 	}
 	return flow.Result{Go: line.Go}
+}
+
+// enter writes a row, and keeps what becomes of it if this is the last that the case says of it.
+func (c flowCase) enter(e flow.Entry) {
+	c.Enter(c.flow.Row(e))
+	*c.unsettled = slices.DeleteFunc(*c.unsettled, func(before flow.Entry) bool { return before.Register == e.Register })
+	if e.Otherwise != "" {
+		*c.unsettled = append(*c.unsettled, flow.Entry{Register: e.Register, Fields: e.Fields[:1], State: e.Otherwise})
+	}
+}
+
+func (c flowCase) settle(ending Case) {
+	for _, e := range *c.unsettled {
+		ending.Enter(c.flow.Row(e))
+	}
 }
 
 // span makes a period one of the figures of the case, where the verbs look for it.

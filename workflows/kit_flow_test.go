@@ -157,3 +157,33 @@ func TestFlow_ALaterFormatWaits(t *testing.T) {
 	c.ExecuteWorkflow(Flow, flowFiling(d, clerk, nil))
 	require.ErrorAs(t, c.GetWorkflowError(), new(*temporal.PanicError))
 }
+
+// A row says 实施中 no longer than its case lives, however that ends.
+func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
+	t.Parallel()
+	d := flow.Template("simple")
+	row := func(name, state, otherwise string) flow.Line {
+		return flow.Line{Name: name, Enter: &flow.Entry{Register: "项目清单", Fields: []string{d.Form[0].Name}, State: state, Otherwise: otherwise}}
+	}
+	d.Order = slices.Insert(d.Order, 1, row("struck", "已销号", ""))
+	d.Order = slices.Insert(d.Order, 0, row("listed", "实施中", "已中止"))
+	require.Empty(t, flow.Check(d).Flaws)
+	const moment = "2026-09-08 10:00"
+	for state, end := range map[procedure.CaseState]struct {
+		scene scene
+		row   string
+	}{
+		procedure.Completed: {says(moment, "review", procedure.Agree, street("XW-01")), "已销号"},
+		procedure.Rejected:  {says(moment, "review", procedure.Object, street("XW-01")), "已中止"},
+		procedure.Withdrawn: {does(moment, "", withdrawing(director("0101"))), "已中止"},
+	} {
+		filing := flowFiling(d, director("0101"), flow.Values{{Name: d.Form[0].Name, Is: "扶手"}})
+		var rows []string
+		for _, e := range perform(t, script{start: monday, filing: filing, state: state, street: "XW-01", scenes: []scene{end.scene}}).events {
+			if e.Type == procedure.RegisterEntered {
+				rows = append(rows, payload[procedure.Registered](e).State)
+			}
+		}
+		require.Equal(t, []string{"实施中", end.row}, rows, state)
+	}
+}

@@ -161,6 +161,7 @@ func (c *checker) dated(field string) bool {
 func (c *checker) entry(e Entry) {
 	c.said(e.Register, "台账的名称", 20)
 	c.short(e.State, "台账里的状态", 10)
+	c.short(e.Otherwise, "没有办完时的状态", 10)
 	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
 		c.flaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
 	}

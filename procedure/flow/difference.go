@@ -123,6 +123,7 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 		more("basis", "依据", basisWords(l.Every.Basis))
 	case l.Enter != nil:
 		more("!fields", "栏目", joined(l.Enter.Fields, d.fieldWord))
+		more("otherwise", "没有办完时的状态", l.Enter.Otherwise)
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Open != nil:

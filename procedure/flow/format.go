@@ -241,6 +241,8 @@ type Entry struct {
 	Register string   `json:"register"`
 	Fields   []string `json:"fields"`
 	State    string   `json:"state,omitempty"`
+	// Otherwise keeps a project whose case was withdrawn from being 实施中 for ever.
+	Otherwise string `json:"otherwise,omitempty" doc:"the state of the row if the case ends before it writes into this register again"`
 }
 
 // Open files a linked case in the name of whoever filed this one, and waits for it. Its answer is completed, or else rejected: also

@@ -156,7 +156,7 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers: [{answer: submit, label: 按计划实施，记入项目清单, said: 已定计划}]
-  - {name: listed, enter: {register: 项目清单, fields: [matter, community, scheme, budget, owner, finish], state: 实施中}}
+  - {name: listed, enter: {register: 项目清单, fields: [matter, community, scheme, budget, owner, finish], state: 实施中, otherwise: 已中止}}
   - name: work
     side:
       - do:

@@ -93,9 +93,9 @@ order:
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
       answers: [{answer: submit, label: 立项，记入项目清单, said: 已立项}]
-  - {name: need_taken, enter: {register: 需求清单, fields: *need, state: 实施中}}
-  - {name: resource_taken, enter: {register: 资源清单, fields: *resource, state: 实施中}}
-  - {name: listed, enter: {register: 项目清单, fields: &row [matter, community, scheme, funding, owner, finish], state: 实施中}}
+  - {name: need_taken, enter: {register: 需求清单, fields: *need, state: 实施中, otherwise: 待对接}}
+  - {name: resource_taken, enter: {register: 资源清单, fields: *resource, state: 实施中, otherwise: 待对接}}
+  - {name: listed, enter: {register: 项目清单, fields: &row [matter, community, scheme, funding, owner, finish], state: 实施中, otherwise: 已中止}}
   - {name: running, phase: "由{provider}认领，{finish}前完成"}
   - name: carry
     ask:

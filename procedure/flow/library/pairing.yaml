@@ -55,7 +55,7 @@ order:
       basis: *five
       answers: [{answer: agree, label: 备案，记入驻区单位台账, said: 已备案}]
       back: [agreement]
-  - {name: paired, enter: {register: 驻区单位, fields: [partner, sort, community, offers, owner, term, signed], state: 结对中}}
+  - {name: paired, enter: {register: 驻区单位, fields: [partner, sort, community, offers, owner, term, signed], state: 结对中, otherwise: 已中止}}
   - {name: running, phase: "与{partner}结对中，协议期 {term}"}
   - name: plan
     ask:

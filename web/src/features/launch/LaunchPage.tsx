@@ -48,7 +48,7 @@ function ProcedureItem({ card }: { card: ProcedureCard }) {
       <h2>{card.name}</h2>
       <p>{card.summary}</p>
       <dl>
-        <dt>法定时限</dt>
+        <dt>办理时限</dt>
         <dd>{card.duration}</dd>
         <dt>准备好这些</dt>
         <dd>{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</dd>

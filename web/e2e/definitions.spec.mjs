@@ -1,0 +1,200 @@
+// An administrator makes a procedure of his own out of a template, proves it and has it published, and a community's application goes
+// through it. What his hands do is counted: it must fit into ten minutes.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { seen } from "./access.mjs";
+import { enter, serving, shot, sizes, told } from "./browser.mjs";
+import { Play } from "./play.mjs";
+
+let play;
+const at = serving(async (url) => {
+  play = new Play(url);
+});
+
+const name = "活动场地申请";
+// Somebody who sees the page for the first time: he looks for every button, and types Chinese slowly.
+const secondsFor = { click: 8, key: 2 };
+
+const button = (within, words) => within.getByRole("button", { name: words, exact: typeof words === "string" });
+const blank = (page, label) => page.getByLabel(label, { exact: true });
+const tab = (page, words) => page.getByRole("tab", { name: words });
+const line = (page, words) => page.locator(".def-head", { hasText: words });
+const side = (page) => page.getByRole("complementary", { name: "检查和预演" });
+const proven = (page) => page.locator(".def-side[aria-busy=false]").getByText("检查通过").waitFor();
+
+/** Hands that count what they do. */
+function handsOn(page) {
+  const hands = {
+    clicks: 0,
+    keys: 0,
+    async click(on) {
+      hands.clicks++;
+      await on.click();
+    },
+    /** Types over what stands in a blank; one that has just been made has the caret already, and its words selected. */
+    async type(on, text, { fresh = false } = {}) {
+      if (fresh) {
+        await on.and(page.locator(":focus")).waitFor();
+      } else {
+        await hands.click(on);
+        await on.press("ControlOrMeta+a");
+        hands.keys++;
+      }
+      await page.keyboard.insertText(text);
+      hands.keys += [...text].length;
+    },
+    async choose(label, words) {
+      await hands.click(page.getByRole("combobox", { name: label }));
+      await hands.click(
+        page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: words }).first(),
+      );
+    },
+  };
+  return hands;
+}
+
+describe("事项设计", () => {
+  let address;
+  let number;
+
+  it("is built from a template, proven and sent for review in under ten minutes", (t) =>
+    at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", "/definitions");
+      const hands = handsOn(page);
+      const { click, type, choose } = hands;
+      const began = Date.now();
+      await click(button(page, "复制并修改：一般申请"));
+      await type(blank(page, "事项名称"), name, { fresh: true });
+      await type(blank(page, "编号前缀"), "cd");
+      address = new URL(page.url()).pathname;
+
+      await click(tab(page, "申请表"));
+      await click(button(page, "整数"));
+      await type(blank(page, "栏目的名称"), "参加人数", { fresh: true });
+
+      await click(tab(page, "办理步骤"));
+      await click(button(page, "在第 1 步后面加一步"));
+      await click(button(page, /^审批环节/));
+      await type(blank(page, "环节的名称"), "领导审批", { fresh: true });
+      await choose("可以退回到", "街道审核");
+      await line(page, "领导审批（所在街道的街道负责人，3 个工作日内）").waitFor();
+
+      // The mistake: whoever says nothing would have agreed.
+      await choose("到期没有答复", "不再等，到下一步");
+      await click(button(page, "在第 2 步后面加一步"));
+      await click(button(page, /^公示 /));
+      await type(blank(page, "正文"), "同意使用场地：");
+      await click(button(page, "在正文里插入 申请事项"));
+      assert.equal(await blank(page, "正文").inputValue(), "同意使用场地：【申请事项】");
+      await page.locator(".def-flawed", { hasText: "领导审批（" }).waitFor();
+      await click(button(side(page), /沉默不是同意/));
+      await shot(page, "definitions-flaw");
+      await choose("到期没有答复", "继续等");
+      await proven(page);
+
+      await choose("走哪条路", "领导审批退回「街道审核」");
+      const diary = side(page).getByRole("list", { name: "预演的经过" });
+      await diary.getByText(/领导审批：退回/).waitFor();
+      await type(blank(page, "假如在哪天发起"), "2026-09-28");
+      await page.keyboard.press("Enter");
+      hands.keys++;
+      await diary.getByText("9月28日（周一）", { exact: true }).waitFor();
+      assert.doesNotMatch(await page.locator("main").innerText(), /[a-z]{3}|[{}]/, "a code name is shown");
+      await seen(page, "definitions-page");
+
+      await click(button(page, "发布…"));
+      await page.getByRole("dialog").getByText("参加人数，整数").waitFor();
+      await click(button(page, "提请复核"));
+      await page.getByText("待复核", { exact: true }).waitFor();
+
+      const seconds = hands.clicks * secondsFor.click + hands.keys * secondsFor.key;
+      const took = Math.round((Date.now() - began) / 1000);
+      t.diagnostic(`${hands.clicks} clicks and ${hands.keys} keys: ${took} s here, ${seconds} s for slow hands`);
+      assert.ok(seconds < 480, "two of the ten minutes are left for the review and the first case");
+    }));
+
+  it("is read and confirmed by a second person, and a community files it", () =>
+    at.visit("wide", async (page) => {
+      await enter(page, "ops.bai", address);
+      await page.getByRole("region", { name: "复核" }).getByText("退回 → 「街道审核」").waitFor();
+      await proven(page);
+      assert.equal(await button(page, /加一步/).count(), 0, "the second person only reads");
+      await shot(page, "definitions-review");
+      await button(page, "同意发布").click();
+      await told(page, "第 1 版已发布");
+
+      await enter(page, "sq0101.tao", "/launch");
+      await page.locator(".procedure", { hasText: name }).getByRole("button").click();
+      await page.getByLabel("申请事项").fill("重阳节茶话会");
+      await page.getByLabel("理由").fill("借用街道的活动室");
+      await page.getByLabel("参加人数").fill("40");
+      await page.locator("button:not([aria-disabled=true])", { hasText: /^提\s?交$/ }).click();
+      await page.waitForURL("**/cases/*-CD-*");
+      number = new URL(page.url()).pathname.split("/").pop();
+    }));
+
+  it("gets a second version while the case runs, and goes through a file", () =>
+    at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", address);
+      await line(page, "公示 7 日").click();
+      await blank(page, "公示期").fill("3");
+      await line(page, "公示 3 日").waitFor();
+      await button(page, "撤销").click();
+      await line(page, "公示 7 日").waitFor();
+      await button(page, "重做").click();
+      await button(page, "发布…").click();
+      await page.getByRole("dialog").getByText("在办的 1 件仍按原来的版本办完").waitFor();
+      await button(page, "提请复核").click();
+      await told(page, "已提请复核");
+      const { revision } = await play.ask("ops.bai", "GET", address);
+      await play.ask("ops.bai", "POST", `${address}/review`, { revision, agree: true });
+
+      await enter(page, "admin.shui", address);
+      await tab(page, "版本和文件").click();
+      await page.getByText("1 件仍按第 1 版办理").waitFor();
+      const second = page.locator(".version").first();
+      await second.getByText(/^原来：公示 7 日/).waitFor();
+      await second.getByText(/^现在：公示 3 日/).waitFor();
+      await shot(page, "definitions-versions");
+
+      // The first version comes back as a file that Notepad has saved as «Unicode».
+      const saved = page.waitForEvent("download");
+      await button(page, "导出第 1 版").click();
+      const text = readFileSync(await (await saved).path(), "utf8");
+      const chooser = page.waitForEvent("filechooser");
+      await button(page, "导入为草稿").click();
+      const buffer = Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
+      await (await chooser).setFiles({ name: "场地.yaml", mimeType: "text/plain", buffer });
+      await tab(page, "改了什么（1）").click();
+      await side(page)
+        .getByText(/^现在：公示 7 日/)
+        .waitFor();
+
+      await page.setViewportSize(sizes.phone);
+      await tab(page, "办理步骤").click();
+      await line(page, "领导审批（").click();
+      await seen(page, "definitions-stage");
+    }));
+
+  it("takes the case to its end as the first version says", async () => {
+    const answer = async (login, title, code, more) => {
+      const { procedure } = await play.ask(login, "GET", `/cases/${number}`);
+      const stage = (words) => procedure.stages.find((s) => s.title === words).name;
+      await play.answer(login, number, stage(title), code, more);
+    };
+    await answer("jd01.jin", "街道审核", "agree");
+    await answer("jd01.shao", "领导审批", "agree");
+    await at.visit("wide", async (page) => {
+      await enter(page, "sq0101.tao", `/cases/${number}`);
+      // Seven days, not the three of the second version.
+      await page.getByText(`《${name}公示》，公示至 9月14日`).first().waitFor();
+      const { now } = await play.ask("ops.bai", "GET", "/clock");
+      await play.ask("ops.bai", "POST", "/clock/jump", {
+        to: new Date(Date.parse(now) + 9 * 86_400_000).toISOString(),
+      });
+      await page.getByText("街道已同意").first().waitFor();
+      await shot(page, "definitions-case");
+    });
+  });
+});

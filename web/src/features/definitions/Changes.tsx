@@ -1,0 +1,52 @@
+import { tags } from "../../lib/names";
+import { useProcedure } from "../launch/api";
+import type { Difference } from "./types";
+
+/** The server marks how sure a basis is with a letter. */
+const plain = (text: string) => text.replace(/〔([TXMPD])〕/g, (_, tag: string) => `（${tags[tag]}）`);
+
+/** It names a linked procedure and its fields by their codes. */
+function Linked({ kind, taken }: { kind: string; taken: string }) {
+  const { data } = useProcedure(kind);
+  const titled = (_: string, field: string) => `→ 「${data?.schema.properties?.[field]?.title ?? "？"}」`;
+  return `${data?.name ?? "另一个事项"}${taken.replace(/→ (\w+)/g, titled)}`;
+}
+
+function Said({ what, text }: { what: string; text: string }) {
+  const [, kind, taken = ""] = (what.endsWith("〉的事项") && /^([a-z][\w-]*)(，.*)?$/.exec(text)) || [];
+  return kind ? <Linked kind={kind} taken={taken} /> : plain(text);
+}
+
+/** The difference between two versions, in words. */
+export function Changes({ changes, none }: { changes: Difference[]; none: string }) {
+  if (changes.length === 0) {
+    return <p className="muted">{none}</p>;
+  }
+  return (
+    <ul className="def-changes">
+      {changes.map((c, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two can say the same
+        <li key={i}>
+          <p>
+            <span className={`tag tag-${!c.before ? "accent" : c.after ? "yellow" : "grey"}`}>
+              {!c.before ? "新增" : c.after ? "修改" : "去掉"}
+            </span>{" "}
+            <b>{c.what}</b>
+          </p>
+          {c.before && (
+            <p className="muted">
+              原来：
+              <Said what={c.what} text={c.before} />
+            </p>
+          )}
+          {c.after && (
+            <p>
+              {c.before && "现在："}
+              <Said what={c.what} text={c.after} />
+            </p>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,90 @@
+import { Button } from "antd";
+import { units } from "../../lib/names";
+import { useEditor } from "./context";
+import { Say, Tick, Words } from "./controls";
+import { addClock } from "./fresh";
+import { Item } from "./Item";
+import { moved, replaced } from "./order";
+import { BasisInput, Periods } from "./Periods";
+import { removeClock } from "./references";
+import type { Clock, Editing } from "./types";
+import { WhoInput } from "./WhoInput";
+
+/** The periods that run over several stages. */
+export function ClockList() {
+  const { d, edit, open, readOnly } = useEditor();
+  const clocks = d.clocks ?? [];
+  const put = (next: Clock[]) => edit((old) => ({ ...old, clocks: next }));
+  const add = () => {
+    const [next, name] = addClock(d);
+    edit(() => next);
+    open(name, true);
+  };
+  return (
+    <div className="stack">
+      <p className="muted">
+        每个环节有自己的期限。要管住几个环节一共用多久，再加一个时限；它从第一步起算，也可以在「办理步骤」里改。
+      </p>
+      <ol className="def-items">
+        {clocks.map((k, i) => {
+          const fixed = k.within.some((p) => p.fixed);
+          return (
+            <li key={k.name}>
+              <Item
+                name={k.name}
+                no={String(i + 1)}
+                title={k.title}
+                words={
+                  <>
+                    <b>{k.title}</b>：{k.within.map((p) => `${p.n} ${units[p.unit]}`).join("或 ")}
+                  </>
+                }
+                details={[k.basis.text]}
+                fixed={fixed}
+                up={i > 0 ? () => put(moved(clocks, i, i - 1)) : undefined}
+                down={i < clocks.length - 1 ? () => put(moved(clocks, i, i + 1)) : undefined}
+                remove={fixed ? undefined : (old) => removeClock(old, k.name)}
+              >
+                <ClockForm value={k} onChange={(next) => put(replaced(clocks, i, next))} />
+              </Item>
+            </li>
+          );
+        })}
+      </ol>
+      {!readOnly && (
+        <Button className="def-switch" onClick={add}>
+          加一个时限
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function ClockForm({ value: k, onChange }: Editing<Clock>) {
+  const put = (some: Partial<Clock>) => onChange({ ...k, ...some });
+  const { late } = k;
+  const supervision = { who: { role: "supervision", at: "district" }, why: `督办：已超过${k.title}` };
+  return (
+    <>
+      <Say lead="名称">
+        <Words label="时限的名称" value={k.title} most={20} onChange={(title) => put({ title })} />
+      </Say>
+      <Say lead="多久">
+        <Periods value={k.within} onChange={(within) => put({ within })} />
+      </Say>
+      <BasisInput value={k.basis} onChange={(basis) => put({ basis })} />
+      <Say lead="超期督办">
+        <Tick label="告知" value={Boolean(late)} onChange={(is) => put({ late: is ? supervision : undefined })} />
+        {late && (
+          <>
+            <WhoInput label="超期告知" value={late.who} onChange={(who) => put({ late: { ...late, who } })} />
+            <Words label="督办的说明" value={late.why} most={200} onChange={(why) => put({ late: { ...late, why } })} />
+          </>
+        )}
+      </Say>
+      <Say lead="超期失效" hint="写了说明，办件一超期就以这句话结束；不写就继续办。">
+        <Words label="失效的说明" value={k.lapses} most={200} onChange={(lapses) => put({ lapses })} />
+      </Say>
+    </>
+  );
+}

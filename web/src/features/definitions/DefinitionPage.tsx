@@ -1,0 +1,149 @@
+import { Alert, Button, Tabs } from "antd";
+import { type ReactNode, useEffect, useState } from "react";
+import { Link, useLocation, useParams } from "react-router";
+import { Loaded } from "../../components/Loaded";
+import { useDefinition, useDefinitions, useProof } from "./api";
+import { Basics } from "./Basics";
+import { ClockList } from "./ClockList";
+import { type Editor, EditorContext, idOf, nameOf, type Tab, tabOf } from "./context";
+import "./definitions.css";
+import { FieldList } from "./FieldList";
+import { OrderList } from "./OrderList";
+import { PublishButton, Review } from "./Publishing";
+import { Rehearsal } from "./Rehearsal";
+import { Saving, Unsaved } from "./Saving";
+import { PublicAddress, States } from "./Standing";
+import type { Post, View } from "./types";
+import { useDraft } from "./useDraft";
+import { useLeaving } from "./useLeaving";
+import { Versions } from "./Versions";
+
+/** How is it handled, and does that work? */
+export function Component() {
+  const { kind = "" } = useParams();
+  const query = useDefinition(kind);
+  const list = useDefinitions();
+  return (
+    <Loaded query={query} rows={8}>
+      {(view) => (
+        <Loaded query={list} rows={8}>
+          {({ posts }) => <Page key={kind} view={view} posts={posts} />}
+        </Loaded>
+      )}
+    </Loaded>
+  );
+}
+
+/** Brings a place onto the screen and the keyboard to it, once its tab has been drawn. */
+function useGoingTo() {
+  const [to, setTo] = useState<{ name: string; typing: boolean }>();
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => {
+      const place = to && document.getElementById(idOf(to.name));
+      const words = to?.typing && place?.querySelector<HTMLInputElement>(".def-say:first-child input.ant-input");
+      (words || place?.querySelector<HTMLElement>("button, input"))?.focus({ preventScroll: true });
+      if (words) {
+        words.select();
+      }
+      // Of what is higher than the room below the bars, the beginning is shown.
+      place?.scrollIntoView({ block: place.offsetHeight > window.innerHeight - 190 ? "start" : "nearest" });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [to]);
+  return setTo;
+}
+
+function Page({ view, posts }: { view: View; posts: Post[] }) {
+  const copied = useLocation().state === "copied" && view.version === 0;
+  const draft = useDraft(view);
+  useLeaving(draft);
+  const [tab, setTab] = useState<Tab>(copied ? "basics" : "order");
+  const [opened, setOpened] = useState<string>();
+  const [way, setWay] = useState(0);
+  const [from, setFrom] = useState("");
+  const goTo = useGoingTo();
+  useEffect(() => goTo(copied ? { name: "basics", typing: true } : undefined), [copied, goTo]);
+  const d = draft.definition;
+  const proving = useProof(view.kind, view.version, d, way, from);
+  const readOnly = !view.may_edit || Boolean(view.proposer);
+  const editor: Editor = {
+    kind: view.kind,
+    d,
+    edit: draft.edit,
+    readOnly,
+    posts,
+    proof: proving.proof,
+    opened,
+    open: (name, isNew = false) => {
+      setOpened(name);
+      goTo(name ? { name, typing: isNew } : undefined);
+    },
+    show: (flaw) => {
+      setTab(tabOf(flaw));
+      setOpened(nameOf(flaw));
+      goTo({ name: nameOf(flaw) ?? "basics", typing: false });
+    },
+  };
+  const part = (key: Tab, title: string, children: ReactNode) => {
+    const flaws = proving.proof?.flaws.filter((f) => tabOf(f) === key).length ?? 0;
+    const label = (
+      <>
+        {title} {flaws > 0 && <span className="tag tag-yellow">{flaws} 处问题</span>}
+      </>
+    );
+    return { key, label, children: key === tab && children };
+  };
+  const parts = { view, draft, proving };
+  return (
+    <EditorContext value={editor}>
+      <div className="page def-page">
+        <div className="def-bar">
+          <div className="def-name">
+            <Link to="/definitions">事项设计</Link>
+            <span aria-hidden>/</span>
+            <h1>{d.name || "未命名的事项"}</h1>
+            <States row={view} />
+            <Button
+              type="link"
+              className="def-below"
+              onClick={() => document.querySelector(".def-side")?.scrollIntoView()}
+            >
+              看预演
+            </Button>
+          </div>
+          <div className="def-actions">
+            {!readOnly && <Saving view={view} draft={draft} />}
+            <PublicAddress row={view} />
+            {!readOnly && <PublishButton {...parts} />}
+            {!view.may_edit && <span className="muted">只能查看，由系统管理员修改</span>}
+          </div>
+          <Unsaved draft={draft} />
+        </div>
+        {view.declined && <Alert type="warning" showIcon title={`复核没有同意：${view.declined}`} />}
+        <div className="def-columns">
+          <div className="stack">
+            {view.proposer && <Review {...parts} />}
+            <Tabs
+              className="panel def-main"
+              activeKey={tab}
+              onChange={(key) => {
+                setTab(key as Tab);
+                if (!view.proposer) {
+                  window.scrollTo(0, 0);
+                }
+              }}
+              items={[
+                part("basics", "基本信息", <Basics />),
+                part("form", "申请表", <FieldList />),
+                part("order", "办理步骤", <OrderList />),
+                part("clocks", "全程时限", <ClockList />),
+                part("versions", "版本和文件", <Versions view={view} draft={draft} />),
+              ]}
+            />
+          </div>
+          <Rehearsal view={view} proving={proving} onWay={setWay} from={from} onFrom={setFrom} />
+        </div>
+      </div>
+    </EditorContext>
+  );
+}

@@ -1,0 +1,112 @@
+import { useMutation } from "@tanstack/react-query";
+import { App, Button } from "antd";
+import { Link, useNavigate } from "react-router";
+import { sentenceOf } from "../../api/errors";
+import { useRepeatable } from "../../api/useRepeatable";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { create, useDefinitions } from "./api";
+import "./definitions.css";
+import { ImportButton } from "./ImportButton";
+import { PublicAddress, States } from "./Standing";
+import type { Row } from "./types";
+
+const mostStages = 6;
+
+/** What somebody is working on, or waits for, comes first. */
+const urgency = (row: Row) => Number(Boolean(row.proposer)) + Number(row.drafted) - Number(Boolean(row.retired));
+
+function toTemplates() {
+  document.getElementById("def-templates")?.scrollIntoView();
+  document.querySelector<HTMLElement>(".def-cards button")?.focus({ preventScroll: true });
+}
+
+/** Which procedures has the district made, and from which can it make another? */
+export function Component() {
+  const query = useDefinitions();
+  const navigate = useNavigate();
+  const { message } = App.useApp();
+  const repeatable = useRepeatable();
+  const making = useMutation({
+    mutationFn: (from: { template?: string; file?: string }) => create(from, repeatable.header(from)),
+    onSuccess: (made, from) => navigate(`/definitions/${made.kind}`, { state: from.template && "copied" }),
+  });
+  return (
+    <div className="page">
+      <div className="page-head">
+        <div className="grow">
+          <h1>事项设计</h1>
+          <p className="muted">复制一个模板，改成本区的办法；边改边检查、预演，发布以后就能发起。</p>
+        </div>
+        {query.data?.may_edit && (
+          <ImportButton onText={(file) => making.mutateAsync({ file })}>从文件导入</ImportButton>
+        )}
+        {query.data?.may_edit && (
+          <Button type="primary" onClick={toTemplates}>
+            从模板新建
+          </Button>
+        )}
+      </div>
+      <Loaded query={query}>
+        {({ items, templates, may_edit }) => (
+          <>
+            <section className="panel" aria-labelledby="def-own">
+              <h2 id="def-own">本区的事项</h2>
+              {items.length === 0 && (
+                <EmptyState title="还没有自己设计的事项" hint="系统管理员可以从下面的模板复制一个。" />
+              )}
+              <ul className="def-rows">
+                {[...items]
+                  .sort((a, b) => urgency(b) - urgency(a))
+                  .map((row) => (
+                    <li key={row.kind}>
+                      <div>
+                        <p className="def-name">
+                          <Link to={`/definitions/${row.kind}`}>{row.name || "未命名的事项"}</Link>
+                          <States row={row} />
+                          {row.proposer && <span className="muted">{row.proposer} 提请发布</span>}
+                        </p>
+                        <p className="muted">{row.summary}</p>
+                      </div>
+                      <PublicAddress row={row} />
+                    </li>
+                  ))}
+              </ul>
+            </section>
+            <section className="stack" aria-labelledby="def-templates">
+              <h2 id="def-templates">模板</h2>
+              <ul className="def-cards">
+                {/* The smallest first: it is where one begins a procedure of his own. */}
+                {[...templates]
+                  .sort((a, b) => Number(b.stages.length === 1) - Number(a.stages.length === 1))
+                  .map((t) => (
+                    <li key={t.template} className="panel">
+                      <h3>{t.name}</h3>
+                      <p>{t.summary}</p>
+                      <p className="muted">
+                        {t.stages.slice(0, mostStages).join("、")}
+                        {t.stages.length > mostStages && ` 等 ${t.stages.length} 个环节`}
+                      </p>
+                      {may_edit && (
+                        <Button
+                          aria-label={`复制并修改：${t.name}`}
+                          loading={making.isPending && making.variables.template === t.template}
+                          onClick={() =>
+                            making.mutate(
+                              { template: t.template },
+                              { onError: (e) => void message.error(sentenceOf(e)) },
+                            )
+                          }
+                        >
+                          复制并修改
+                        </Button>
+                      )}
+                    </li>
+                  ))}
+              </ul>
+            </section>
+          </>
+        )}
+      </Loaded>
+    </div>
+  );
+}

@@ -1,0 +1,182 @@
+import { App } from "antd";
+import { MoneyInput } from "../../components/MoneyInput";
+import { Conditions } from "./Conditions";
+import { useEditor } from "./context";
+import { Add, Figure, Fixed, More, Part, Pick, Picks, Say, Tick, Tool, WholeWords, Words } from "./controls";
+import { days, typed, unused } from "./fresh";
+import { moved, without } from "./order";
+import { PeriodInput } from "./Periods";
+import { fixedTests, putChoice } from "./references";
+import type { Choice, Field } from "./types";
+import { fieldOptions, fieldTypes, optionsOf, stageOptions } from "./words";
+
+const counted: Partial<Record<Field["type"], string>> = {
+  text: "字",
+  long: "字",
+  phone: "位",
+  units: "个",
+  number: "",
+};
+
+/** One field of the form. Stays: a figure of the law depends on it. */
+export function FieldForm({ field: f, stays }: { field: Field; stays: boolean }) {
+  const { d, edit } = useEditor();
+  const put = (some: Partial<Field>) =>
+    edit((old) => ({ ...old, form: old.form.map((o) => (o.name === f.name ? { ...o, ...some } : o)) }));
+  const earlier = d.form.slice(0, d.form.indexOf(f));
+  const bounds = ["number", "money", "date"].includes(f.type) ? earlier.filter((o) => o.type === f.type) : [];
+  const deciding = fieldOptions(earlier.filter((o) => o.type === "choice" || o.type === "yes"));
+  const ticks = fieldOptions(d.form.filter((o) => o.type === "yes" && o !== f));
+  return (
+    <>
+      <Say lead="名称">
+        <Words label="栏目的名称" value={f.title} most={30} onChange={(title) => put({ title })} />
+      </Say>
+      <Say lead="类型" hint={stays && "法定的期限或人数要用到这个栏目，不能删除，也不能换类型。"}>
+        <Pick
+          label="栏目的类型"
+          value={f.type}
+          options={optionsOf(fieldTypes)}
+          locked={stays}
+          onChange={(type) => put(typed(f, type))}
+        />
+        {(f.type === "unit" || f.type === "units") && (
+          <Pick
+            label="选哪一级单位"
+            value={f.level}
+            options={optionsOf({ community: "社区", street: "街道", department: "区级部门" })}
+            onChange={(level) => put({ level })}
+          />
+        )}
+        {f.type !== "yes" && <Tick label="可以不填" value={f.optional} onChange={(optional) => put({ optional })} />}
+      </Say>
+      {f.type === "choice" && <Choices field={f} onChange={(choices) => put({ choices })} />}
+      <Say lead="说明">
+        <Words label="填写说明" value={f.help} most={200} placeholder="可以不写" onChange={(help) => put({ help })} />
+      </Say>
+      <Say lead="谁来填">
+        <Pick
+          label="在哪一步填写"
+          value={f.at}
+          options={[{ value: "", label: "发起人，在发起时" }, ...stageOptions(d)]}
+          onChange={(at) => put({ at })}
+        />
+      </Say>
+      <More
+        title="限制、条件、保密"
+        used={f.most || f.within || f.ahead || f.when?.length || f.only?.length || f.type === "phone"}
+      >
+        {f.type === "money" && (
+          <Say lead="最多">
+            <MoneyInput aria-label="上限" placeholder="不限" value={f.most} onChange={(most) => put({ most })} />
+          </Say>
+        )}
+        {f.type in counted && (
+          <Say lead="最多">
+            <Figure label="上限" placeholder="默认" value={f.most} onChange={(most) => put({ most })} />
+            <span>{counted[f.type]}</span>
+          </Say>
+        )}
+        {(bounds.length > 0 || f.within) && (
+          <Say lead={f.type === "date" ? "不早于" : "不超过"}>
+            <Pick
+              label="以哪个栏目为限"
+              value={f.within}
+              options={[{ value: "", label: "不限" }, ...fieldOptions(bounds)]}
+              onChange={(within) => put({ within })}
+            />
+          </Say>
+        )}
+        {f.type === "date" && (
+          <Say lead="提前">
+            <Tick
+              label="距填写那天至少"
+              value={Boolean(f.ahead)}
+              locked={f.ahead?.fixed}
+              onChange={(is) => put({ ahead: is ? days(3) : undefined })}
+            />
+            {f.ahead && (
+              <PeriodInput label="提前多久" not={["hour"]} value={f.ahead} onChange={(ahead) => put({ ahead })} />
+            )}
+          </Say>
+        )}
+        <Say lead="何时填" hint={deciding.length === 0 && "前面有单选或勾选的栏目时，可以按它决定填不填。"}>
+          <Conditions always="总是要填" subjects={deciding} value={f.when} onChange={(when) => put({ when })} />
+        </Say>
+        <Say lead="谁能看" hint="选了环节就是保密：只有这些环节的人、发起人、督查和审计能看。">
+          <Picks
+            label="哪些环节能看"
+            placeholder="能看这件办件的人"
+            value={f.only}
+            options={stageOptions(d)}
+            onChange={(only) => put({ only, shared: only.length > 0 ? f.shared : undefined })}
+          />
+        </Say>
+        {(f.shared || (Boolean(f.only?.length) && ticks.length > 0)) && (
+          <Say lead="本人同意">
+            <Pick
+              label="勾了哪一项就不保密"
+              value={f.shared}
+              options={[
+                { value: "", label: "总是保密" },
+                ...ticks.map((o) => ({ ...o, label: `勾了「${o.label}」就不保密` })),
+              ]}
+              onChange={(shared) => put({ shared })}
+            />
+          </Say>
+        )}
+      </More>
+    </>
+  );
+}
+
+function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice[]) => void }) {
+  const { d, edit } = useEditor();
+  const { message } = App.useApp();
+  const choices = field.choices ?? [];
+  const titles = choices.map((c) => c.title);
+  const fixed = fixedTests(d).flatMap((t) => (t.of === field.name ? (t.is ?? []) : []));
+  const put = (i: number, choice: Choice) => edit((old) => putChoice(old, field.name, i, choice));
+  return (
+    <Say lead="选项" hint="几个选项归为一类（如：紧急），条件和期限就可以按类来定。">
+      {choices.map((c, i) => {
+        const locked = fixed.includes(c.title) || fixed.includes(c.group ?? "");
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: its words change under the caret
+          <Part key={i}>
+            <WholeWords
+              label={`第 ${i + 1} 个选项`}
+              value={c.title}
+              most={40}
+              locked={locked}
+              onChange={(title) =>
+                title && !titles.includes(title)
+                  ? put(i, { ...c, title })
+                  : message.warning("选项不能空着，也不能重复。")
+              }
+            />
+            <span className="def-group">
+              <WholeWords
+                label={`第 ${i + 1} 个选项的类别`}
+                placeholder="类别"
+                value={c.group}
+                most={20}
+                locked={locked}
+                onChange={(group) => put(i, { ...c, group })}
+              />
+            </span>
+            <Tool does="up" label="选项上移" onClick={i > 0 ? () => onChange(moved(choices, i, i - 1)) : undefined} />
+            {locked ? (
+              <Fixed />
+            ) : (
+              <Tool does="remove" label="删除这个选项" onClick={() => onChange(without(choices, i))} />
+            )}
+          </Part>
+        );
+      })}
+      <Add typing onClick={() => onChange([...choices, { title: unused("新的选项", titles) }])}>
+        加一个选项
+      </Add>
+    </Say>
+  );
+}

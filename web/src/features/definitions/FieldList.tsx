@@ -1,0 +1,96 @@
+import { Button, Segmented } from "antd";
+import { lazy, Suspense, useState } from "react";
+import { useEditor } from "./context";
+import { FieldForm } from "./FieldForm";
+import { newField } from "./fresh";
+import { Item } from "./Item";
+import { moved, placeOf } from "./order";
+import { fixedTests } from "./references";
+import type { Definition, Field } from "./types";
+import { fieldTypes, optionsOf } from "./words";
+
+// The components of forms are as large as the whole editor.
+const FormPreview = lazy(() => import("./FormPreview"));
+
+function aboutField(d: Definition, f: Field): string {
+  const parts = [
+    fieldTypes[f.type],
+    f.type !== "yes" && (f.optional ? "可以不填" : "必填"),
+    f.at && `在「${placeOf(d, f.at)?.line.ask?.title ?? "？"}」填写`,
+    f.when?.length && "符合条件才填",
+    f.only?.length && "保密",
+  ];
+  return parts.filter(Boolean).join("，");
+}
+
+/** The fields of the form, or the form as those who fill it in see it. */
+export function FieldList() {
+  const { d, edit, open, opened, readOnly } = useEditor();
+  // The preview gives way to a field that a flaw leads to.
+  const [looks, setLooks] = useState(false);
+  const previewed = looks && !d.form.some((f) => f.name === opened);
+  const move = (from: number, to: number) => () => edit((old) => ({ ...old, form: moved(old.form, from, to) }));
+  const add = (type: Field["type"]) => {
+    const field = newField(d, type);
+    edit((old) => ({ ...old, form: [...old.form, field] }));
+    open(field.name, true);
+  };
+  const fixed = fixedTests(d);
+  return (
+    <div className="stack">
+      <Segmented
+        className="def-switch"
+        aria-label="看栏目还是看效果"
+        value={previewed ? "preview" : "fields"}
+        options={optionsOf({ fields: "栏目", preview: "填表的人看到的" })}
+        onChange={(to) => {
+          setLooks(to === "preview");
+          open(undefined);
+        }}
+      />
+      {previewed ? (
+        <Suspense fallback={<p className="muted">正在读取…</p>}>
+          <FormPreview />
+        </Suspense>
+      ) : (
+        <>
+          <ol className="def-items">
+            {d.form.map((f, i) => {
+              const stays = f.ahead?.fixed || fixed.some((t) => t.of === f.name || t.share?.of === f.name);
+              return (
+                <li key={f.name}>
+                  <Item
+                    name={f.name}
+                    no={String(i + 1)}
+                    title={f.title}
+                    words={
+                      <>
+                        <b>{f.title || "未命名的栏目"}</b>（{aboutField(d, f)}）
+                      </>
+                    }
+                    details={f.choices && [f.choices.map((c) => c.title).join(" / ")]}
+                    up={i > 0 ? move(i, i - 1) : undefined}
+                    down={i < d.form.length - 1 ? move(i, i + 1) : undefined}
+                    remove={stays ? undefined : (old) => ({ ...old, form: old.form.filter((o) => o.name !== f.name) })}
+                  >
+                    <FieldForm field={f} stays={Boolean(stays)} />
+                  </Item>
+                </li>
+              );
+            })}
+          </ol>
+          {!readOnly && (
+            <fieldset className="def-palette">
+              <legend>加一个栏目</legend>
+              {optionsOf(fieldTypes).map((o) => (
+                <Button key={o.value} onClick={() => add(o.value)}>
+                  {o.label}
+                </Button>
+              ))}
+            </fieldset>
+          )}
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { App, Button } from "antd";
+import { useRef, useState } from "react";
+import { sentenceOf } from "../../api/errors";
+import { printable, textOf } from "./decode";
+
+// The server takes 96 KB of UTF-8; in UTF-16 that is twice as much.
+const mostBytes = 200 << 10;
+
+/** Reads the file of a definition, and hands on its text. */
+export function ImportButton({ children, onText }: { children: string; onText: (text: string) => Promise<unknown> }) {
+  const { modal } = App.useApp();
+  const input = useRef<HTMLInputElement>(null);
+  const [busy, setBusy] = useState(false);
+  const read = async (file: File) => {
+    const refuse = (content: string) => modal.warning({ title: `没有导入 ${file.name}`, content, okText: "知道了" });
+    if (file.size > mostBytes) {
+      return refuse("文件太大，不像是事项定义。请选择从「事项设计」导出的文件。");
+    }
+    setBusy(true);
+    try {
+      const text = textOf(new Uint8Array(await file.arrayBuffer()));
+      const readable = text.trim() !== "" && printable(text) === text;
+      await (readable ? onText(text) : refuse("文件是空的，或者不是纯文字。请选择从「事项设计」导出的文件。"));
+    } catch (error) {
+      refuse(sentenceOf(error));
+    }
+    setBusy(false);
+  };
+  return (
+    <>
+      <Button loading={busy} onClick={() => input.current?.click()}>
+        {children}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".yaml,.yml,.json,.txt"
+        onChange={(e) => {
+          const file = e.target.files?.[0];
+          e.target.value = ""; // the same file may be chosen again, mended
+          if (file) {
+            void read(file);
+          }
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import { DownOutlined, ExclamationCircleOutlined, UpOutlined } from "@ant-design/icons";
+import { App, Button, ConfigProvider } from "antd";
+import type { ReactNode } from "react";
+import { idOf, nameOf, useEditor } from "./context";
+import { doing, Fixed } from "./controls";
+import { mendOf } from "./mend";
+import type { Definition, Flaw } from "./types";
+
+interface Props {
+  name: string;
+  no: string;
+  /** What it is called where there is little room. */
+  title: string;
+  words: ReactNode;
+  details?: string[];
+  /** Somebody acts in it. */
+  strong?: boolean;
+  fixed?: boolean;
+  up?: () => void;
+  down?: () => void;
+  /** Absent: it must stay. */
+  remove?: (d: Definition) => Definition;
+  tools?: ReactNode;
+  children: ReactNode;
+}
+
+/** A line, a field or a clock in words, with what is wrong with it. It opens in place. */
+export function Item({
+  name,
+  no,
+  title,
+  words,
+  details = [],
+  strong,
+  fixed,
+  up,
+  down,
+  remove,
+  tools,
+  children,
+}: Props) {
+  const { proof, opened, open, edit, readOnly } = useEditor();
+  const { message } = App.useApp();
+  const flaws = proof?.flaws.filter((f) => nameOf(f) === name) ?? [];
+  const isOpen = opened === name;
+  const Arrow = isOpen ? UpOutlined : DownOutlined;
+  const marks = [strong && "def-strong", isOpen && "def-open", flaws.length > 0 && "def-flawed"];
+  return (
+    <div id={idOf(name)} className={["def-item", ...marks].filter(Boolean).join(" ")}>
+      <button type="button" className="def-head" aria-expanded={isOpen} onClick={() => open(isOpen ? undefined : name)}>
+        <span className="def-no num">{no}</span>
+        <span className="def-words">
+          <span>
+            {words} {fixed && <Fixed />}
+          </span>
+          {!isOpen &&
+            [...new Set(details)].map((text) => (
+              <span key={text} className="def-detail">
+                {text}
+              </span>
+            ))}
+        </span>
+        <Arrow aria-hidden />
+      </button>
+      {isOpen && (
+        <ConfigProvider componentDisabled={readOnly}>
+          <div className="def-form def-body">{children}</div>
+        </ConfigProvider>
+      )}
+      {/* Below the blanks: what comes and goes while one types must not push them about. */}
+      {flaws.length > 0 && (
+        <ul className="def-own-flaws">
+          {flaws.map((f) => (
+            <li key={f.message}>
+              <ExclamationCircleOutlined aria-hidden /> {f.message} <MendButton flaw={f} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {isOpen && !readOnly && (
+        <div className="def-foot">
+          <Button size="small" {...doing(up)}>
+            上移
+          </Button>
+          <Button size="small" {...doing(down)}>
+            下移
+          </Button>
+          {tools}
+          {remove && (
+            <Button
+              size="small"
+              danger
+              className="def-last"
+              onClick={(e) => {
+                e.currentTarget.closest<HTMLElement>("[role=tabpanel]")?.focus({ preventScroll: true });
+                edit(remove);
+                void message.info(`已删除「${title}」，可以撤销。`);
+              }}
+            >
+              删除
+            </Button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function MendButton({ flaw }: { flaw: Flaw }) {
+  const { d, edit, readOnly } = useEditor();
+  const mend = readOnly ? undefined : mendOf(d, flaw);
+  return mend ? (
+    <Button size="small" className="def-mend" onClick={() => edit(() => mend.mended)}>
+      {mend.label}
+    </Button>
+  ) : null;
+}

@@ -1,0 +1,232 @@
+import { Conditions } from "./Conditions";
+import { useEditor } from "./context";
+import { Figure, Pick, Picks, Say, Tick, Words } from "./controls";
+import { days, ownBasis } from "./fresh";
+import { OpenForm } from "./OpenForm";
+import { type Placed, putLine, reachOf } from "./order";
+import { ActInput, BasisInput, PeriodInput } from "./Periods";
+import { isFixed } from "./references";
+import { StageForm } from "./StageForm";
+import { TextInput } from "./TextInput";
+import type { Editing, Line } from "./types";
+import { WhoInput } from "./WhoInput";
+import { endings, fieldOptions, lineOptions, optionsOf } from "./words";
+
+type Of<Verb extends keyof Line> = Editing<NonNullable<Line[Verb]>> & { at: Placed };
+
+/** One line of the order, to be filled in. */
+export function LineForm({ at }: { at: Placed }) {
+  const { d, edit } = useEditor();
+  const l = at.line;
+  const put = (some: Line) => edit((old) => putLine(old, { ...l, ...some }));
+  const locked = isFixed(d, l);
+  const when = (
+    <Say
+      lead="何时"
+      hint={
+        Boolean(l.when?.length) && "不符合的，跳过这一步。条件可以看单选、勾选、整数、金额栏目，或者某个环节的答复。"
+      }
+    >
+      <Conditions
+        always="每一件都经过这一步"
+        value={l.when}
+        locked={locked}
+        onChange={(tests) => put({ when: tests })}
+      />
+    </Say>
+  );
+  const { ask, show, copy, wait, clock, enter, open, each, every, side, go, end } = l;
+  // An empty text is not stored: a line without any verb is one whose words have been deleted.
+  const phase = l.phase || ![ask, show, copy, wait, clock, enter, open, each, every, side, go, end].some(Boolean);
+  return (
+    <>
+      {go && when}
+      {ask && <StageForm at={at} value={ask} onChange={(v) => put({ ask: v })} />}
+      {show && <NoticeForm at={at} value={show} onChange={(v) => put({ show: v })} />}
+      {wait && <WaitForm at={at} value={wait} onChange={(v) => put({ wait: v })} />}
+      {enter && <EntryForm at={at} value={enter} onChange={(v) => put({ enter: v })} />}
+      {every && <EveryForm at={at} value={every} onChange={(v) => put({ every: v })} />}
+      {open && <OpenForm value={open} onChange={(v) => put({ open: v })} />}
+      {copy && (
+        <>
+          <Say lead="抄送给">
+            <WhoInput label="抄送给" at={at} value={copy.who} onChange={(who) => put({ copy: { ...copy, who } })} />
+          </Say>
+          <Say lead="说明">
+            <TextInput
+              label="抄送的说明"
+              at={at}
+              value={copy.why}
+              onChange={(why) => put({ copy: { ...copy, why } })}
+            />
+          </Say>
+        </>
+      )}
+      {clock && (
+        <Say lead="时限" hint="时限的长短在「全程时限」里定。">
+          <ActInput value={clock} locked={locked} onChange={(v) => put({ clock: v })} />
+        </Say>
+      )}
+      {each && (
+        <Say lead="单位" hint="申请表里这个栏目所选的每个单位同时办理下面的步骤，都办完再往下走。">
+          <Pick
+            label="哪个栏目里的单位"
+            value={each.of}
+            options={fieldOptions(d.form.filter((f) => f.type === "units"))}
+            onChange={(of) => put({ each: { ...each, of } })}
+          />
+        </Say>
+      )}
+      {phase && (
+        <Say lead="说明" hint="从这里起，办件显示为执行中。">
+          <TextInput label="转入执行的说明" at={at} value={l.phase ?? ""} onChange={(v) => put({ phase: v })} />
+        </Say>
+      )}
+      {go && (
+        <Say lead="转到">
+          <Pick
+            label="转到哪一步"
+            value={go}
+            options={lineOptions(d, reachOf(d, at)).filter((o) => o.value !== at.name)}
+            locked={locked}
+            onChange={(to) => put({ go: to })}
+          />
+        </Say>
+      )}
+      {end && (
+        <>
+          <Say lead="结果">
+            <Pick
+              label="怎样办结"
+              value={end.state}
+              options={optionsOf(endings)}
+              locked={locked}
+              onChange={(state) => put({ end: { ...end, state } })}
+            />
+          </Say>
+          <Say lead="说明">
+            <TextInput
+              label="办结的说明"
+              at={at}
+              value={end.text}
+              onChange={(text) => put({ end: { ...end, text } })}
+            />
+          </Say>
+        </>
+      )}
+      {!go && when}
+    </>
+  );
+}
+
+function NoticeForm({ value: n, onChange, at }: Of<"show">) {
+  return (
+    <>
+      <Say lead="标题">
+        <TextInput label="标题" at={at} value={n.title} onChange={(title) => onChange({ ...n, title })} />
+      </Say>
+      <Say lead="正文" hint="所有人都能看到，请不要放个人信息。">
+        <TextInput label="正文" lines at={at} value={n.text} onChange={(text) => onChange({ ...n, text })} />
+      </Say>
+      <Say lead="落款">
+        <Words
+          label="落款"
+          placeholder="不写就是发起的单位"
+          value={n.signed}
+          most={40}
+          onChange={(signed) => onChange({ ...n, signed })}
+        />
+      </Say>
+      <Say lead="公示期">
+        <Tick
+          label="期满再往下走"
+          value={Boolean(n.for)}
+          locked={n.for?.fixed}
+          onChange={(is) => onChange({ ...n, for: is ? days(7) : undefined, basis: n.basis ?? ownBasis })}
+        />
+        {n.for && <PeriodInput label="公示期" value={n.for} onChange={(period) => onChange({ ...n, for: period })} />}
+      </Say>
+      {(n.for || n.basis) && <BasisInput value={n.basis} onChange={(basis) => onChange({ ...n, basis })} />}
+    </>
+  );
+}
+
+function WaitForm({ value: w, onChange }: Of<"wait">) {
+  const dates = fieldOptions(useEditor().d.form.filter((f) => f.type === "date"));
+  return (
+    <>
+      <Say lead="等什么">
+        <Words label="等什么" value={w.title} most={30} onChange={(title) => onChange({ ...w, title })} />
+      </Say>
+      <Say lead="等多久">
+        <Pick
+          label="等到什么时候"
+          value={w.until}
+          options={[{ value: "", label: "一段时间" }, ...dates.map((o) => ({ ...o, label: `等到「${o.label}」` }))]}
+          locked={w.for?.fixed}
+          onChange={(until) => onChange({ ...w, until, for: until ? undefined : days(7) })}
+        />
+        {!w.until && (
+          <PeriodInput label="等多久" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
+        )}
+      </Say>
+      <BasisInput value={w.basis} onChange={(basis) => onChange({ ...w, basis })} />
+    </>
+  );
+}
+
+function EveryForm({ value: e, onChange }: Of<"every">) {
+  return (
+    <>
+      <Say lead="每过">
+        <PeriodInput
+          label="间隔"
+          not={["hour", "workday"]}
+          value={e.period}
+          onChange={(period) => onChange({ ...e, period })}
+        />
+        <span>办一次，共</span>
+        <Figure label="次数" value={e.times || undefined} onChange={(times = 0) => onChange({ ...e, times })} />
+        <span>次</span>
+      </Say>
+      <BasisInput value={e.basis} onChange={(basis) => onChange({ ...e, basis })} />
+    </>
+  );
+}
+
+function EntryForm({ value: e, onChange }: Of<"enter">) {
+  const { form } = useEditor().d;
+  const [first = "", ...rest] = e.fields;
+  return (
+    <>
+      <Say lead="台账">
+        <Words label="台账的名称" value={e.register} most={20} onChange={(register) => onChange({ ...e, register })} />
+      </Say>
+      <Say lead="行的名称">
+        <Pick
+          label="哪个栏目是这一行的名称"
+          value={first}
+          options={fieldOptions(form.filter((f) => f.type === "text"))}
+          onChange={(name) => onChange({ ...e, fields: [name, ...rest.filter((other) => other !== name)] })}
+        />
+      </Say>
+      <Say lead="还记">
+        <Picks
+          label="还记哪些栏目"
+          value={rest}
+          options={fieldOptions(form.filter((f) => f.name !== first))}
+          onChange={(names) => onChange({ ...e, fields: [first, ...names] })}
+        />
+      </Say>
+      <Say lead="状态">
+        <Words
+          label="台账里的状态"
+          placeholder="如：进行中；可以不填"
+          value={e.state}
+          most={10}
+          onChange={(state) => onChange({ ...e, state })}
+        />
+      </Say>
+    </>
+  );
+}

@@ -1,0 +1,152 @@
+// From a draft to a version: the administrator publishes, and where a second person is needed, that one agrees or sends it back.
+import { useMutation } from "@tanstack/react-query";
+import { Alert, App, Button, Modal } from "antd";
+import { useState } from "react";
+import { sentenceOf } from "../../api/errors";
+import { ReasonForm } from "../../components/ReasonForm";
+import { type Proving, publish, review, save } from "./api";
+import { Changes } from "./Changes";
+import { useEditor } from "./context";
+import { againstOf } from "./Rehearsal";
+import type { View } from "./types";
+import type { Draft } from "./useDraft";
+
+interface Props {
+  view: View;
+  draft: Draft;
+  proving: Proving;
+}
+
+function Consequences({ view, proving: { proof } }: Omit<Props, "draft">) {
+  const running = view.versions.reduce((n, v) => n + v.running, 0);
+  const changes = proof?.changes ?? [];
+  return (
+    <>
+      <p>
+        发布以后，新发起的按第 {view.version + 1} 版办理{running > 0 && `；在办的 ${running} 件仍按原来的版本办完`}。
+        {view.retired && "这个事项也就恢复使用。"}
+        {changes.length > 0 && `比${againstOf(view)}改了 ${changes.length} 处：`}
+      </p>
+      {changes.length > 0 && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+        <section className="def-scrolls" tabIndex={0} aria-label="改了什么">
+          <Changes changes={changes} none="" />
+        </section>
+      )}
+    </>
+  );
+}
+
+export function PublishButton({ view, draft, proving }: Props) {
+  const { show } = useEditor();
+  const { message } = App.useApp();
+  const [open, setOpen] = useState(false);
+  const sending = useMutation({
+    mutationFn: () => draft.command((revision) => publish(view.kind, revision)),
+    onSuccess: (after) => {
+      setOpen(false);
+      void message.success(after?.proposer ? "已提请复核。" : `第 ${after?.version} 版已发布。`);
+    },
+  });
+  const flaw = proving.current ? proving.proof?.flaws[0] : undefined;
+  const unchanged = !view.drafted && !draft.dirty;
+  const begin = () => {
+    if (unchanged) {
+      return void message.info("没有要发布的修改。");
+    }
+    if (flaw) {
+      show(flaw);
+      return void message.warning("还有问题，改好才能发布。");
+    }
+    sending.reset();
+    setOpen(true);
+  };
+  return (
+    <>
+      <Button type="primary" className={unchanged ? "button-off" : undefined} aria-disabled={unchanged} onClick={begin}>
+        发布…
+      </Button>
+      <Modal
+        open={open}
+        title={`发布「${draft.definition.name}」第 ${view.version + 1} 版`}
+        okText={view.second ? "提请复核" : "发布"}
+        cancelText="再改改"
+        confirmLoading={sending.isPending}
+        // Nobody publishes changes that he has not been shown.
+        okButtonProps={{ disabled: !proving.current || Boolean(flaw) }}
+        onOk={() => sending.mutate()}
+        onCancel={() => setOpen(false)}
+      >
+        <div className="stack">
+          <Consequences view={view} proving={proving} />
+          {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，同意以后才生效。</p>}
+          {(flaw || sending.error) && (
+            <Alert type="warning" showIcon title={flaw?.message ?? sentenceOf(sending.error)} />
+          )}
+        </div>
+      </Modal>
+    </>
+  );
+}
+
+/** A draft that waits for its second person. */
+export function Review({ view, draft, proving }: Props) {
+  const { message } = App.useApp();
+  const [reason, setReason] = useState<string>();
+  const deciding = useMutation({
+    mutationFn: (agree: boolean) => draft.command((revision) => review(view.kind, { revision, agree, reason })),
+    onSuccess: (after, agree) => void message.success(agree ? `第 ${after?.version} 版已发布。` : "已退回。"),
+  });
+  // To save a draft is to take it back.
+  const withdrawing = useMutation({
+    mutationFn: () => draft.command((revision) => save(view.kind, { revision, definition: draft.definition })),
+  });
+  const error = withdrawing.error ?? (reason === undefined ? deciding.error : null);
+  return (
+    <section className="panel panel-pad stack def-review" aria-label="复核">
+      <h2>
+        {view.proposer} 提请发布第 {view.version + 1} 版，
+        {view.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}
+      </h2>
+      {(view.may_confirm || !view.may_edit) && <Consequences view={view} proving={proving} />}
+      {error && <Alert type="warning" showIcon title={sentenceOf(error)} />}
+      {reason !== undefined ? (
+        <ReasonForm
+          id="def-reason"
+          className="stack"
+          label="退回的理由"
+          value={reason}
+          onChange={setReason}
+          missing={reason.trim() ? [] : ["请写明为什么不同意"]}
+          error={deciding.error}
+          pending={deciding.isPending}
+          submit="退回"
+          danger
+          onSend={() => deciding.mutateAsync(false)}
+          onCancel={() => setReason(undefined)}
+        />
+      ) : (
+        <div className="row">
+          {view.may_confirm && (
+            <>
+              <Button
+                type="primary"
+                disabled={!proving.current}
+                loading={deciding.isPending}
+                onClick={() => deciding.mutate(true)}
+              >
+                同意发布
+              </Button>
+              <Button onClick={() => setReason("")}>不同意，退回…</Button>
+            </>
+          )}
+          {view.may_edit && (
+            <Button loading={withdrawing.isPending} onClick={() => withdrawing.mutate()}>
+              撤回，继续修改
+            </Button>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}

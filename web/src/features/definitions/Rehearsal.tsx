@@ -1,0 +1,139 @@
+import { CheckCircleOutlined, ExclamationCircleOutlined, LoadingOutlined } from "@ant-design/icons";
+import { Select, Tabs } from "antd";
+import { DayInput } from "../../components/DayInput";
+import { Field } from "../../components/Field";
+import { Failure } from "../../components/Loaded";
+import { clockTime, dayOf, daysBetween, shortDay } from "../../lib/dates";
+import type { Proving } from "./api";
+import { Changes } from "./Changes";
+import { useEditor } from "./context";
+import { MendButton } from "./Item";
+import { mendOf } from "./mend";
+import type { Flaw, Proof, View } from "./types";
+
+interface Props {
+  view: View;
+  proving: Proving;
+  onWay: (way: number) => void;
+  from: string;
+  onFrom: (day: string) => void;
+}
+
+/** What the changes of a draft are counted from. */
+export const againstOf = (view: View) => (view.version > 0 ? `第 ${view.version} 版` : "模板");
+
+/** Beside the definition, and following every change: what is wrong, what would happen on which day, and what has changed. */
+export function Rehearsal({ view, proving: { proof, current, error, retry }, ...playing }: Props) {
+  return (
+    <aside className="panel def-side" aria-label="检查和预演" aria-busy={!current}>
+      {error ? (
+        <Failure error={error} onRetry={() => retry()} />
+      ) : !proof ? (
+        <p className="muted">正在检查…</p>
+      ) : (
+        <>
+          <Flaws proof={proof} current={current} />
+          <Tabs
+            size="small"
+            items={[
+              { key: "diary", label: "预演", children: <Diary proof={proof} {...playing} /> },
+              {
+                key: "changes",
+                label: `改了什么（${proof.changes.length}）`,
+                children: (
+                  <Changes
+                    changes={proof.changes}
+                    none={view.version > 0 || view.template ? `和${againstOf(view)}一样。` : "还没有可以对比的版本。"}
+                  />
+                ),
+              },
+            ]}
+          />
+        </>
+      )}
+    </aside>
+  );
+}
+
+function Flaws({ proof, current }: { proof: Proof; current: boolean }) {
+  const { show, d } = useEditor();
+  // One lost clock makes many flaws: the one that leads to its cure comes first.
+  const first = proof.flaws.find((f) => f.clock && mendOf(d, f)) ?? proof.flaws[0];
+  const rest = proof.flaws.filter((f) => f !== first);
+  const Sign = !current ? LoadingOutlined : first ? ExclamationCircleOutlined : CheckCircleOutlined;
+  const one = (f: Flaw) => (
+    <div key={f.message + f.line} className="def-flaw">
+      <button type="button" onClick={() => show(f)}>
+        {f.message}
+      </button>
+      <MendButton flaw={f} />
+    </div>
+  );
+  return (
+    <div className={first ? "def-verdict def-verdict-flawed" : "def-verdict"}>
+      <p role="status">
+        <Sign aria-hidden /> <b>{first ? `有 ${proof.flaws.length} 处问题` : "检查通过"}</b>
+        {first ? "，改好才能发布" : "，每条路都能走到办结"}
+      </p>
+      {first && one(first)}
+      {rest.length > 0 && (
+        <details>
+          <summary>其余 {rest.length} 处</summary>
+          {rest.map(one)}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "onWay" | "from" | "onFrom">) {
+  const days = [...new Set(proof.diary.map((l) => dayOf(l.at)))];
+  const [first, last] = [days[0], days[days.length - 1]];
+  if (proof.ways.length === 0) {
+    return <p className="muted">问题改好以后，这里按真实的日历把每条路走一遍。</p>;
+  }
+  return (
+    <div className="stack">
+      <Field label={`走哪条路（共 ${proof.ways.length} 条）`}>
+        {(id) => (
+          <Select
+            id={id}
+            className="def-way"
+            value={proof.way}
+            virtual={false}
+            classNames={{ popup: { root: "def-options def-ways" } }}
+            options={proof.ways.map((label, value) => ({ value, label }))}
+            onChange={onWay}
+          />
+        )}
+      </Field>
+      <div className="row">
+        <span>假如在</span>
+        <DayInput label="假如在哪天发起" value={from || first} onChange={onFrom} />
+        <span>发起</span>
+      </div>
+      {first && last && (
+        <p>
+          <b>{first === last ? "当天办结" : `${shortDay(last)}办结，前后 ${daysBetween(first, last) + 1} 天`}</b>
+          <span className="def-hint def-supposed">假定各环节最迟在下一个工作日答复。</span>
+        </p>
+      )}
+      <ol className="def-diary" aria-label="预演的经过">
+        {days.map((day) => (
+          <li key={day}>
+            <b>{shortDay(day)}</b>
+            {proof.diary.map(
+              (l, i) =>
+                dayOf(l.at) === day && (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the same can happen twice in a minute
+                  <p key={i}>
+                    <span className="muted num">{clockTime(l.at)}</span> <span>{l.text}</span>
+                  </p>
+                ),
+            )}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

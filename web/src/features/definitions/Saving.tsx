@@ -1,0 +1,57 @@
+import { Alert, App, Button } from "antd";
+import { useEffect } from "react";
+import { sentenceOf } from "../../api/errors";
+import { doing } from "./controls";
+import type { View } from "./types";
+import { type Draft, isStale, typingIn } from "./useDraft";
+
+/** Whether all is saved, and the way back. */
+export function Saving({ view, draft: { dirty, trouble, undo, redo } }: { view: View; draft: Draft }) {
+  useEffect(() => {
+    const press = (e: KeyboardEvent) => {
+      const key = e.key?.toLowerCase();
+      // In a text the keys are those of the browser.
+      if ((e.ctrlKey || e.metaKey) && (key === "z" || key === "y") && !typingIn()) {
+        e.preventDefault();
+        (key === "y" || e.shiftKey ? redo : undo)?.();
+      }
+    };
+    window.addEventListener("keydown", press);
+    return () => window.removeEventListener("keydown", press);
+  }, [undo, redo]);
+  return (
+    <>
+      <span className="muted def-saved">
+        {trouble ? "没有存上" : dirty ? "正在保存…" : view.drafted ? "草稿已保存" : ""}
+      </span>
+      <Button {...doing(undo)}>撤销</Button>
+      <Button {...doing(redo)}>重做</Button>
+    </>
+  );
+}
+
+/** Why the draft is not saved, and what to do. */
+export function Unsaved({ draft: { trouble, settle } }: { draft: Draft }) {
+  const { message } = App.useApp();
+  const keep = (whose: "mine" | "theirs") => () =>
+    settle(whose).catch((error: unknown) => message.error(sentenceOf(error)));
+  if (!trouble) {
+    return null;
+  }
+  return isStale(trouble) ? (
+    <Alert
+      type="warning"
+      showIcon
+      title="这个事项刚刚在别处改过，您的修改还在这一页上，没有存上。"
+      description={
+        <div className="row">
+          <Button onClick={keep("theirs")}>看别处改成的样子</Button>
+          <Button onClick={keep("mine")}>以我的为准</Button>
+          <span>不论选哪个，点「撤销」都能换到另一份。</span>
+        </div>
+      }
+    />
+  ) : (
+    <Alert type="warning" showIcon title={`草稿没有存上，稍后自动再试，请不要关闭这一页。${sentenceOf(trouble)}`} />
+  );
+}

@@ -1,0 +1,144 @@
+import { Answers } from "./Answers";
+import { useEditor } from "./context";
+import { More, Pick, Picks, Say, Tick, Words } from "./controls";
+import { signed, workdays } from "./fresh";
+import { type Placed, reachOf } from "./order";
+import { BasisInput, Periods } from "./Periods";
+import type { Editing, Option, Stage } from "./types";
+import { WhoInput } from "./WhoInput";
+import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./words";
+
+const signs = optionsOf({
+  "": "一家答复就算",
+  any: "或签：谁先答复算谁的",
+  all: "会签：每家都要同意",
+  in_turn: "依次：一家接一家",
+  collect: "征求意见：各自答复",
+});
+
+/** A stage as the sentences that say it: who, by when, what, and what can be answered. */
+export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Placed }) {
+  const { d, edit } = useEditor();
+  const put = (some: Partial<Stage>) => onChange({ ...s, ...some });
+  const reach = reachOf(d, at);
+  const earlier = reach.filter((p) => p.list === at.list && p.index < at.index && p.line.ask);
+  const asks = d.form.filter((f) => f.at === at.name);
+  return (
+    <>
+      <Say lead="名称">
+        <Words label="环节的名称" value={s.title} most={20} onChange={(title) => put({ title })} />
+      </Say>
+      <Say lead="由">
+        <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
+      </Say>
+      <Say lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
+        <Words label="办什么" value={s.does} most={60} placeholder="如：审核申请" onChange={(does) => put({ does })} />
+      </Say>
+      <Time value={s} onChange={onChange} />
+      <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
+      <Answers at={at} value={s} onChange={onChange} />
+      {(earlier.length > 0 || Boolean(s.back?.length)) && (
+        <Say lead="可退回">
+          <Picks
+            label="可以退回到"
+            value={s.back}
+            options={lineOptions(d, earlier)}
+            placeholder="不能退回"
+            onChange={(back) => put({ back })}
+          />
+        </Say>
+      )}
+      <Say lead="到期未办">
+        <Pick
+          label="到期没有答复"
+          value={s.silence}
+          options={[
+            { value: "", label: "继续等，并报告上级" },
+            { value: "next", label: "不再等，到下一步" },
+            ...lineOptions(d, reach).map((o) => ({ ...o, label: `不再等，转到 ${o.label}` })),
+          ]}
+          onChange={(silence) => put({ silence })}
+        />
+      </Say>
+      <More title="会签、补正、超期报给谁" used={s.sign || s.corrects || s.binding}>
+        <Say lead="有几家时">
+          <Pick
+            label="几家怎样办理"
+            value={s.sign}
+            options={signs}
+            onChange={(sign) => edit((old) => signed(old, at.name, sign || undefined))}
+          />
+        </Say>
+        <Say lead="答复时">
+          <Tick label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
+          <Tick label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />
+        </Say>
+        <Say lead="超期报给">
+          <Tick
+            label="和整个事项不同"
+            value={Boolean(s.above)}
+            onChange={(own) => put({ above: own ? d.above : undefined })}
+          />
+          {s.above && <WhoInput label="超期报给" value={s.above} onChange={(above) => put({ above })} />}
+        </Say>
+        <Say lead="所属阶段" hint="办件页的进度条上，同一阶段的环节合成一格。">
+          <Words
+            label="所属阶段"
+            value={s.segment}
+            most={20}
+            placeholder={s.title}
+            onChange={(segment) => put({ segment })}
+          />
+        </Say>
+      </More>
+    </>
+  );
+}
+
+/** The time of a stage is said in exactly one of four ways. */
+function Time({ value: s, onChange }: Editing<Stage>) {
+  const { d } = useEditor();
+  const clocks = clockOptions(d);
+  const dates = fieldOptions(d.form.filter((f) => f.type === "date"));
+  const how = s.within?.length ? "within" : s.on ? "on" : s.due ? "due" : "undated";
+  const starts = {
+    within: { within: [workdays(3)] },
+    on: { on: clocks[0]?.value },
+    due: { due: dates[0]?.value },
+    undated: { undated: "办多久取决于事情本身" },
+  };
+  const ways: Option<typeof how>[] = optionsOf({
+    within: "收到后",
+    on: "跟随时限",
+    due: "按表里的日期",
+    undated: "没有期限",
+  }).filter((o) => o.value === how || !((o.value === "on" && !clocks[0]) || (o.value === "due" && !dates[0])));
+  const none = { within: undefined, on: undefined, due: undefined, undated: undefined };
+  return (
+    <Say lead="期限">
+      <Pick
+        label="期限怎样定"
+        value={how}
+        options={ways}
+        locked={s.within?.some((p) => p.fixed)}
+        onChange={(way) => onChange({ ...s, ...none, ...starts[way] })}
+      />
+      {how === "within" && <Periods value={s.within ?? []} onChange={(within) => onChange({ ...s, within })} />}
+      {how === "on" && (
+        <Pick label="跟随哪个时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
+      )}
+      {how === "due" && (
+        <Pick label="哪个日期" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />
+      )}
+      {how === "undated" && (
+        <Words
+          label="没有期限的原因"
+          placeholder="为什么没有期限"
+          value={s.undated}
+          most={100}
+          onChange={(undated) => onChange({ ...s, undated })}
+        />
+      )}
+    </Say>
+  );
+}

@@ -1,0 +1,53 @@
+// How a procedure stands, in the list and on its page.
+import { QrcodeOutlined } from "@ant-design/icons";
+import { Button, Modal } from "antd";
+import { useState } from "react";
+import { Qr } from "../../components/Qr";
+import { saveText } from "../../lib/files";
+import { drawQr } from "../../lib/qr";
+import type { Row } from "./types";
+import { statesOf } from "./words";
+
+export function States({ row }: { row: Row }) {
+  return statesOf(row).map(({ text, tone }) => (
+    <span key={text} className={`tag tag-${tone}`}>
+      {text}
+    </span>
+  ));
+}
+
+/** Where residents file a public procedure that is in force. */
+export function PublicAddress({ row }: { row: Row }) {
+  const [open, setOpen] = useState(false);
+  if (!row.public || row.version === 0 || row.retired) {
+    return null;
+  }
+  const address = `${window.location.origin}/bs?kind=${encodeURIComponent(row.kind)}`;
+  const keep = () => {
+    const { size, path } = drawQr(address);
+    const picture = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" width="600" height="600" shape-rendering="crispEdges"><rect width="${size}" height="${size}" fill="#fff"/><path d="${path}"/></svg>`;
+    saveText(`${row.name}-二维码.svg`, picture, "image/svg+xml");
+  };
+  return (
+    <>
+      <Button icon={<QrcodeOutlined aria-hidden />} onClick={() => setOpen(true)}>
+        居民入口
+      </Button>
+      <Modal
+        open={open}
+        title={`${row.name}：居民入口`}
+        width={400}
+        footer={<Button onClick={keep}>保存二维码</Button>}
+        onCancel={() => setOpen(false)}
+      >
+        <div className="def-address">
+          <Qr text={address} label={`${row.name}的二维码`} />
+          <a href={address} target="_blank" rel="noreferrer">
+            {address}
+          </a>
+          <p className="muted">贴在楼道或者发到居民群。发布新版本以后，地址不变。</p>
+        </div>
+      </Modal>
+    </>
+  );
+}

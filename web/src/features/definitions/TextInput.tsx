@@ -1,0 +1,73 @@
+import { Button } from "antd";
+import { useLayoutEffect, useRef } from "react";
+import { ChipText } from "../templates/ChipText";
+import "../templates/templates.css";
+import { useEditor } from "./context";
+import { printable } from "./decode";
+import type { Placed } from "./order";
+import { toChips, toSource, variablesOf } from "./texts";
+import type { Editing } from "./types";
+
+interface Props extends Editing<string> {
+  label: string;
+  /** The line whose text it is; absent: the title of a case. */
+  at?: Placed;
+  lines?: boolean;
+}
+
+/** A text into which what was filled in or answered can be put. */
+export function TextInput({ label, value, onChange, at, lines }: Props) {
+  const { d, readOnly } = useEditor();
+  const variables = variablesOf(d, at);
+  const text = toChips(value, variables);
+  const box = useRef<HTMLTextAreaElement>(null);
+  const caret = useRef<number>(undefined);
+  const visited = useRef(false);
+  useLayoutEffect(() => {
+    if (caret.current !== undefined) {
+      box.current?.focus();
+      box.current?.setSelectionRange(caret.current, caret.current);
+      caret.current = undefined;
+    }
+  });
+  const insert = (chip: string) => {
+    const { selectionStart = text.length, selectionEnd = text.length } = (visited.current && box.current) || {};
+    caret.current = selectionStart + chip.length;
+    onChange(toSource(text.slice(0, selectionStart) + chip + text.slice(selectionEnd), variables));
+  };
+  const offered = readOnly ? [] : variables.filter((v) => v.offered);
+  return (
+    <div className={lines ? "def-text def-text-lines" : "def-text"}>
+      <ChipText
+        ref={box}
+        aria-label={label}
+        rows={1}
+        value={text}
+        fields={variables.map((v) => ({ field: v.name, means: v.title }))}
+        readOnly={readOnly}
+        onFocus={() => {
+          visited.current = true;
+        }}
+        onChange={(e) =>
+          onChange(toSource(printable(e.target.value).replace(lines ? /\t/g : /[\n\t]/g, ""), variables))
+        }
+      />
+      {offered.length > 0 && (
+        <div className="def-inserts">
+          <span className="muted">插入</span>
+          {offered.map((v) => (
+            <Button
+              key={v.name}
+              size="small"
+              shape="round"
+              aria-label={`在${label}里插入 ${v.title}`}
+              onClick={() => insert(`【${v.title}】`)}
+            >
+              {v.title}
+            </Button>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}

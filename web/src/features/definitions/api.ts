@@ -1,0 +1,76 @@
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { api, data, once } from "../../api/client";
+import { keys } from "../../api/keys";
+import { saveBlob } from "../../lib/files";
+import { useSettled } from "../launch/api";
+import type { Definition } from "./types";
+
+export function useDefinitions() {
+  return useQuery({ queryKey: keys.definitions, queryFn: () => data(api.GET("/api/v1/definitions")), staleTime: 0 });
+}
+
+export const fetchDefinition = (kind: string) =>
+  data(api.GET("/api/v1/definitions/{kind}", { params: { path: { kind } } }));
+
+/** It is not kept after the page: the editor must never begin with an old draft. */
+export function useDefinition(kind: string) {
+  return useQuery({ queryKey: keys.definition(kind), queryFn: () => fetchDefinition(kind), gcTime: 0 });
+}
+
+/** The check and the rehearsal, asked once the typing has stopped for a moment. The changes in it depend on the version in force. */
+export function useProof(kind: string, version: number, definition: Definition, way: number, from: string) {
+  const now = JSON.stringify(definition);
+  const text = useSettled(now, 300);
+  const query = useQuery({
+    queryKey: keys.definitionProof(kind, version, text, way, from),
+    queryFn: ({ signal }) =>
+      data(
+        api.POST("/api/v1/definitions/{kind}/proof", {
+          params: { path: { kind } },
+          body: { definition: JSON.parse(text) as Definition, way, from: from || undefined },
+          signal,
+        }),
+      ),
+    placeholderData: keepPreviousData,
+    gcTime: 30_000,
+  });
+  return {
+    proof: query.data,
+    error: query.error,
+    retry: query.refetch,
+    /** Whether the proof is about what the definition says now. */
+    current: text === now && query.isSuccess && !query.isPlaceholderData,
+  };
+}
+
+export type Proving = ReturnType<typeof useProof>;
+
+const at = (kind: string, header = once()) => ({ path: { kind }, header });
+
+export const create = (body: { template?: string; file?: string }, header: ReturnType<typeof once>) =>
+  data(api.POST("/api/v1/definitions", { params: { header }, body }));
+
+export const save = (
+  kind: string,
+  body: { revision: number; definition?: Definition; file?: string },
+  header?: ReturnType<typeof once>,
+) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body }));
+
+export const publish = (kind: string, revision: number) =>
+  data(api.POST("/api/v1/definitions/{kind}/versions", { params: at(kind), body: { revision } }));
+
+export const review = (kind: string, body: { revision: number; agree: boolean; reason?: string }) =>
+  data(api.POST("/api/v1/definitions/{kind}/review", { params: at(kind), body }));
+
+export const retire = (kind: string, revision: number, retired: boolean) =>
+  data(api.PUT("/api/v1/definitions/{kind}/retirement", { params: at(kind), body: { revision, retired } }));
+
+export const discard = (kind: string, revision: number) =>
+  api.POST("/api/v1/definitions/{kind}/discard", { params: at(kind), body: { revision } });
+
+/** Without a version: the draft, or else the version in force. */
+export async function download(kind: string, name: string, version?: number) {
+  const params = { path: { kind }, query: { version } };
+  const file = await data(api.GET("/api/v1/definitions/{kind}/file", { params, parseAs: "blob" }));
+  saveBlob(`${name}${version ? `-第${version}版` : ""}.yaml`, file);
+}

@@ -1,0 +1,44 @@
+import { createContext, useContext } from "react";
+import type { Definition, Flaw, Post, Proof } from "./types";
+
+export type Tab = "basics" | "form" | "order" | "clocks" | "versions";
+
+/** What all parts of the editor share. */
+export interface Editor {
+  kind: string;
+  d: Definition;
+  edit: (change: (d: Definition) => Definition) => void;
+  readOnly: boolean;
+  posts: Post[];
+  proof?: Proof;
+  /** The line, field or clock that is open. */
+  opened?: string;
+  /** A new one begins with its first words selected. */
+  open: (name: string | undefined, isNew?: boolean) => void;
+  /** Leads to the place of a flaw. */
+  show: (flaw: Flaw) => void;
+}
+
+export const EditorContext = createContext<Editor | undefined>(undefined);
+
+export function useEditor(): Editor {
+  const editor = useContext(EditorContext);
+  if (!editor) {
+    throw new Error("a part of the editor stands outside of it");
+  }
+  return editor;
+}
+
+export const nameOf = (flaw: Flaw) => flaw.line ?? flaw.field ?? flaw.clock;
+
+export function tabOf(flaw: Flaw): Tab {
+  if (flaw.line || ["order.empty", "fixed", "size"].includes(flaw.code)) {
+    return "order";
+  }
+  if (flaw.field || flaw.code === "form.empty") {
+    return "form";
+  }
+  return flaw.clock ? "clocks" : "basics";
+}
+
+export const idOf = (name: string) => `def-${name}`;

@@ -1,0 +1,211 @@
+// New things of a definition. Each is complete as it comes, so that the rehearsal goes on while it is being filled in.
+import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
+import { leading, recode } from "./references";
+import type { Answer, Basis, Clock, Definition, Field, Line, Period, Stage, Test } from "./types";
+import { fieldTypes, possible } from "./words";
+
+/**
+ * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions
+ * would be compared by it. It has no underscore, by which the form tells nested fields.
+ */
+export function freshName(d: Definition, first: string): string {
+  const text = JSON.stringify(d);
+  for (;;) {
+    const name = `${first}${Math.floor(Math.random() * 10)}${Math.random().toString(36).slice(2, 7)}`;
+    if (!text.includes(name)) {
+      return name;
+    }
+  }
+}
+
+export function unused(title: string, taken: string[]): string {
+  let free = title;
+  for (let n = 2; taken.includes(free); n++) {
+    free = `${title} ${n}`;
+  }
+  return free;
+}
+
+export const ownBasis: Basis = { text: "本区设定", tag: "D" };
+export const workdays = (n: number): Period => ({ n, unit: "workday" });
+export const days = (n: number): Period => ({ n, unit: "day" });
+
+/** The code of the answer that ends a 会签. */
+export const refusal = "object";
+
+/** A field of another type keeps what that type can have. */
+export function typed(f: Field, type: Field["type"]): Field {
+  const ofUnits = type === "unit" || type === "units";
+  return {
+    ...f,
+    type,
+    choices: type === "choice" ? (f.choices ?? [{ title: "选项一" }, { title: "选项二" }]) : undefined,
+    level: ofUnits ? (f.level ?? "community") : undefined,
+    most: undefined,
+    within: undefined,
+    ahead: undefined,
+  };
+}
+
+export function newField(d: Definition, type: Field["type"], title = fieldTypes[type]): Field {
+  const taken = d.form.map((f) => f.title);
+  return typed({ name: freshName(d, "f"), title: unused(title, taken), type }, type);
+}
+
+/** Residents choose their community: that is how their matter finds its people. */
+export function openedToResidents(d: Definition): Definition {
+  const fits = (f?: Field) => f?.type === "unit" && f.level === "community" && !f.at;
+  const field = [fieldOf(d, d.concerned), ...d.form].find(fits) ?? newField(d, "unit", "所在社区");
+  return { ...d, public: true, concerned: field.name, form: d.form.includes(field) ? d.form : [...d.form, field] };
+}
+
+function newClock(d: Definition): Clock {
+  const taken = (d.clocks ?? []).map((k) => k.title);
+  return { name: freshName(d, "k"), title: unused("全程时限", taken), within: [workdays(15)], basis: ownBasis };
+}
+
+/** A clock comes with the line that starts it. */
+export function addClock(d: Definition): [Definition, string] {
+  const clock = newClock(d);
+  const start: Line = { name: freshName(d, "s"), clock: { do: "start", clock: clock.name } };
+  return [insertLine({ ...d, clocks: [...(d.clocks ?? []), clock] }, { index: 0 }, start), clock.name];
+}
+
+export function newAnswer(d: Definition, stage: Stage): Answer {
+  const taken = stage.answers.map((a) => a.label);
+  return { answer: freshName(d, "a"), label: unused("新的答复", taken) };
+}
+
+export function newTest(d: Definition, of: string): Test {
+  const type = fieldOf(d, of)?.type;
+  if (type === "number" || type === "money") {
+    return { of, at_least: type === "money" ? 1_000_000 : 1 };
+  }
+  const [first] = possible(d, of);
+  return { of, is: first ? [first.value] : [] };
+}
+
+/** Makes one answer the refusal of a stage, or none. */
+export function withRefusal(d: Definition, stage: string, code: string | undefined): Definition {
+  if (code === refusal) {
+    return d;
+  }
+  const none = recode(d, stage, refusal, freshName(d, "a"));
+  return code ? recode(none, stage, code, refusal) : none;
+}
+
+/** Where all must sign, the red answer is the one that ends it. */
+export function signed(d: Definition, name: string, sign: Stage["sign"]): Definition {
+  const line = placeOf(d, name)?.line;
+  if (!line?.ask) {
+    return d;
+  }
+  const next = putLine(d, { ...line, ask: { ...line.ask, sign } });
+  const { answers } = line.ask;
+  const lacks = (sign === "all" || sign === "in_turn") && !answers.some((a) => a.answer === refusal);
+  return lacks ? withRefusal(next, name, answers.find((a) => a.danger)?.answer) : next;
+}
+
+/** What can be added, in the groups in which it is offered. */
+export const additions = {
+  有人办理: {
+    approve: ["审批环节", "同意或者不同意"],
+    handle: ["办理环节", "办好以后往下走"],
+    copy: ["抄送", "告知，不用答复"],
+  },
+  公开和等待: {
+    display: ["公示", "期满再往下走"],
+    notice: ["公告", "发出就往下走"],
+    wait: ["等待", "等几天，或等到某天"],
+  },
+  分支: {
+    go: ["条件跳转", "符合条件就转到别处"],
+    side: ["同时办理", "几路都办完再往下"],
+    each: ["逐个单位", "每个单位各办一份"],
+    every: ["定期办理", "每月、每年办一次"],
+  },
+  其他: {
+    clock: ["时限", "起算、暂停、延长"],
+    enter: ["记入台账", "把栏目记成一行"],
+    open: ["发起别的事项", "等它办结"],
+    phase: ["转入执行", "已批准，开始执行"],
+    end: ["办结", "办件到此结束"],
+  },
+} as const;
+
+type KeysOf<T> = T extends unknown ? keyof T : never;
+export type Addition = KeysOf<(typeof additions)[keyof typeof additions]>;
+
+/** Adds a line, with the field or the clock without which it makes no sense. It answers with the name of the line. */
+export function addLine(old: Definition, spot: Spot, what: Addition): [Definition, string] {
+  let d = old;
+  const name = freshName(d, "s");
+  const empty = insertLine(d, spot, { name });
+  const here = placeOf(empty, name);
+  const ends = (here ? reachOf(empty, here) : []).filter((p) => p.line.end && !p.line.when?.length);
+  const unitsOf = (of?: string) => {
+    const level = fieldOf(d, of)?.level;
+    const roles = { community: "community.director", street: "street.office", department: "department.clerk" };
+    return level ? { at: "unit", role: roles[level] } : d.above;
+  };
+  const who = unitsOf(here?.within.find((p) => p.line.each)?.line.each?.of);
+  const titles = placesOf(d).flatMap((p) => p.line.ask?.title ?? []);
+  const stage = (title: string, does: string, answers: Answer[], by = who): Stage => ({
+    title: unused(title, titles),
+    does,
+    who: by,
+    within: [workdays(3)],
+    basis: ownBasis,
+    answers,
+  });
+  const handles = (title: string, by = who) => stage(title, "办理", [{ answer: "done", label: "已办好" }], by);
+  const inner = (title: string, by = who): Line[] => [{ name: freshName(d, "s"), ask: handles(title, by) }];
+  const needs = (type: Field["type"], title: string, fits: (f: Field) => boolean = () => true) => {
+    const field = d.form.find((f) => f.type === type && fits(f)) ?? newField(d, type, title);
+    d = d.form.includes(field) ? d : { ...d, form: [...d.form, field] };
+    return field.name;
+  };
+  const verbs: Record<Addition, () => Line> = {
+    approve: () => {
+      let to = ends.find((p) => p.line.end?.state === "rejected")?.name;
+      if (!to) {
+        to = freshName(d, "s");
+        d = insertLine(d, { index: d.order.length }, { name: to, end: { state: "rejected", text: "没有批准" } });
+      }
+      const no = leading({ answer: refusal, label: "不同意", opinion: true, danger: true }, to);
+      return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意" }, no]) };
+    },
+    handle: () => ({ ask: handles("办理") }),
+    copy: () => ({ copy: { who, why: "请知悉" } }),
+    display: () => ({
+      show: { title: `${d.name}公示`, text: "现予公示。如有异议，请在公示期内提出。", for: days(7), basis: ownBasis },
+    }),
+    notice: () => ({ show: { title: `${d.name}公告`, text: "特此公告。" } }),
+    wait: () => ({ wait: { title: "等待期满", for: days(7), basis: ownBasis } }),
+    go: () => {
+      const of = d.form.find((f) => ["choice", "yes", "money", "number"].includes(f.type));
+      return { when: [newTest(d, of?.name ?? "")], go: ends[0]?.name ?? d.order[0]?.name ?? name };
+    },
+    side: () => ({ side: [{ do: inner("甲路办理") }, { do: inner("乙路办理") }] }),
+    each: () => {
+      const of = needs("units", "办理的社区");
+      return { each: { of, do: inner("各单位办理", unitsOf(of)) } };
+    },
+    every: () => ({ every: { period: { n: 1, unit: "month" }, times: 3, basis: ownBasis, do: inner("报告进展") } }),
+    clock: () => {
+      const clock = d.clocks?.[0] ?? newClock(d);
+      const act = d.clocks?.length ? "stop" : "start";
+      d = d.clocks?.length ? d : { ...d, clocks: [clock] };
+      return { clock: { do: act, clock: clock.name } };
+    },
+    enter: () => {
+      const names = needs("text", "名称", (f) => !f.optional && !f.at && !f.when?.length && !f.only?.length);
+      return { enter: { register: `${d.name.slice(0, 18)}台账`, fields: [names] } };
+    },
+    open: () => ({ open: { kind: "" } }),
+    phase: () => ({ phase: "已批准，开始执行" }),
+    end: () => ({ end: { state: "completed", text: "已按程序办完" } }),
+  };
+  const line = { name, ...verbs[what]() };
+  return [insertLine(d, spot, line), name];
+}

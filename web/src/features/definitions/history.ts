@@ -1,0 +1,27 @@
+/** What was, what is, and what has been undone. */
+export interface History<T> {
+  past: T[];
+  present: T;
+  future: T[];
+  /** The field whose typing has made the present: a word is undone whole. */
+  typing?: unknown;
+}
+
+const mostSteps = 200;
+
+export const begun = <T>(present: T): History<T> => ({ past: [], present, future: [] });
+
+export function changed<T>(h: History<T>, present: T, typing?: unknown): History<T> {
+  const past = typing && typing === h.typing ? h.past : [...h.past, h.present].slice(-mostSteps);
+  return { past, present, future: [], typing };
+}
+
+export function undone<T>(h: History<T>): History<T> {
+  const present = h.past[h.past.length - 1];
+  return present === undefined ? h : { past: h.past.slice(0, -1), present, future: [h.present, ...h.future] };
+}
+
+export function redone<T>(h: History<T>): History<T> {
+  const [present, ...future] = h.future;
+  return present === undefined ? h : { past: [...h.past, h.present], present, future };
+}

@@ -1,0 +1,161 @@
+// What refers to what. When something goes, whatever means nothing without it goes too. What would change its meaning unseen (a way, a
+// condition, who may read a secret) stays as it is, and the checker points at it.
+import { fieldOf, mapLines, placeOf, placesOf, replaced, withoutLine } from "./order";
+import type { Answer, Choice, Definition, Line, Period, Stage, Test } from "./types";
+import { namedOptions, possible } from "./words";
+
+function mapStages(d: Definition, change: (stage: Stage, line: Line) => Stage): Definition {
+  return mapLines(d, (l) => (l.ask ? { ...l, ask: change(l.ask, l) } : l));
+}
+
+export function mapAnswers(d: Definition, change: (answer: Answer, line: Line) => Answer): Definition {
+  return mapStages(d, (s, l) => ({ ...s, answers: s.answers.map((a) => change(a, l)) }));
+}
+
+function mapTests(d: Definition, change: (test: Test) => Test): Definition {
+  const under = <T extends { when?: Test[] }>(of: T): T => (of.when ? { ...of, when: of.when.map(change) } : of);
+  const lines = mapStages(mapLines(d, under), (s) => ({
+    ...s,
+    within: s.within?.map(under),
+    answers: s.answers.map(under),
+  }));
+  return {
+    ...lines,
+    discreet: d.discreet?.map(change),
+    form: d.form.map(under),
+    clocks: d.clocks?.map((k) => ({ ...k, within: k.within.map(under) })),
+  };
+}
+
+function mapTexts(d: Definition, change: (text: string) => string): Definition {
+  const lines = mapLines(d, (l) => ({
+    ...l,
+    show: l.show && { ...l.show, title: change(l.show.title), text: change(l.show.text) },
+    copy: l.copy && { ...l.copy, why: change(l.copy.why) },
+    end: l.end && { ...l.end, text: change(l.end.text) },
+    phase: l.phase && change(l.phase),
+  }));
+  return { ...lines, title: change(d.title) };
+}
+
+export function namesOf(d: Definition): string[] {
+  const named = namedOptions(d).map((o) => o.value);
+  return [...[...d.form, ...(d.clocks ?? []), ...placesOf(d)].map((of) => of.name), ...named];
+}
+
+/** Clears away what a change has left without a meaning. Every change goes through it, so no form has to think of it. */
+export function swept(before: Definition, after: Definition): Definition {
+  const stays = new Set(namesOf(after));
+  const gone = new Set(namesOf(before).filter((name) => !stays.has(name)));
+  const kept = (name: string) => !gone.has(name);
+  const lost = (t: Test, value: string) =>
+    !possible(after, t.of).some((o) => o.value === value) && possible(before, t.of).some((o) => o.value === value);
+  let d = mapTests(after, (t) => (t.is ? { ...t, is: t.is.filter((value) => !lost(t, value)) } : t));
+  if (gone.size === 0) {
+    return d;
+  }
+  d = mapTexts(d, (text) => text.replace(/\{([^}]*)\}/g, (whole, name: string) => (kept(name) ? whole : "")));
+  d = mapAnswers(d, (a) => ({ ...a, clocks: a.clocks?.filter((act) => kept(act.clock)) }));
+  d = mapLines(d, (l) => ({
+    ...l,
+    ask: l.ask && { ...l.ask, back: l.ask.back?.filter(kept) },
+    // The first field names the row: the second must not take its place unasked.
+    enter: l.enter && { ...l.enter, fields: l.enter.fields.filter((name, i) => i === 0 || kept(name)) },
+    open: l.open && {
+      ...l.open,
+      take: l.open.take && Object.fromEntries(Object.entries(l.open.take).filter(([, ours]) => kept(ours))),
+    },
+  }));
+  const ifKept = (name?: string) => (name && kept(name) ? name : undefined);
+  return {
+    ...d,
+    concerned: ifKept(d.concerned),
+    form: d.form.map((f) => ({
+      ...f,
+      within: ifKept(f.within),
+      shared: ifKept(f.shared),
+      // An empty list would open the field to all.
+      only: f.only?.some(kept) ? f.only.filter(kept) : f.only,
+    })),
+  };
+}
+
+/** What led to a line that only passes the case on leads to the line after it. */
+export function removeLine(d: Definition, name: string): Definition {
+  const at = placeOf(d, name);
+  const next = at?.list[at.index + 1]?.name;
+  const rest = withoutLine(d, name);
+  if (!at || !next || at.line.ask || at.line.end || at.line.go) {
+    return rest;
+  }
+  const to = (target?: string) => (target === name ? next : target);
+  const led = mapLines(rest, (l) => ({ ...l, go: to(l.go), ask: l.ask && { ...l.ask, silence: to(l.ask.silence) } }));
+  return mapAnswers(led, (a) => leading(a, to(a.then)));
+}
+
+export function removeClock(d: Definition, name: string): Definition {
+  const acts = placesOf(d).filter((p) => p.line.clock?.clock === name);
+  return { ...acts.reduce((rest, p) => removeLine(rest, p.name), d), clocks: d.clocks?.filter((k) => k.name !== name) };
+}
+
+/** An answer with where it leads; absent: to the next line. */
+export function leading(answer: Answer, to: string | undefined): Answer {
+  // biome-ignore lint/suspicious/noThenProperty: the word of the format; a text does not make a promise
+  return { ...answer, then: to };
+}
+
+function renamed(d: Definition, of: string, from: string, to: string): Definition {
+  return mapTests(d, (t) =>
+    t.of === of && t.is ? { ...t, is: [...new Set(t.is.map((value) => (value === from ? to : value)))] } : t,
+  );
+}
+
+/** Conditions name choices and their groups by their words, and follow them. */
+export function putChoice(d: Definition, name: string, index: number, choice: Choice): Definition {
+  const old = fieldOf(d, name)?.choices?.[index];
+  let next: Definition = {
+    ...d,
+    form: d.form.map((f) => (f.name === name ? { ...f, choices: replaced(f.choices ?? [], index, choice) } : f)),
+  };
+  for (const [from, to] of [
+    [old?.title, choice.title],
+    [old?.group, choice.group],
+  ]) {
+    // A choice that joins another group does not hand that group the conditions of its former one.
+    const known = (of: Definition, value: string) => possible(of, name).some((o) => o.value === value);
+    if (from && to && !known(next, from) && !known(d, to)) {
+      next = renamed(next, name, from, to);
+    }
+  }
+  return next;
+}
+
+/** Gives an answer another code, which the conditions on its stage follow. */
+export function recode(d: Definition, stage: string, from: string, to: string): Definition {
+  const coded = mapAnswers(d, (a, l) => (l.name === stage && a.answer === from ? { ...a, answer: to } : a));
+  return renamed(coded, stage, from, to);
+}
+
+/** Whether the law has fixed a figure of a line: it stays, with its conditions and with where it leads. */
+export function isFixed(d: Definition, l: Line): boolean {
+  const acts = [l.clock, ...(l.ask?.answers ?? []).flatMap((a) => a.clocks ?? [])];
+  const periods: (Period | undefined)[] = [
+    ...(l.ask?.within ?? []),
+    l.show?.for,
+    l.wait?.for,
+    l.every?.period,
+    ...acts.map((act) => act?.by),
+    ...(d.clocks ?? []).flatMap((k) => (acts.some((a) => a?.do === "start" && a.clock === k.name) ? k.within : [])),
+  ];
+  return [...periods, ...(l.when ?? [])].some((figure) => figure?.fixed);
+}
+
+/** Whether a line is fixed, or one within it. */
+export function holdsFixed(d: Definition, name: string): boolean {
+  return placesOf(d).some((p) => isFixed(d, p.line) && [p, ...p.within].some((o) => o.name === name));
+}
+
+/** The conditions that the law has fixed: the fields and the choices that they name must stay. */
+export function fixedTests(d: Definition): Test[] {
+  return placesOf(d).flatMap((p) => (isFixed(d, p.line) ? (p.line.when ?? []) : []));
+}

@@ -1,0 +1,58 @@
+import { describe, expect, it } from "vitest";
+import { printable, textOf } from "./decode";
+import { begun, changed, redone, undone } from "./history";
+import { layoutOf } from "./layout";
+import { placeOf } from "./order";
+import { sample } from "./sample";
+import { toChips, toSource, variablesOf } from "./texts";
+
+describe("a text", () => {
+  it("shows variables by their titles, and is stored as it was", () => {
+    const twins = { ...sample, form: [...sample.form, { name: "other", title: "类别", type: "text" as const }] };
+    const variables = variablesOf(twins, placeOf(twins, "done"));
+    const source = "【通知】{topic}{other}，{place}：{callback}";
+    expect(toChips(source, variables)).toBe("【通知】【类别】【类别 2】，【位置·门牌】：【callback的答复】");
+    expect(toSource(toChips(source, variables), variables)).toBe(source);
+  });
+
+  it("is offered nothing secret or still to come, and a title only what every case has", () => {
+    const offered = (line?: string) =>
+      variablesOf(sample, placeOf(sample, line)).flatMap((v) => (v.offered ? v.name : []));
+    expect(offered("replied")).toEqual(["topic", "place", "handle"]);
+    expect(offered()).toEqual(["topic"]);
+  });
+
+  it("loses what a paste brings along unseen", () => {
+    expect(printable("\ufeff甲\u000b\u202e乙\n丙")).toBe("甲乙\n丙");
+  });
+});
+
+describe("a file", () => {
+  const text = "format: 1\r\nname: 报事\r\n";
+  const utf8 = (s: string) => [...new TextEncoder().encode(s)];
+  const utf16 = (s: string, big: boolean) =>
+    [...s].map((c) => c.charCodeAt(0)).flatMap((n) => (big ? [n >> 8, n & 255] : [n & 255, n >> 8]));
+  it.each([
+    ["UTF-8", utf8(text)],
+    ["UTF-8 with a mark", utf8(`\ufeff${text}`)],
+    ["UTF-16", utf16(`\ufeff${text}`, false)],
+    ["UTF-16, big end first", utf16(`\ufeff${text}`, true)],
+    ["UTF-16 without a mark", utf16(text, false)],
+    ["GBK", [...utf8("format: 1\r\nname: "), 0xb1, 0xa8, 0xca, 0xc2, 13, 10]],
+  ])("is read in %s", (_, bytes) => {
+    expect(textOf(Uint8Array.from(bytes))).toBe("format: 1\nname: 报事\n");
+  });
+});
+
+it("undoes what was typed into one field as a whole", () => {
+  const typed = changed(changed(changed(begun(""), "甲", "name"), "甲乙", "name"), "甲乙丙", "help");
+  expect(undone(typed).present).toBe("甲乙");
+  expect(undone(undone(typed)).present).toBe("");
+  expect(redone(undone(typed)).present).toBe("甲乙丙");
+  expect(changed(undone(typed), "丁").future).toEqual([]);
+});
+
+it("previews a field only with the choices for which it is asked", () => {
+  const form = sample.form.map((f) => (f.when ? { ...f, when: [{ of: "topic", is: ["紧急"], not: true }] } : f));
+  expect(layoutOf({ ...sample, form }).ui.when).toEqual({ place: { topic: ["路灯", "投诉"] } });
+});

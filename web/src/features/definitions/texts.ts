@@ -1,0 +1,63 @@
+// A text as people read it: 【申请事项】 for {matter}.
+import { unused } from "./fresh";
+import { type Placed, placesOf } from "./order";
+import type { Definition } from "./types";
+import { namedOptions } from "./words";
+
+export interface Variable {
+  name: string;
+  /** No two have the same. */
+  title: string;
+  /** Whether it makes sense here. One that does not is still shown by its title where a text has it. */
+  offered: boolean;
+}
+
+/** The variables of a line's texts; without a line, of the title of a case. */
+export function variablesOf(d: Definition, at?: Placed): Variable[] {
+  const places = placesOf(d);
+  const before = places.slice(
+    0,
+    Math.max(
+      0,
+      places.findIndex((p) => p.name === at?.name),
+    ),
+  );
+  const all: Variable[] = [
+    ...d.form.map((f) => ({
+      name: f.name,
+      title: f.title,
+      offered: !f.only?.length && (Boolean(at) || !(f.at || f.optional || f.when?.length || f.type === "yes")),
+    })),
+    ...places
+      .filter((p) => p.line.ask || p.line.open)
+      .map((p) => ({
+        name: p.name,
+        title: p.line.ask ? `${p.line.ask.title}的答复` : "另一个事项的结果",
+        offered: before.includes(p),
+      })),
+    ...namedOptions(d).map((o) => ({ name: o.value, title: o.label, offered: Boolean(at) })),
+    { name: "unit", title: "这个单位", offered: Boolean(at?.within.some((p) => p.line.each)) },
+    { name: "period", title: "第几期", offered: Boolean(at?.within.some((p) => p.line.every)) },
+  ];
+  const taken: string[] = [];
+  return all.map((v) => {
+    // A chip ends at a bracket.
+    const title = unused(v.title.replace(/[（【]/g, "·").replace(/[）】]/g, "") || "未命名", taken);
+    taken.push(title);
+    return { ...v, title };
+  });
+}
+
+export function toChips(source: string, variables: Variable[]): string {
+  return source.replace(/\{([^{}]*)\}/g, (whole, name: string) => {
+    const v = variables.find((o) => o.name === name);
+    return v ? `【${v.title}】` : whole;
+  });
+}
+
+export function toSource(text: string, variables: Variable[]): string {
+  return text.replace(/【([^【】]*)】/g, (whole, title: string) => {
+    const v = variables.find((o) => o.title === title);
+    return v ? `{${v.name}}` : whole;
+  });
+}

@@ -1,0 +1,121 @@
+// What people call the things of a definition. The sentences of the order come from the server; these name what can be chosen.
+import { fieldOf, type Placed, placeOf, placesOf } from "./order";
+import type { Act, Definition, Field, Line, Option, Row } from "./types";
+
+export const optionsOf = <T extends string>(words: Record<T, string>): Option<T>[] =>
+  (Object.keys(words) as T[]).map((value) => ({ value, label: words[value] }));
+
+export const fieldTypes: Record<Field["type"], string> = {
+  text: "单行文字",
+  long: "多行文字",
+  choice: "单选",
+  yes: "勾选",
+  number: "整数",
+  money: "金额",
+  date: "日期",
+  phone: "电话",
+  unit: "一个单位",
+  units: "几个单位",
+};
+
+export const endings = { completed: "已办结", rejected: "未通过", refused: "不予受理", withdrawn: "已撤销" };
+
+export const actWords: Record<Act["do"], string> = {
+  start: "起算",
+  stop: "结束",
+  pause: "暂停",
+  resume: "恢复",
+  extend: "延长",
+};
+
+/** A line in a few words. */
+export function titleOf(d: Definition, l: Line): string {
+  if (l.ask) {
+    return l.ask.title || "未命名的环节";
+  }
+  if (l.end) {
+    return `${endings[l.end.state]}：${l.end.text.replace(/\{[^}]*\}/g, "…").slice(0, 14)}`;
+  }
+  if (l.clock) {
+    return `${actWords[l.clock.do]}${d.clocks?.find((k) => k.name === l.clock?.clock)?.title ?? "时限"}`;
+  }
+  const others: [unknown, string][] = [
+    [l.show, l.show?.for ? "公示" : "公告"],
+    [l.copy, "抄送"],
+    [l.wait, `等待：${l.wait?.title}`],
+    [l.side, "几路同时办理"],
+    [l.each, "每个单位各办一份"],
+    [l.every, "定期办理"],
+    [l.enter, "记入台账"],
+    [l.open, "发起另一个事项"],
+    [l.go, l.when?.length ? "按条件转到别处" : "转到别处"],
+  ];
+  return others.find(([is]) => is)?.[1] ?? "转入执行";
+}
+
+export const lineOptions = (d: Definition, places: Placed[]): Option[] =>
+  places.map((p) => ({ value: p.name, label: `${p.no} ${titleOf(d, p.line)}` }));
+
+export const stageOptions = (d: Definition) =>
+  lineOptions(
+    d,
+    placesOf(d).filter((p) => p.line.ask),
+  );
+
+export const fieldOptions = (fields: Field[]): Option[] =>
+  fields.map((f) => ({ value: f.name, label: f.title || "未命名的栏目" }));
+
+export const clockOptions = (d: Definition): Option[] =>
+  (d.clocks ?? []).map((k) => ({ value: k.name, label: k.title }));
+
+/** Whom answers give the matter to (派单), each once. Where there are several, the first stage that names one tells them apart. */
+export function namedOptions(d: Definition): Option[] {
+  const by = new Map<string, string>();
+  for (const { line } of placesOf(d)) {
+    for (const { names, label } of line.ask?.answers ?? []) {
+      if (names && !by.has(names.as)) {
+        by.set(names.as, `${line.ask?.title}：${label.replace(/…$/, "")}`);
+      }
+    }
+  }
+  return [...by].map(([value, stage]) => ({ value, label: by.size > 1 ? `被派的单位（${stage}）` : "被派的单位" }));
+}
+
+/** All that a condition may say of a field or of a line. */
+export function possible(d: Definition, name: string): Option[] {
+  const field = fieldOf(d, name);
+  if (field) {
+    const choices = field.choices ?? [];
+    const groups = new Set(
+      choices.flatMap((c) => (c.group && !choices.some((o) => o.title === c.group) ? c.group : [])),
+    );
+    return field.type === "yes"
+      ? [{ value: "yes", label: "勾了" }]
+      : [
+          ...[...groups].map((value) => ({ value, label: `${value}（整类）` })),
+          ...choices.map((c) => ({ value: c.title, label: c.title })),
+        ];
+  }
+  const line = placeOf(d, name)?.line;
+  if (line?.ask) {
+    const answers = line.ask.answers.map((a) => ({ value: a.answer, label: a.label }));
+    return [...answers, ...optionsOf({ return: "退回", silent: "到期没有答复" })];
+  }
+  return line?.open ? optionsOf({ completed: "已办结", rejected: "未通过" }) : [];
+}
+
+/** Where a procedure stands: what is in force, then what is under way. */
+export function statesOf(row: Row): { text: string; tone: "accent" | "yellow" | "grey" }[] {
+  const all: ReturnType<typeof statesOf> = [];
+  if (row.retired) {
+    all.push({ text: "已停用", tone: "grey" });
+  } else if (row.version > 0) {
+    all.push({ text: `第 ${row.version} 版`, tone: "accent" });
+  }
+  if (row.proposer) {
+    all.push({ text: "待复核", tone: "yellow" });
+  } else if (row.drafted) {
+    all.push({ text: "草稿", tone: "grey" });
+  }
+  return all;
+}

@@ -50,6 +50,8 @@ const (
 	ChildRefused   EventType = "child.refused"  // it could not be opened
 	ChildEnded     EventType = "child.ended"
 	BallotCounted  EventType = "ballot.counted" // 计票
+
+	RegisterEntered EventType = "register.entered" // 记入台账
 )
 
 // Event is one line of a case's append-only, hash-chained record.
@@ -261,6 +263,7 @@ func (a Answered) Words() string {
 type Amends struct {
 	Version int    `json:"version"` // from 2: the first is the filing
 	Title   string `json:"title"`
+	Filled  bool   `json:"filled,omitempty"` // the stage has filled in fields of its own: nothing was wrong
 }
 
 // Dropped is the payload of TaskClosed.

@@ -194,7 +194,7 @@ var tellings = map[EventType]telling{
 		case Straight:
 			text += "（直达）"
 		}
-		if p.Amends != nil {
+		if p.Amends != nil && !p.Amends.Filled {
 			text += fmt.Sprintf("，申请表已更正（第 %d 版）", p.Amends.Version)
 		}
 		if p.Late {

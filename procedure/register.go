@@ -8,10 +8,7 @@ import (
 // A register (台账) is a table that cases fill: the units of an area, resources, projects. It exists because a case has written into it,
 // and has the columns that cases have brought.
 
-// RegisterEntered says that a case has written a row. The recorder adds the values, from the form in force, as the event's Fields.
-const RegisterEntered EventType = "register.entered"
-
-// Registered is the payload of RegisterEntered.
+// Registered is the payload of RegisterEntered. The recorder adds the values, from the form in force, as the event's Fields.
 type Registered struct {
 	Register string `json:"register"` // its title: 驻区单位
 	// Columns are what is written. The first names the row: a unit has one row of a name, which later cases bring up to date.

@@ -161,8 +161,8 @@ func (s *Server) definedAt(ctx context.Context, kind string, revision int64) (de
 }
 
 func (d defined) row() DefinitionRow {
-	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Public: d.text.Public, Version: d.Version,
-		Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
+	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
+		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
 }
 
 func (d defined) deed(what string) record.Deed {

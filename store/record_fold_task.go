@@ -12,8 +12,12 @@ import (
 
 func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	f.hold(p.Holder)
+	version := f.c.Version
+	if version == 1 { // left out, as in the tasks that were stored before there were others
+		version = 0
+	}
 	return f.tasks.put(p.Task, e.Seq, taskDoc{Task: record.Task{
-		ID: p.Task, Case: f.number, CaseTitle: f.c.Title, Kind: f.c.Kind, Version: f.c.Version, Stage: p.Stage, Title: p.Title, Does: p.Does,
+		ID: p.Task, Case: f.number, CaseTitle: f.c.Title, Kind: f.c.Kind, Version: version, Stage: p.Stage, Title: p.Title, Does: p.Does,
 		Round: p.Round, Subject: p.Subject, State: record.TaskOpen, Holder: p.Holder, Sign: p.Sign, Added: p.Added,
 		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
 		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,

@@ -228,7 +228,7 @@ func (c Case) OnAbort(undo func(Case)) {
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.file.renew = renew }
 
 // amend takes up a corrected application: from here on the case decides by its facts.
-func (f *file) amend(a procedure.Amended) *procedure.Amends {
+func (f *file) amend(a procedure.Amended, at procedure.Stage) *procedure.Amends {
 	facts, err := f.renew(a.Facts)
 	if err != nil {
 		f.err = fmt.Errorf("facts of the corrected %s: %w", f.filing.Case, err)
@@ -236,7 +236,8 @@ func (f *file) amend(a procedure.Amended) *procedure.Amends {
 	}
 	f.facts, f.filing.Facts = facts, a.Facts
 	f.amends++
-	return &procedure.Amends{Version: f.amends + 1, Title: a.Title}
+	filled := at.Anew && f.filing.Definition != "" // only of a definition it is known that all other fields are settled
+	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled}
 }
 
 // Ask says what the result of the case asks of the one that it is about.

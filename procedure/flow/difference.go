@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Difference is one thing that another version says otherwise.
@@ -94,8 +95,12 @@ func (d *Definition) statements() []statement {
 	for _, f := range d.Form {
 		choices := joined(f.Choices, func(c Choice) string { return c.Title + when(c.Group != "", "（"+c.Group+"）") })
 		ahead := cmp.Or(f.Ahead, &Period{})
+		most := fmt.Sprint(f.Most)
+		if f.Type == procedure.FieldMoney {
+			most = rules.Yuan(f.Most) + " 元"
+		}
 		all.add("field "+f.Name, "栏目「"+f.Title+"」", f.Title, typeWords[f.Type], f.Level.Title(), choices, when(f.Optional, "可以不填"), f.Help,
-			when(f.Most > 0, fmt.Sprint("上限 ", f.Most)), when(f.Within != "", "以"+d.fieldWord(f.Within)+"为限"),
+			when(f.Most > 0, "上限 "+most), when(f.Within != "", "以"+d.fieldWord(f.Within)+"为限"),
 			when(f.Ahead != nil, "提前 "+ahead.Length().String()), when(f.At != "", "在"+d.called(f.At)+"填写"), when(len(f.When) > 0, d.all(f.When)+"时才填"),
 			when(len(f.Only) > 0, "只有"+joined(f.Only, d.called)+"能看"), when(f.Shared != "", "勾了"+d.fieldWord(f.Shared)+"的不保密"))
 	}

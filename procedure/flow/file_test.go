@@ -67,6 +67,10 @@ func TestDifferencesInWords(t *testing.T) {
 	d = Template("simple")
 	d.Order[1], d.Order[2] = d.Order[2], d.Order[1]
 	require.Equal(t, "先后次序", Differences(old, d)[0].What)
+
+	d = Template("simple")
+	d.Form = append(d.Form, Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 50_000})
+	require.Equal(t, []Difference{{"栏目「预算」", "", "预算，金额，上限 500.00 元"}}, Differences(old, d))
 }
 
 // Whatever a file holds, it is refused or can be checked, read in words and compared; what is proven can be published.

@@ -6031,6 +6031,8 @@ export interface components {
         };
         FlowEntry: {
             fields: string[];
+            /** @description the state of the row if the case ends before it writes into this register again */
+            otherwise?: string;
             register: string;
             state?: string;
         };

@@ -9,6 +9,7 @@ import {
   FileDoneOutlined,
   FolderOpenOutlined,
   NotificationOutlined,
+  OrderedListOutlined,
   SettingOutlined,
   TableOutlined,
   TeamOutlined,
@@ -39,6 +40,7 @@ const entries: Entry[] = [
   { key: "ops", to: "/ops", label: "运行监控", icon: <AlertOutlined /> },
   { key: "stats", to: "/reports", label: "效能报表", icon: <BarChartOutlined /> },
   { key: "indicators", to: "/indicators", label: "指标", icon: <AimOutlined /> },
+  { key: "definitions", to: "/definitions", label: "事项设计", icon: <OrderedListOutlined /> },
   { key: "admin", to: "/admin", label: "管理", icon: <SettingOutlined /> },
 ];
 
@@ -53,7 +55,8 @@ export function isAt(entry: Entry, pathname: string): boolean {
 
 /** Whether a page belongs to an entry that only some roles have, and this one has not: everything on it would be refused. */
 export function isClosed(me: Me, pathname: string): boolean {
-  return entries.some((e) => (e.key === "ops" || e.key === "admin") && !me.menu.includes(e.key) && isAt(e, pathname));
+  const closed = (e: Entry) => ["ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
+  return entries.some((e) => closed(e) && isAt(e, pathname));
 }
 
 /**

@@ -70,6 +70,8 @@ export const router = createBrowserRouter([
               { path: "/ops/:id?", lazy: () => import("../features/ops/OpsPage") },
               { path: "/account/notify", lazy: () => import("../features/inbox/NotifyPage") },
               { path: "/account", lazy: () => import("../features/account/AccountPage") },
+              { path: "/definitions", lazy: () => import("../features/definitions/DefinitionsPage") },
+              { path: "/definitions/:kind", lazy: () => import("../features/definitions/DefinitionPage") },
               { path: "/admin", element: <Navigate to="/admin/users" replace /> },
               { path: "/admin/:section", lazy: () => import("../features/admin/AdminPage") },
               { path: "*", element: <NotFoundPage /> },

@@ -227,6 +227,15 @@ function EntryForm({ value: e, onChange }: Of<"enter">) {
           onChange={(state) => onChange({ ...e, state })}
         />
       </Say>
+      <Say lead="没有办完">
+        <Words
+          label="办件没有再记这本台账就结束时的状态"
+          placeholder="如：已中止；不填就保持原样"
+          value={e.otherwise}
+          most={10}
+          onChange={(otherwise) => onChange({ ...e, otherwise })}
+        />
+      </Say>
     </>
   );
 }

@@ -67,7 +67,7 @@ func (s *Server) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]P
 	if err != nil {
 		return nil, err
 	}
-	var forms []PublicForm
+	var reports, others []PublicForm // most come to report
 	for _, p := range s.Catalog() {
 		if !p.Public || p.Retired {
 			continue
@@ -85,9 +85,13 @@ func (s *Server) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]P
 			}
 		}
 		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int { return cmp.Compare(units[a.Code].Path, units[b.Code].Path) })
-		forms = append(forms, form)
+		if version.Definition.Template == "report" {
+			reports = append(reports, form)
+		} else {
+			others = append(others, form)
+		}
 	}
-	return rest.Answer(forms), nil
+	return rest.Answer(append(reports, others...)), nil
 }
 
 // mostReports is how many cases come from one address before it has to pause. A carrier puts many phones behind one.

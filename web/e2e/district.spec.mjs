@@ -108,6 +108,25 @@ describe("a district at work", () => {
     assert.deepEqual(await head(), before);
   });
 
+  visit("leads from a register's row and from an indicator to the cases behind them", async (page) => {
+    await enter(page, "sq0101.tao", "/registers");
+    await page.getByRole("tab", { name: /需求清单/ }).click();
+    await seen(page, "district-register");
+    await page.getByRole("button", { name: "为独居老人每月义诊" }).click();
+    const drawer = page.getByRole("dialog");
+    await drawer.getByText(numberOf("每月义诊")).waitFor();
+    await drawer.getByText("待对接").first().waitFor();
+    await seen(page, "district-register-row");
+
+    await go(page, "/indicators");
+    const figure = page.getByRole("button", { name: /报事.*按期.*查看来源/ });
+    await figure.waitFor();
+    await seen(page, "district-indicators");
+    await figure.click();
+    await drawer.getByText(numberOf("5 号楼北侧")).first().waitFor();
+    await seen(page, "district-indicator-sources");
+  });
+
   visit("offers in the form what an earlier case said and the earliest day, and plays it ahead", async (page) => {
     await enter(page, "tjj.sun", "/launch/admission");
     await page.locator("#f_title").fill("2027 年劳动力抽样调查入户引导");

@@ -15,6 +15,7 @@ const visit = (work) => at.visit("phone", work, { own: true });
 const phone = "13900001234";
 const filing = "**/api/v1/public/cases";
 const button = (page, name) => page.getByRole("button", { name, exact: true });
+const first = (page) => page.getByRole("region", { name: "请选一项" }).getByRole("button").first();
 const arrive = (page, name) => page.locator("h1:focus", { hasText: name }).waitFor();
 const cases = async (text) => (await play.ask("cy.ye", "GET", `/cases?text=${encodeURIComponent(text)}`)).items;
 
@@ -126,7 +127,7 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     // He reads the reply, but neither what officials write to each other nor their names.
     await page.goto("/bs");
     const mine = page.getByRole("region", { name: "我报过的事" });
-    await button(page, "开始填写").waitFor();
+    assert.match(await first(page).innerText(), /我要报事/);
     await usable(page, "home");
     await mine.getByRole("button", { name: title }).click();
     await page.locator(".r-state").getByText("已经换了灯泡").waitFor();
@@ -167,7 +168,7 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
 it("is filed once when the answer is lost, even if the resident changes it before he sends it again", () =>
   visit(async (page) => {
     await page.goto("/bs");
-    await button(page, "开始填写").click();
+    await first(page).click();
     await page.getByLabel("垃圾、卫生").check();
     await page.getByLabel("怎么回事").fill("垃圾桶满了。");
     await page.getByLabel("灯塔社区").check();

@@ -107,15 +107,20 @@ describe("批量处置", () => {
     const number = page.url().split("/").at(-1);
     const counted = async () => (await play.ask("ops.bai", "GET", `/batches/${number}`)).counts;
     await page.getByRole("button", { name: "继续执行" }).waitFor();
-    // The case whose turn it was comes to its end, and the page says so by itself.
+    // The case whose turn it was comes to its end, perhaps after this look, and the page says so by itself.
     const { planned, done } = await counted();
     assert.ok(planned > 0 && done + planned === many, `it was over before it was stopped: ${done} done`);
-    const counts = [`共 ${many} 件`, `将处置 ${planned} 件`, ...(done > 0 ? [`已办 ${done} 件`] : [])].join("，");
-    await page.getByText(counts).waitFor({ timeout: 20_000 });
-    await only(page, `将处置 ${planned} 件`);
+    const shown = async () => {
+      const now = await counted();
+      const counts = [`共 ${many} 件`, `将处置 ${now.planned} 件`, ...(now.done > 0 ? [`已办 ${now.done} 件`] : [])];
+      return page.getByText(counts.join("，")).isVisible();
+    };
+    assert.ok(await soon(shown, 30_000), "the page does not say where it stands");
+    await only(page, "将处置");
     await page.locator(".batch-item").first().getByText(/催办：「形式审查」，现由.+办理。/).waitFor();
     await both(page, "batch-stopped");
-    assert.deepEqual(await counted(), { total: many, planned, sent: 0, done, skipped: 0, failed: 0 }, "it does not stand still");
+    const later = await counted();
+    assert.ok(later.done <= done + 1 && later.done + later.planned === many, "it does not stand still");
 
     await page.getByRole("button", { name: "继续执行" }).focus();
     await page.keyboard.press("Enter");

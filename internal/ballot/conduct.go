@@ -145,24 +145,25 @@ func (c *Conductor) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	return c.Store.FreezeRoll(ctx, p.Number, buildVoters(p.Number, lines, roll, secret), roll.Total)
 }
 
-// rollLines reads a version of the roll, a page at a time; version 0 is the newest.
+// rollLines reads a version of the roll, a page at a time, each while the one before it is used; version 0 is the newest.
 func rollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
-		for after := ""; ; {
-			part, err := r.RollLines(ctx, number, version, after, page)
-			if err != nil {
-				yield(Line{}, err)
-				return
+		var reading sync.WaitGroup
+		defer reading.Wait()
+		next, err := r.RollLines(ctx, number, version, "", page)
+		for ; err == nil && len(next) > 0; reading.Wait() {
+			part := next
+			if next = nil; len(part) == page {
+				reading.Go(func() { next, err = r.RollLines(ctx, number, version, part[page-1].Code, page) })
 			}
 			for _, l := range part {
 				if !yield(l, nil) {
 					return
 				}
-				after = l.Code
 			}
-			if len(part) < page {
-				return
-			}
+		}
+		if err != nil {
+			yield(Line{}, err)
 		}
 	}
 }

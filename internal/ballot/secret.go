@@ -105,10 +105,11 @@ func (s Secret) Verifier(origin string) (string, error) {
 
 // derive is the HMAC-SHA256 of parts for one purpose. The length before each part keeps "1", "23" from being "12", "3".
 func (s Secret) derive(purpose string, parts ...string) []byte {
-	mac := hmac.New(sha256.New, s[:])
+	text := make([]byte, 0, 128)
 	for _, part := range append([]string{"gongzhi ballot 1", purpose}, parts...) {
-		mac.Write(binary.BigEndian.AppendUint64(nil, uint64(len(part))))
-		mac.Write([]byte(part))
+		text = append(binary.BigEndian.AppendUint64(text, uint64(len(part))), part...)
 	}
-	return mac.Sum(nil)
+	mac := hmac.New(sha256.New, s[:])
+	mac.Write(text)
+	return mac.Sum(text[:0])
 }

@@ -27,6 +27,7 @@ type freezing struct {
 	persons []personRow
 	voters  int
 	units   []string // of all voters
+	aliases []string // their pseudonyms
 	total   rules.Weight
 	sums    map[string]*sumRow // by building
 }
@@ -69,7 +70,7 @@ func (f *freezing) add(v ballot.Voter) error {
 		return err
 	}
 	f.rows, f.persons, f.texts = append(f.rows, row), append(f.persons, person), append(f.texts, searched(v))
-	f.units = append(f.units, v.Units...)
+	f.units, f.aliases = append(f.units, v.Units...), append(f.aliases, v.Pseudonym)
 	f.voters++
 	f.total.Heads += v.Weight.Heads
 	f.total.Area += v.Weight.Area
@@ -115,12 +116,8 @@ func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Tex
 
 // ownPseudonyms refuses two voters who would be one in the ledger.
 func (f *freezing) ownPseudonyms() error {
-	var different int
-	err := f.script.TX.Model(&voterRow{}).Where("poll = ?", f.number).Select("COUNT(DISTINCT pseudonym)").Scan(&different).Error
-	if err != nil {
-		return fmt.Errorf("compare the pseudonyms: %w", err)
-	}
-	if different != f.voters {
+	slices.Sort(f.aliases)
+	if len(slices.Compact(f.aliases)) != f.voters {
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
 	}
 	return nil

@@ -176,3 +176,10 @@ func TestMissingBallotsAreNoticed(t *testing.T) {
 	_, err = recount(file, 50)
 	require.ErrorContains(t, err, "does not verify")
 }
+
+func TestEveryBareTimerIsCounted(t *testing.T) {
+	t.Parallel()
+	var out bytes.Buffer
+	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "timers", "-database", "sqlite"}, &out))
+	require.Regexp(t, `(?m)^a bare workflow +24 `, out.String())
+}

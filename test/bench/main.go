@@ -125,6 +125,7 @@ func figures() []figure {
 		{"stuck", "What stands still among very many open cases", stuck},
 		{"batches", "What would happen to the cases of the largest batch", batches},
 		{"reminders", "Very many deadlines in the same minute", reminders},
+		{"timers", "As many timers of bare workflows", timers},
 		{"faults", "How long an injected fault stays unseen", faults},
 		{"scale", "What one more server, worker or shard brings to a cluster", scale},
 		{"up", "gongzhi up on an existing folder", ups},

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+
 	"gongzhi/internal/ballot"
 	"gongzhi/store"
 	"gongzhi/verify"
@@ -37,7 +39,7 @@ func (v *voting) million(ctx context.Context) error {
 		if err := openPoll(ctx, s, v.secret, number, n, l); err != nil {
 			return err
 		}
-		if err := analyse(ctx, v.address); err != nil {
+		if err := errors.Join(copyVoters(ctx, v.address, number, l), analyse(ctx, v.address)); err != nil {
 			return err
 		}
 		l.last = time.Now()
@@ -81,6 +83,35 @@ func (v *voting) million(ctx context.Context) error {
 	}
 	l.lap("verify")
 	return v.printMillion(n, l, boards, report, []int{loading, serving, peak()}, forget, file)
+}
+
+// copyVoters measures the floor of freezing: PostgreSQL alone writes the rows of a frozen roll once more, into tables like theirs. Nothing is
+// opened, counted, sealed or sent.
+func copyVoters(ctx context.Context, address, number string, l *laps) error {
+	if !strings.HasPrefix(address, "postgres") {
+		return nil
+	}
+	conn, err := pgx.Connect(ctx, address)
+	if err != nil {
+		return err
+	}
+	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
+		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100} {
+			if _, err := tx.Exec(ctx, fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill)); err != nil {
+				return err
+			}
+			l.last = time.Now()
+			if _, err := tx.Exec(ctx, "INSERT INTO bare SELECT * FROM "+table+" WHERE poll = $1", number); err != nil {
+				return err
+			}
+			l.lap("floor")
+			if _, err := tx.Exec(ctx, "DROP TABLE bare"); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return errors.Join(err, conn.Close(ctx))
 }
 
 // castAll loads one ballot for each voter, building after building, but within a transaction not in the order of the roll. After the
@@ -229,6 +260,9 @@ func (v *voting) printMillion(n int, l *laps, boards sample, r verify.Report, pe
 	whole := l.took["close"] + l.took["checkpoint"] + l.took["count"] + l.took["export"]
 	memory := func(mib int) string { return fmt.Sprintf("< %d: %s", mostPeak, verdict(mib > 0 && mib < mostPeak)) }
 	fmt.Fprintf(v.out, "\n%d ballots, loaded in transactions of %d. Memory: the peak of this process, which is bench, server, worker and engine in one,\nwithout PostgreSQL's own. Closing counts the ballots too.\n", n, ballotsAtOnce)
+	if floor, measured := l.took["floor"]; measured {
+		fmt.Fprintf(v.out, "PostgreSQL alone copies the rows that freezing writes in %.1f s.\n", floor.Seconds())
+	}
 	if forget != nil {
 		fmt.Fprintf(v.out, "the kernel does not measure peaks anew (%v): each figure of memory is the peak since the start\n", forget)
 	}

@@ -63,7 +63,19 @@ export default defineConfig({
     emptyOutDir: false,
     // The residents' pages must work in Chromium 78; the console is built with them.
     target: "chrome78",
-    rolldownOptions: { input: ["index.html", "v.html", "bs.html"] },
+    rolldownOptions: {
+      input: ["index.html", "v.html", "bs.html"],
+      output: {
+        // What the first page needs of the components is one file: in twenty, their headers alone weigh 15 kB. Residents need only
+        // React and the compiler's helpers.
+        codeSplitting: {
+          groups: [
+            { name: "react", test: /node_modules.(react|react-dom|scheduler)[\\/]|@oxc-project/, tags: ["$initial"], priority: 1 },
+            { name: "components", test: /node_modules.(antd|@ant-design|@rc-component)[\\/].*js$/, tags: ["$initial"] },
+          ],
+        },
+      },
+    },
     manifest: "manifest.json",
     // Inlined assets would need data: in the content security policy.
     assetsInlineLimit: 0,

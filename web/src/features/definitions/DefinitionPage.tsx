@@ -2,6 +2,7 @@ import { Alert, Button, Tabs } from "antd";
 import { type ReactNode, useEffect, useState } from "react";
 import { Link, useLocation, useParams } from "react-router";
 import { Loaded } from "../../components/Loaded";
+import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { useDefinition, useDefinitions, useProof } from "./api";
 import { Basics } from "./Basics";
 import { ClockList } from "./ClockList";
@@ -15,7 +16,6 @@ import { Saving, Unsaved } from "./Saving";
 import { PublicAddress, States } from "./Standing";
 import type { Post, View } from "./types";
 import { useDraft } from "./useDraft";
-import { useLeaving } from "./useLeaving";
 import { Versions } from "./Versions";
 
 /** How is it handled, and does that work? */
@@ -56,7 +56,7 @@ function useGoingTo() {
 function Page({ view, posts }: { view: View; posts: Post[] }) {
   const copied = useLocation().state === "copied" && view.version === 0;
   const draft = useDraft(view);
-  useLeaving(draft);
+  useLeaveGuard(draft.dirty, draft.flush);
   const [tab, setTab] = useState<Tab>(copied ? "basics" : "order");
   const [opened, setOpened] = useState<string>();
   const [way, setWay] = useState(0);

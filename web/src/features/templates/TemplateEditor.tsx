@@ -2,13 +2,13 @@ import { Alert, App, Button, Popconfirm } from "antd";
 import { useEffect, useId, useRef, useState } from "react";
 import { sentenceOf } from "../../api/errors";
 import type { MessageTemplate, TemplateField, TemplateWords } from "../../api/types";
+import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { moment } from "../../lib/dates";
 import { usePreview, useSaveTemplate } from "./api";
 import { ChipText } from "./ChipText";
 import { placeholderOf, toChips, toSource } from "./chips";
 import { Preview } from "./Preview";
 import { changedWords, emptyParts, fieldsFor, inserted, type Part, partNames, refusedParts } from "./templates";
-import { useLeaveGuard } from "./useLeaveGuard";
 
 interface Props {
   template: MessageTemplate;

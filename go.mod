@@ -15,6 +15,7 @@ require (
 	github.com/gin-gonic/gin v1.12.0 // routes
 	github.com/google/uuid v1.6.0 // names an engine's file
 	github.com/jackc/pgx/v5 v5.12.0 // PostgreSQL
+	github.com/jmoiron/sqlx v1.4.0 // the embedded engine's pool is of this type
 	github.com/pressly/goose/v3 v3.27.1 // numbered migrations, each in a transaction
 	github.com/prometheus/client_golang v1.21.0 // metrics
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
@@ -126,7 +127,6 @@ require (
 	github.com/jackc/puddle/v2 v2.2.3 // indirect
 	github.com/jinzhu/inflection v1.0.0 // indirect
 	github.com/jinzhu/now v1.1.5 // indirect
-	github.com/jmoiron/sqlx v1.4.0 // indirect
 	github.com/josharian/intern v1.0.0 // indirect
 	github.com/json-iterator/go v1.1.12 // indirect
 	github.com/klauspost/compress v1.20.5

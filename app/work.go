@@ -51,6 +51,7 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 		f, err := postman.FanOutMessages(ctx)
 		return f.More || f.Due, err
 	}
+	sdkworker.SetBinaryChecksum(Version()) // histories name the release; the SDK would read the whole program for a digest at each start
 	hands.make = func() ([]runner, error) {
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.workerVersion())}
 		h := worker.Housekeeping(c.sweeps, chores, watch, o)

@@ -35,7 +35,8 @@ func storeConfig(path, instance string) *config.SQL {
 		ConnectAttributes: map[string]string{
 			"mode":               "rw", // never make an empty file: prepare has made a whole one
 			"setup":              instance,
-			"busy_timeout":       "10000", // milliseconds
+			"busy_timeout":       "10000",  // milliseconds
+			"cache_size":         "-16384", // KiB
 			"journal_mode":       "wal",
 			"journal_size_limit": "67108864", // bytes; a burst of writes does not leave a huge log for ever
 			"synchronous":        "2",        // FULL: what the engine acknowledged survives a power cut

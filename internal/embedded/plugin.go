@@ -14,9 +14,11 @@ import (
 	"go.temporal.io/server/common/persistence/sql/sqlplugin"
 	sqliteplugin "go.temporal.io/server/common/persistence/sql/sqlplugin/sqlite"
 	"go.temporal.io/server/common/resolver"
+
+	"gongzhi/internal/sqlitepool"
 )
 
-// pluginName is the engine's SQLite plugin with one read of ours.
+// pluginName is the engine's SQLite plugin with one read of ours, on connections of ours (writes.go).
 const pluginName = "gongzhi-sqlite"
 
 func init() { enginesql.RegisterPlugin(pluginName, plugin{}) } // the engine knows plugins by name only
@@ -40,19 +42,26 @@ func (plugin) CreateDB(
 	inner := *cfg
 	inner.PluginName = sqliteplugin.PluginName
 	db, err := enginesql.NewSQLDB(kind, &inner, r, l, m)
-	if err != nil || kind != sqlplugin.DbKindMain {
-		return db, err
+	if err != nil {
+		return nil, err
 	}
-	timers, err := sql.Open("sqlite", timersURI(cfg)) // connects when it is first asked; most parts of the engine never ask
+	if err := keepStatements(db, cfg); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	writes := sparingDB{db.(engineDB)} // the plugin's is always both
+	if kind != sqlplugin.DbKindMain {
+		return writes, nil
+	}
+	timers, err := sqlitepool.Open(timersURI(cfg)) // connects when it is first asked; most parts of the engine never ask
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	timers.SetMaxOpenConns(1)
 	timers.SetConnMaxIdleTime(time.Minute)
-	return &timerDB{engineDB: db.(engineDB), timers: timers}, nil // the plugin's is always both
+	return &timerDB{engineDB: writes, timers: timers}, nil
 }
 
-// engineDB is all that the engine asks of a database of the main kind: its work, and the check of its schema at the start.
+// engineDB is all that the engine asks of a database: its work, and the check of its schema at the start.
 type engineDB interface {
 	sqlplugin.DB
 	sqlplugin.AdminCRUD

@@ -18,7 +18,8 @@ import (
 	"gorm.io/driver/postgres"
 	"gorm.io/gorm"
 	"gorm.io/gorm/logger"
-	_ "modernc.org/sqlite" // the driver «sqlite», the same as the engine's
+
+	"gongzhi/internal/sqlitepool"
 )
 
 // Options says which database to open.
@@ -93,7 +94,7 @@ func (d database) openWriter() (*sql.DB, error) {
 }
 
 func (d database) openSQLite(readOnly bool, connections int) (*sql.DB, error) {
-	db, err := openKeeping(d.sqliteDSN(readOnly))
+	db, err := sqlitepool.Open(d.sqliteDSN(readOnly))
 	return limited(db, err, connections)
 }
 

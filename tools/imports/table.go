@@ -56,7 +56,8 @@ var Table = []Rule{
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
 	{Folder: "store", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
-	{Folder: "store/db", Ours: []string{"procedure"}, Never: []string{temporal, gin}},
+	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
+	{Folder: "internal/sqlitepool", Never: frameworks},
 	{Folder: "store/dump", Never: frameworks},
 	// What is kept about whom is one list, which the store is held against; what people are told of it stands beside.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
@@ -105,7 +106,7 @@ var Table = []Rule{
 	// The craft of HTTP does not know what the API is about.
 	{Folder: "server/rest", Ours: []string{"procedure"}, Never: []string{temporal, gorm}},
 
-	{Folder: "internal/embedded", Ours: []string{"calendar"}, Never: []string{gin, gorm}},
+	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},
 	{Folder: "internal/demo", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/electorate", "verify"}), Never: []string{gin, gorm, server}},
 

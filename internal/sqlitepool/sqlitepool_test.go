@@ -1,6 +1,7 @@
-package db
+package sqlitepool
 
 import (
+	"context"
 	"path/filepath"
 	"strconv"
 	"testing"
@@ -11,8 +12,7 @@ import (
 // A statement that is being read is compiled once more for whoever asks in between, and what is kept stays bounded.
 func TestKeeping(t *testing.T) {
 	t.Parallel()
-	d := database{kind: sqliteKind, path: filepath.Join(t.TempDir(), "keep.db")}
-	db, err := d.openSQLite(false, 1)
+	db, err := Open(filepath.Join(t.TempDir(), "keep.db"))
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
 	c, err := db.Conn(t.Context())
@@ -44,4 +44,27 @@ func TestKeeping(t *testing.T) {
 		require.LessOrEqual(t, kept, keptStatements)
 		return nil
 	}))
+}
+
+// Only the statement that was asked to goes without syncing, also when it fails.
+func TestUnsynced(t *testing.T) {
+	t.Parallel()
+	db, err := Open("file:" + filepath.Join(t.TempDir(), "sync.db") + "?_pragma=journal_mode(WAL)&_pragma=synchronous(FULL)")
+	require.NoError(t, err)
+	defer func() { require.NoError(t, db.Close()) }()
+	db.SetMaxOpenConns(1)
+	_, err = db.Exec("CREATE TABLE seen (n INTEGER PRIMARY KEY, synchronous INTEGER)")
+	require.NoError(t, err)
+	note := func(ctx context.Context, n int) error {
+		_, err := db.ExecContext(ctx, "INSERT INTO seen SELECT ?, synchronous FROM pragma_synchronous", n)
+		return err
+	}
+	require.NoError(t, note(t.Context(), 1))
+	require.NoError(t, note(Unsynced(t.Context()), 2))
+	require.NoError(t, note(t.Context(), 3))
+	require.Error(t, note(Unsynced(t.Context()), 3))
+	require.NoError(t, note(t.Context(), 4))
+	var seen string
+	require.NoError(t, db.QueryRow("SELECT group_concat(synchronous ORDER BY n) FROM seen").Scan(&seen))
+	require.Equal(t, "2,1,2,2", seen, "2 is FULL, 1 NORMAL")
 }

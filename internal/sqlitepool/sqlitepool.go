@@ -1,15 +1,18 @@
-package db
+// Package sqlitepool opens connections of SQLite that keep the statements they have compiled, for the store and for the embedded engine.
+//
+// SQLite compiles a statement in this process each time it is asked for it: a tenth of the time of a decision, when nothing is
+// kept. GORM's own cache does not help: a statement first used in a transaction is closed with it, and is compiled again by
+// every later one. (pgx keeps them for PostgreSQL by itself.)
+package sqlitepool
 
 import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
 	"errors"
-)
 
-// SQLite compiles a statement in this process each time it is asked for it: a tenth of the time of a decision, when nothing is
-// kept. GORM's own cache does not help: a statement first used in a transaction is closed with it, and is compiled again by
-// every later one. So each connection keeps what it has compiled. (pgx does the same for PostgreSQL by itself.)
+	_ "modernc.org/sqlite" // the driver «sqlite»
+)
 
 // keptStatements bounds what one connection keeps: lists that filter by several values have many forms.
 const keptStatements = 500
@@ -20,7 +23,8 @@ type keeping struct {
 	driver driver.Driver
 }
 
-func openKeeping(dsn string) (*sql.DB, error) {
+// Open is sql.Open for SQLite.
+func Open(dsn string) (*sql.DB, error) {
 	plain, err := sql.Open("sqlite", dsn) // opens nothing; names the driver
 	if err != nil {
 		return nil, err
@@ -28,7 +32,15 @@ func openKeeping(dsn string) (*sql.DB, error) {
 	return sql.OpenDB(keeping{dsn, plain.Driver()}), plain.Close()
 }
 
-func (k keeping) Driver() driver.Driver { return k.driver }
+// Keeps tells whether a pool is one of Open.
+func Keeps(pool *sql.DB) bool {
+	_, ours := pool.Driver().(keeping)
+	return ours
+}
+
+func (k keeping) Driver() driver.Driver { return k }
+
+func (k keeping) Open(dsn string) (driver.Conn, error) { return k.driver.Open(dsn) }
 
 func (k keeping) Connect(context.Context) (driver.Conn, error) {
 	c, err := k.driver.Open(k.dsn)
@@ -56,8 +68,12 @@ type connection interface {
 // keeper is one connection with its statements. It is used by one goroutine at a time, like every connection.
 type keeper struct {
 	connection
-	kept map[string]*statement
+	kept   map[string]*statement
+	unsafe bool // it was left without syncing
 }
+
+// IsValid has the pool drop a connection that would confirm what is not on the disk.
+func (k *keeper) IsValid() bool { return !k.unsafe && k.connection.IsValid() }
 
 // ExecContext leaves scripts and transactions to the driver; the rest is prepared.
 func (k *keeper) ExecContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Result, error) {
@@ -66,6 +82,12 @@ func (k *keeper) ExecContext(ctx context.Context, query string, args []driver.Na
 	}
 	return nil, driver.ErrSkip
 }
+
+type unsynced struct{}
+
+// Unsynced lets a statement with arguments, outside of a transaction, end before what it wrote is on the disk. The file has to be in WAL
+// mode with synchronous=FULL: its log is written in order, so the next commit takes the statement along. Until then a power cut may undo it, whole.
+func Unsynced(ctx context.Context) context.Context { return context.WithValue(ctx, unsynced{}, true) }
 
 // Prepare keeps nothing: database/sql asks for PrepareContext.
 func (k *keeper) Prepare(query string) (driver.Stmt, error) { return k.connection.Prepare(query) }
@@ -94,7 +116,7 @@ func (k *keeper) PrepareContext(ctx context.Context, query string) (driver.Stmt,
 			}
 		}
 	}
-	s := &statement{prepared: ready, busy: true}
+	s := &statement{prepared: ready, on: k, busy: true}
 	k.kept[query] = s
 	return s, nil
 }
@@ -117,7 +139,22 @@ type prepared interface {
 // statement goes back to its connection instead of being closed.
 type statement struct {
 	prepared
+	on   *keeper
 	busy bool
+}
+
+func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
+	if ctx.Value(unsynced{}) == nil {
+		return s.prepared.ExecContext(ctx, args)
+	}
+	if _, err := s.on.ExecContext(context.Background(), "PRAGMA synchronous=NORMAL", nil); err != nil {
+		return nil, err
+	}
+	result, err := s.prepared.ExecContext(ctx, args)
+	if _, fault := s.on.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); fault != nil {
+		s.on.unsafe = true
+	}
+	return result, err
 }
 
 func (s *statement) Close() error {

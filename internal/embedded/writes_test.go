@@ -1,0 +1,47 @@
+package embedded
+
+import (
+	"reflect"
+	"testing"
+
+	"github.com/jmoiron/sqlx"
+	"github.com/stretchr/testify/require"
+	enginesql "go.temporal.io/server/common/persistence/sql"
+	"go.temporal.io/server/common/persistence/sql/sqlplugin"
+	sqliteplugin "go.temporal.io/server/common/persistence/sql/sqlplugin/sqlite"
+
+	"gongzhi/internal/sqlitepool"
+)
+
+// The pool that the engine gets is set as the one that it had, once for all its parts.
+func TestTheEngineWritesThroughOurPool(t *testing.T) {
+	t.Parallel()
+	d := newDataFile(t, t.TempDir())
+	require.NoError(t, d.prepare(t.Context()))
+	cfg := storeConfig(d.path(), t.Name())
+	cfg.PluginName = sqliteplugin.PluginName
+	db, err := enginesql.NewSQLDB(sqlplugin.DbKindMain, cfg, nil, newEngineLogger(quiet()), nil)
+	require.NoError(t, err)
+	pool := (*sqlx.DB)(reflect.ValueOf(db).Elem().FieldByName("db").UnsafePointer())
+	t.Cleanup(func() { require.NoError(t, pool.Close()) })
+	settings := func() map[string]string {
+		set := map[string]string{}
+		for _, name := range []string{"synchronous", "journal_mode", "journal_size_limit", "busy_timeout", "cache_size"} {
+			var value string
+			require.NoError(t, pool.Get(&value, "PRAGMA "+name))
+			set[name] = value
+		}
+		return set
+	}
+	theirs := settings()
+	require.Equal(t, "2", theirs["synchronous"])
+	require.False(t, sqlitepool.Keeps(pool.DB))
+
+	require.NoError(t, keepStatements(db, cfg))
+	ours := pool.DB
+	require.True(t, sqlitepool.Keeps(ours))
+	require.Equal(t, theirs, settings())
+	require.Equal(t, 1, ours.Stats().MaxOpenConnections)
+	require.NoError(t, keepStatements(db, cfg))
+	require.Same(t, ours, pool.DB)
+}

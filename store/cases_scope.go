@@ -57,16 +57,26 @@ func within(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 
 // seen are the cases a scope sees.
 func seen(s record.Scope, table, column string) condition {
+	return seenAmong(s, table, column, column+" IN (SELECT case_number FROM "+holdersTable+" WHERE ")
+}
+
+// seenOne is seen for a query of one case. It looks at the holders of that case, where a list gathers all cases that the scope has held.
+func seenOne(s record.Scope, table, column string) condition {
+	return seenAmong(s, table, column, "EXISTS (SELECT 1 FROM "+holdersTable+" WHERE case_number = "+table+"."+column+" AND ")
+}
+
+// seenAmong: holders begins the subquery that a condition on the holders ends.
+func seenAmong(s record.Scope, table, column, holders string) condition {
 	var list []condition
 	for _, g := range s {
-		list = append(list, ofKinds(sees(g, table, column), g, table, column))
+		list = append(list, ofKinds(sees(g, table, column, holders), g, table, column))
 	}
 	return either(list)
 }
 
 // sees are the cases of a grant, whatever their procedure: a unit of its subtrees, one of its posts or one of its people is
 // the initiator, or ever held a task or a copy.
-func sees(g record.Grant, table, column string) condition {
+func sees(g record.Grant, table, column, holders string) condition {
 	if g.Everything {
 		return where("1 = 1")
 	}
@@ -86,7 +96,7 @@ func sees(g record.Grant, table, column string) condition {
 	}
 	if len(held) > 0 {
 		c := either(held)
-		list = append(list, condition{column + " IN (SELECT case_number FROM " + holdersTable + " WHERE " + c.sql + ")", c.args})
+		list = append(list, condition{holders + c.sql + ")", c.args})
 	}
 	return either(list)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	enumspb "go.temporal.io/api/enums/v1"
+	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 	sdkworker "go.temporal.io/sdk/worker"
@@ -25,7 +26,8 @@ type bare struct {
 
 func startBare(s *shape, log slog.Handler) (*bare, error) {
 	c, err := client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
-		Logger: sdklog.NewStructuredLogger(slog.New(log))})
+		ConnectionOptions: client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}, // as the product's
+		Logger:            sdklog.NewStructuredLogger(slog.New(log))})
 	if err != nil {
 		return nil, err
 	}
@@ -68,6 +70,16 @@ func (b *bare) begin(ctx context.Context, id string) error {
 		return err
 	}
 	return handle.Get(ctx, nil)
+}
+
+// listed waits until the engine has put so many bare workflows into its lists, with their worker. It does that afterwards and in order, and
+// would take the time from whoever is measured first.
+func (b *bare) listed(ctx context.Context, n int) error {
+	return eventually(ctx, 10*time.Minute, func() (bool, error) {
+		found, err := b.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{
+			Query: "TaskQueue = '" + bareQueue + "' AND BuildIds IS NOT NULL"})
+		return found.GetCount() >= int64(n), err
+	})
 }
 
 // update sends the one update that is measured and waits for its answer.

@@ -25,20 +25,29 @@ const (
 func decisions(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out, `A decision is the 准入办's 已阅 in a case of 拒绝未准入的工作: POST /tasks/{id}/actions answered 200, the projection updated.
 It is the cheapest honest one: one task answered, its stage left, nothing opened; the case stays open. Cases are filed and sessions
-signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open.
+signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open. The floor: the same between
+two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards.
 %d clients on each side, %d rounds in turn after one to warm up, at most %d s a stretch.
 `, b.clients, rounds, b.seconds)
 	return b.onEach(ctx, "decisions", func(ctx context.Context, p *place) error {
-		return p.running(ctx, func(s *shape) error { return b.shapeDecisions(ctx, s) })
+		return p.running(ctx, func(s *shape) error { return b.shapeDecisions(ctx, s, p.address) })
 	})
 }
 
-func (b *bench) shapeDecisions(ctx context.Context, s *shape) error {
+func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) error {
 	plain, err := startBare(s, b.log)
 	if err != nil {
 		return err
 	}
 	defer plain.close()
+	raw, err := openRaw(address, b.clients)
+	if err != nil {
+		return err
+	}
+	defer raw.Close()
+	if _, err := raw.ExecContext(ctx, "CREATE TABLE bare_commits (id TEXT PRIMARY KEY)"); err != nil {
+		return err
+	}
 
 	each := b.decisions / rounds
 	total := each * (rounds + 1)
@@ -46,11 +55,14 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape) error {
 	if err != nil {
 		return err
 	}
-	ids := make([]string, total)
+	ids := make([]string, 2*total) // the second half for the floor
 	for i := range ids {
 		ids[i] = "bare:" + strconv.Itoa(i)
 	}
-	if err := b.together(ctx, total, func(ctx context.Context, _, i int) error { return plain.begin(ctx, ids[i]) }); err != nil {
+	if err := b.together(ctx, len(ids), func(ctx context.Context, _, i int) error { return plain.begin(ctx, ids[i]) }); err != nil {
+		return err
+	}
+	if err := errors.Join(plain.listed(ctx, len(ids)), analyse(ctx, address)); err != nil {
 		return err
 	}
 	office, err := signInAll(ctx, s.base, b.clients, "office.qian", "office.xu")
@@ -68,26 +80,36 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape) error {
 		return status == http.StatusOK, err
 	}
 	update := func(ctx context.Context, _, i int) (bool, error) { return true, plain.update(ctx, ids[i]) }
+	commit := func(ctx context.Context, id string) error {
+		_, err := raw.ExecContext(ctx, "INSERT INTO bare_commits VALUES ("+raw.mark+"1)", id)
+		return err
+	}
+	between := func(ctx context.Context, _, i int) (bool, error) {
+		id := ids[total+i]
+		return true, errors.Join(commit(ctx, "before "+id), plain.update(ctx, id), commit(ctx, "after "+id))
+	}
 	done, ratios, err := inTurns(each,
 		func(first int) (pace, error) { return b.stretch(ctx, first, each, decide) },
-		func(first int) (pace, error) { return b.stretch(ctx, first, each, update) })
+		func(first int) (pace, error) { return b.stretch(ctx, first, each, update) },
+		func(first int) (pace, error) { return b.stretch(ctx, first, each, between) })
 	if err != nil {
 		return err
 	}
 	if err := b.decided(ctx, office[0], tasks); err != nil {
 		return err
 	}
-	return b.printDecisions(done[0], done[1], ratios)
+	return b.printDecisions(done[0], done[1], done[2], ratios)
 }
 
-func (b *bench) printDecisions(product, base pace, ratios string) error {
+func (b *bench) printDecisions(product, base, floor pace, ratios string) error {
 	row := func(name string, s pace) []string {
 		return []string{name, strconv.Itoa(s.done), fmt.Sprintf("%.1f", s.rate()), ms(s.took.at(50)), ms(s.took.at(95)), strconv.Itoa(s.pending)}
 	}
 	throughput := product.rate() / base.rate()
 	latency := product.took.at(50).Seconds() / base.took.at(50).Seconds()
 	return b.table("side|done|per second|p50 ms|p95 ms|answered 202", [][]string{
-		row("product", product), row("bare workflow", base),
+		row("product", product), row("bare workflow", base), row("… between two commits", floor),
+		{"the floor's ratio", "", fmt.Sprintf("%.2f", floor.rate()/base.rate())},
 		{"ratio", "", fmt.Sprintf("%.2f", throughput), fmt.Sprintf("%.2f", latency), fmt.Sprintf("%.2f", product.took.at(95).Seconds()/base.took.at(95).Seconds())},
 		{"required", "", fmt.Sprintf("≥ %.1f: %s", leastThroughput, verdict(throughput >= leastThroughput)),
 			fmt.Sprintf("≤ %.0f: %s", mostLatency, verdict(latency <= mostLatency))},

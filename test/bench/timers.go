@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"go.temporal.io/sdk/activity"
 	"go.temporal.io/sdk/client"
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
@@ -14,8 +15,8 @@ import (
 
 // timers measures the floor of reminders: what the engine takes when nothing is recorded.
 func timers(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `%d bare workflows, each with a timer at one of the seconds of the same minute. Woken, each runs one local activity, which notes how
-late it is, and sets its next timer, as a case does.
+	fmt.Fprintf(b.out, `%d bare workflows, each with a timer at one of the seconds of the same minute. Woken, each runs one activity, which notes how late it
+is, and sets its next timer, as a case does. A local activity would be less work, but may write what the engine then forgets.
 `, b.deadlines)
 	return b.onEach(ctx, "timers", func(ctx context.Context, p *place) error {
 		return p.running(ctx, func(s *shape) error {
@@ -38,7 +39,7 @@ late it is, and sets its next timer, as a case does.
 func (b *bench) wake(ctx context.Context, c client.Client) (sample, error) {
 	const queue = "sleepers"
 	var mu sync.Mutex
-	late := map[string]time.Duration{} // by workflow: a local activity may run twice
+	late := map[string]time.Duration{} // by workflow: an activity may run twice
 	note := func(_ context.Context, id string, due time.Time) error {
 		mu.Lock()
 		defer mu.Unlock()
@@ -47,17 +48,18 @@ func (b *bench) wake(ctx context.Context, c client.Client) (sample, error) {
 		}
 		return nil
 	}
-	w := sdkworker.New(c, queue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: b.clients})
+	w := sdkworker.New(c, queue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: 32}) // as many as the product has
 	w.RegisterWorkflowWithOptions(func(ctx workflow.Context, due time.Time) error {
 		if err := workflow.Sleep(ctx, due.Sub(workflow.Now(ctx))); err != nil {
 			return err
 		}
-		local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{StartToCloseTimeout: 2 * time.Second})
-		if err := workflow.ExecuteLocalActivity(local, note, workflow.GetInfo(ctx).WorkflowExecution.ID, due).Get(ctx, nil); err != nil {
+		noting := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{StartToCloseTimeout: 5 * time.Second})
+		if err := workflow.ExecuteActivity(noting, "note", workflow.GetInfo(ctx).WorkflowExecution.ID, due).Get(ctx, nil); err != nil {
 			return err
 		}
 		return workflow.Sleep(ctx, 24*time.Hour)
 	}, workflow.RegisterOptions{Name: queue})
+	w.RegisterActivityWithOptions(note, activity.RegisterOptions{Name: "note"})
 	if err := w.Start(); err != nil {
 		return nil, err
 	}

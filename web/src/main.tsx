@@ -31,6 +31,7 @@ function draw(root: HTMLElement) {
         theme={theme}
         renderEmpty={() => <EmptyState title="没有内容" />}
         button={{ autoInsertSpace: false }}
+        wave={{ disabled: !theme.token?.motion }}
       >
         <AntApp notification={{ placement: "bottomRight" }} message={{ maxCount: 3 }}>
           <QueryClientProvider client={queryClient}>

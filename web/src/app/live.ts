@@ -89,12 +89,12 @@ export function refresh(client: QueryClient, cases: string[]): void {
     keys.lists(),
     keys.notices(),
     keys.registers(),
-    keys.clock,
     keys.messages(),
   ]) {
     client.invalidateQueries({ queryKey });
   }
   if (cases.length === 0) {
+    client.invalidateQueries({ queryKey: keys.clock }); // no case moves it, and all that shows a time is drawn anew with it
     client.invalidateQueries({ queryKey: ["case"] });
     client.invalidateQueries({ queryKey: ["poll"] });
     client.invalidateQueries({ queryKey: keys.incidents() });

@@ -72,6 +72,10 @@ func dynamicValues() dynamicconfig.StaticClient {
 		// Timers are looked up through an index (plugin.go): with the default of 20 lookups a second, thousands that run out at once
 		// would wait to be read while the processor rests.
 		dynamicconfig.TimerProcessorMaxPollRPS.Key(): 200,
+		// A queue goes through all tasks that it has not struck off whenever it looks for new ones, and by default strikes off twice a minute.
+		dynamicconfig.TimerProcessorUpdateAckInterval.Key():      5 * time.Second,
+		dynamicconfig.TransferProcessorUpdateAckInterval.Key():   5 * time.Second,
+		dynamicconfig.VisibilityProcessorUpdateAckInterval.Key(): 5 * time.Second,
 		// A second with more timers than two pages hold is no fault: by default the third look at it puts it behind all later ones.
 		dynamicconfig.QueueReaderStuckCriticalAttempts.Key():                    1000,
 		dynamicconfig.VisibilityProcessorSchedulerWorkerCount.Key():             schedulerWorkers,

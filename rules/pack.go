@@ -11,6 +11,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -92,6 +93,32 @@ var data embed.FS
 
 // Load returns the embedded pack of that id, with the figures of its base.
 func Load(id string) (Pack, error) {
+	if p, ok := parsed.Load(id); ok {
+		return p.(Pack).clone(), nil
+	}
+	p, err := parseEmbedded(id)
+	if err == nil {
+		parsed.Store(id, p.clone())
+	}
+	return p, err
+}
+
+// parsed holds the embedded packs that have been read, by id: a check of a form asks for its pack several times.
+var parsed sync.Map
+
+// clone shares nothing with p.
+func (p Pack) clone() Pack {
+	p.Figures, p.Overrides = maps.Clone(p.Figures), slices.Clone(p.Overrides)
+	for key, f := range p.Figures {
+		if f.Choices != nil {
+			f.Choices = slices.Clone(f.Choices)
+			p.Figures[key] = f
+		}
+	}
+	return p
+}
+
+func parseEmbedded(id string) (Pack, error) {
 	if !slices.Contains(IDs(), id) {
 		return Pack{}, refuse(CodePackUnknown, "没有规则包 %.60q", id)
 	}

@@ -197,3 +197,24 @@ func TestParsePackRefuses(t *testing.T) {
 		})
 	}
 }
+
+// A pack is read once, and what one caller does to his is not seen by the next.
+func TestLoad_EachHasHisOwn(t *testing.T) {
+	t.Parallel()
+	choices := 0
+	for _, id := range IDs() {
+		want, err := parseEmbedded(id)
+		require.NoError(t, err)
+		for range 3 {
+			got, err := Load(id)
+			require.NoError(t, err)
+			require.Equal(t, want, got)
+			for key, f := range got.Figures {
+				choices += len(f.Choices)
+				clear(f.Choices)
+				delete(got.Figures, key)
+			}
+		}
+	}
+	require.Positive(t, choices)
+}

@@ -26,14 +26,17 @@ func (c Case) docket(cmd procedure.Command) procedure.Docket {
 	switch t := c.tickets[cmd.Task]; {
 	case t == nil:
 	case cmd.Action == procedure.ActTakeBack: // who has acted after it?
+		d.Turns = make([]procedure.Turn, 0, len(c.order))
 		for _, id := range c.order {
 			d.Turns = append(d.Turns, c.tickets[id].turn(c.file))
 		}
 	default:
+		d.Turns = make([]procedure.Turn, 0, len(t.round.tickets))
 		for _, o := range t.round.tickets {
 			d.Turns = append(d.Turns, o.turn(c.file))
 		}
 	}
+	d.Dials = make([]procedure.Dial, 0, len(c.clocks))
 	for _, k := range c.clocks {
 		d.Dials = append(d.Dials, k.dial())
 	}

@@ -92,7 +92,7 @@ generate: web/node_modules/.package-lock.json ## write the OpenAPI document and 
 .PHONY: test
 test: ## everything: install what is missing, lint, build, every Go test on both databases, console, browser
 	@tools/scripts/steps need build
-	+@$(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-test-go step-browser step-lint step-test-web step-scan
+	+@tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-test-go step-browser step-lint step-test-web step-scan
 
 step-%:
 	+@tools/scripts/steps $*

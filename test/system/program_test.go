@@ -178,7 +178,7 @@ func (p *program) judge(t *testing.T) {
 	if !t.Failed() {
 		return
 	}
-	dir := filepath.Join(os.TempDir(), "gongzhi-system-logs")
+	dir := filepath.Join("..", "artifacts")
 	file := filepath.Join(dir, fmt.Sprintf("%s-%s-%d.log", strings.ReplaceAll(t.Name(), "/", "_"), p.name, p.cmd.Process.Pid))
 	if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(file, []byte(p.out.String()), 0o644)); err != nil {
 		t.Logf("output of %s could not be kept: %v\n%s", p.name, err, p.out)

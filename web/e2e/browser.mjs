@@ -22,7 +22,10 @@ function executable() {
   return path;
 }
 
-export async function launch() {
+// A spec is over before optimised scripts have paid for their compiling, and other cores are busy with other specs.
+const brief = ["--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=32"];
+
+export async function launch(...flags) {
   return chromium.launch({
     executablePath: executable(),
     headless: true,
@@ -37,6 +40,7 @@ export async function launch() {
       "--disable-sync",
       // Without a graphics card a process and a thread for it only hand pictures around: a quarter of the work of a page.
       "--in-process-gpu",
+      ...flags,
     ],
   });
 }
@@ -88,7 +92,7 @@ export function serving(ready = async () => {}, ...flags) {
   before(async () => {
     server = await target(...flags);
     at.url = server.url;
-    at.browser = await launch();
+    at.browser = await launch(...brief);
     await ready(at.url);
   });
   after(async () => {

@@ -87,6 +87,9 @@ export default defineConfig({
   },
   test: {
     environment: "node",
+    // Loading the components anew for each file took three quarters of the run. A test puts back what it has replaced.
+    isolate: false,
+    pool: "threads",
     include: ["src/**/*.test.{ts,tsx}"],
   },
 });

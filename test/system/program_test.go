@@ -187,16 +187,14 @@ func (p *program) judge(t *testing.T) {
 	t.Logf("output of %s: %s", p.name, file)
 }
 
-// eventually waits for a condition.
+// eventually waits for a condition. The longer that takes, the less often it asks: each question is work for a program.
 func eventually(t *testing.T, what string, within time.Duration, condition func() bool) {
 	t.Helper()
 	deadline := time.NewTimer(within)
 	defer deadline.Stop()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for !condition() {
+	for began := time.Now(); !condition(); {
 		select {
-		case <-tick.C:
+		case <-time.After(min(max(time.Since(began)/10, 20*time.Millisecond), 500*time.Millisecond)):
 		case <-deadline.C:
 			t.Fatalf("not within %s: %s", within, what)
 		}

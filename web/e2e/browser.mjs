@@ -40,6 +40,7 @@ export async function launch(...flags) {
       "--disable-sync",
       // Without a graphics card a process and a thread for it only hand pictures around: a quarter of the work of a page.
       "--in-process-gpu",
+      "--enable-features=NetworkServiceInProcess2", // likewise for answers
       ...flags,
     ],
   });

@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { App } from "antd";
 import { renderToStaticMarkup } from "react-dom/server";
 import { MemoryRouter } from "react-router";
-import { expect, it, vi } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { ActForm } from "./ActDrawer";
 
@@ -32,6 +32,7 @@ const drawer = (of: object, offers: object[] = [offer]) =>
   );
 
 vi.stubGlobal("sessionStorage", { getItem: () => null });
+afterAll(() => vi.unstubAllGlobals());
 
 it("puts the question of a 加签 before everything else", () => {
   expect(drawer(detail).replace(/<[^>]+>/g, "")).toMatch(/^示例-张三：前加签请看依据是否充分/);

@@ -18,7 +18,7 @@ import (
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit sql.NullString
-	c := seenOne(s, casesTable, "number")
+	c := seenNamed(s, casesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, (SELECT name FROM units WHERE code = cases.unit) FROM cases WHERE number = ? AND "+c.sql,
 		append([]any{number}, c.args...)...).Row().Scan(&body, &unit)
 	if errors.Is(err, sql.ErrNoRows) {
@@ -38,7 +38,7 @@ func noCase(number string) error {
 // one moment; CodeCase as Case.
 func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := seenOne(s, casesTable, "number")
+	c := seenNamed(s, casesTable, "number")
 	found := false
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string

@@ -60,8 +60,8 @@ func seen(s record.Scope, table, column string) condition {
 	return seenAmong(s, table, column, column+" IN (SELECT case_number FROM "+holdersTable+" WHERE ")
 }
 
-// seenOne is seen for a query of one case. It looks at the holders of that case, where a list gathers all cases that the scope has held.
-func seenOne(s record.Scope, table, column string) condition {
+// seenNamed is seen for a query that names its cases. It looks at their holders, where a list gathers all cases that the scope has held.
+func seenNamed(s record.Scope, table, column string) condition {
 	return seenAmong(s, table, column, "EXISTS (SELECT 1 FROM "+holdersTable+" WHERE case_number = "+table+"."+column+" AND ")
 }
 
@@ -180,8 +180,8 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 		return nil, nil
 	}
 	var found []string
-	q := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers)
-	if err := within(q, s, casesTable, "number").Pluck("number", &found).Error; err != nil {
+	c := seenNamed(s, casesTable, "number")
+	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.sql, c.args...).Pluck("number", &found).Error; err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}
 	seen := make(map[string]bool, len(found))

@@ -16,7 +16,7 @@ import (
 // Task finds a task of a case that the scope sees; CodeTask for a foreign one as for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	var row taskRow
-	c := seenOne(s, tasksTable, "case_number")
+	c := seenNamed(s, tasksTable, "case_number")
 	err := r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return record.Task{}, db.NotFound(CodeTask, "没有这项待办，或您无权查看")

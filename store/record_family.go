@@ -44,7 +44,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		numbers = append(numbers, o.Number)
 	}
 	var rows []caseRow
-	if err := within(r.db.Read(ctx), s, casesTable, "number").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
+	mine := seenNamed(s, casesTable, "number")
+	if err := r.db.Read(ctx).Where(mine.sql, mine.args...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}
 	cases, err := r.caseList(ctx, rows)

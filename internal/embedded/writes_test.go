@@ -37,11 +37,16 @@ func TestTheEngineWritesThroughOurPool(t *testing.T) {
 	require.Equal(t, "2", theirs["synchronous"])
 	require.False(t, sqlitepool.Keeps(pool.DB))
 
-	require.NoError(t, keepStatements(db, cfg))
+	part := func(kind sqlplugin.DbKind) {
+		db, err := enginesql.NewSQLDB(kind, storeConfig(d.path(), t.Name()), nil, newEngineLogger(quiet()), nil)
+		require.NoError(t, err)
+		require.NoError(t, db.Close())
+	}
+	part(sqlplugin.DbKindVisibility)
 	ours := pool.DB
 	require.True(t, sqlitepool.Keeps(ours))
 	require.Equal(t, theirs, settings())
 	require.Equal(t, 1, ours.Stats().MaxOpenConnections)
-	require.NoError(t, keepStatements(db, cfg))
+	part(sqlplugin.DbKindMain)
 	require.Same(t, ours, pool.DB)
 }

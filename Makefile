@@ -208,9 +208,10 @@ lint-format:
 lint-vet: $(TOOLS)
 	GOGC=400 go vet -tags=nomsgpack,drill -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
 
+# Not through go vet, which would remember, but shows a check only the packages that are imported directly.
 .PHONY: lint-workflows
 lint-workflows: $(TOOLS)
-	$(TOOLS)/workflowcheck -config tools/workflowcheck.yaml ./workflows/...
+	GOGC=400 $(TOOLS)/workflowcheck -config tools/workflowcheck.yaml ./workflows/...
 
 # Each check has a test that plants a violation and expects it to be found.
 .PHONY: lint-tools

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/near"
 )
 
 func Clock(ctx workflow.Context) error { // want Clock is non-deterministic.*time.Now
@@ -14,6 +16,11 @@ func Clock(ctx workflow.Context) error { // want Clock is non-deterministic.*tim
 }
 
 func stamp() time.Time { return time.Now() }
+
+func Far(ctx workflow.Context) error { // want Far is non-deterministic.*far.Watch
+	near.Watch().Read()
+	return nil
+}
 
 func Dice(ctx workflow.Context) error { // want Dice is non-deterministic.*math/rand
 	rand.Int()

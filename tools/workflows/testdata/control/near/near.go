@@ -1,0 +1,5 @@
+package near
+
+import "gongzhi/far"
+
+func Watch() far.Watch { return far.Watch{} }

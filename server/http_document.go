@@ -20,10 +20,14 @@ import (
 	"gongzhi/server/rest"
 )
 
-// apiConfig is the OpenAPI document before any route is in it.
-func apiConfig() huma.Config {
+func newRegistry() huma.Registry {
 	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
 	closeLists(registry)
+	return registry
+}
+
+// apiConfig is the OpenAPI document before any route is in it.
+func apiConfig(registry huma.Registry) huma.Config {
 	doc := &huma.OpenAPI{
 		OpenAPI: "3.1.0",
 		Info:    &huma.Info{Title: "共治 Gongzhi", Version: "1", Description: "长周期基层治理事项的办理接口。所有写操作都要带 Idempotency-Key。"},
@@ -110,11 +114,19 @@ func finishDocument(doc *huma.OpenAPI) {
 
 // Document is the OpenAPI document of the API. It needs no database: nothing is called, only registered.
 func Document() ([]byte, error) {
-	s, err := build(Options{})
+	doc, err := document()
 	if err != nil {
 		return nil, err
 	}
-	return json.MarshalIndent(s.api.OpenAPI(), "", "  ")
+	return json.MarshalIndent(doc, "", "  ")
+}
+
+func document() (*huma.OpenAPI, error) {
+	s, err := build(Options{}, newRegistry())
+	if err != nil {
+		return nil, err
+	}
+	return s.api.OpenAPI(), nil
 }
 
 type openapiReply struct {
@@ -123,6 +135,6 @@ type openapiReply struct {
 }
 
 func (s *Server) openapi(context.Context, *rest.None) (*openapiReply, error) {
-	raw, err := json.Marshal(s.api.OpenAPI())
+	raw, err := s.document()
 	return &openapiReply{ContentType: "application/json", Body: raw}, err
 }

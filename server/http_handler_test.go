@@ -128,7 +128,7 @@ func TestOptionsAreChecked(t *testing.T) {
 	for _, name := range []string{"Reader", "Engine", "Sessions", "Logger", "Now", "Clock"} {
 		require.ErrorContains(t, err, name)
 	}
-	_, err = build(Options{TrustedProxies: []string{"everywhere"}})
+	_, err = build(Options{TrustedProxies: []string{"everywhere"}}, newRegistry())
 	require.Error(t, err)
 }
 

@@ -235,7 +235,8 @@ func TestIncidentKindsInTheDocument(t *testing.T) {
 	for _, k := range ops.Kinds() {
 		want = append(want, string(k))
 	}
-	doc := newWorld(t).s.api.OpenAPI()
+	doc, err := document()
+	require.NoError(t, err)
 	require.Equal(t, want, doc.Components.Schemas.Map()["IncidentView"].Properties["kind"].Enum)
 	params := doc.Paths[rest.Prefix+"/incidents"].Get.Parameters
 	i := slices.IndexFunc(params, func(p *huma.Param) bool { return p.Name == "kind" })

@@ -284,7 +284,7 @@ func TestDocumentFile(t *testing.T) {
 // TestEveryDescriptionHasItsRoute keeps descriptions from outliving their routes.
 func TestEveryDescriptionHasItsRoute(t *testing.T) {
 	t.Parallel()
-	s, err := build(Options{})
+	s, err := build(Options{}, newRegistry())
 	require.NoError(t, err)
 	left := maps.Clone(descriptions)
 	for _, r := range s.table {

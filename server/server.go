@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 	"github.com/gin-gonic/gin"
 	"go.opentelemetry.io/otel/trace"
@@ -138,6 +139,7 @@ type Server struct {
 	api         *rest.API
 	handler     http.Handler
 	table       []route
+	document    func() ([]byte, error) // of OpenAPI, made when it is first asked for
 }
 
 // New checks the options, registers every route and returns a Server that is ready to serve.
@@ -146,7 +148,7 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	o.Logger = slog.New(ofRequest{o.Logger.Handler()})
-	return build(o)
+	return build(o, rest.RequestsOnly{Registry: newRegistry()})
 }
 
 func newGin(o Options) (*gin.Engine, error) {
@@ -162,7 +164,7 @@ func newGin(o Options) (*gin.Engine, error) {
 	return engine, nil
 }
 
-func build(o Options) (*Server, error) {
+func build(o Options, schemas huma.Registry) (*Server, error) {
 	engine, err := newGin(o)
 	if err != nil {
 		return nil, err
@@ -179,7 +181,7 @@ func build(o Options) (*Server, error) {
 		Options: o, gin: engine, pages: pages, proxies: proxies, gate: newGate(hashParams()),
 		pause: wait, aside: func(f func()) { go f() }, beat: heartbeat, sweepWithin: sweepWithin, partWithin: partWithin, wall: o.Now,
 	}
-	s.polls = s.votes()
+	s.polls, s.document = s.votes(), sync.OnceValues(Document)
 	if o.Traces != nil {
 		s.tracer = o.Traces.Tracer("gongzhi/server")
 	}
@@ -188,7 +190,7 @@ func build(o Options) (*Server, error) {
 		failed: func(err error) { s.Logger.Warn("changes cannot be read", "error", err) },
 		every:  pollEvery, streams: map[*subscription]struct{}{}, people: map[string]int{},
 	}
-	s.api = &rest.API{API: humagin.New(engine, apiConfig()), Idempotency: o.Idempotency, Log: o.Logger}
+	s.api = &rest.API{API: humagin.New(engine, apiConfig(schemas)), Idempotency: o.Idempotency, Log: o.Logger}
 	s.table = s.routes()
 	if err := s.register(s.table); err != nil {
 		return nil, err

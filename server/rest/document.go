@@ -2,6 +2,7 @@ package rest
 
 import (
 	"reflect"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -15,6 +16,18 @@ func Config(doc *huma.OpenAPI) huma.Config {
 		RejectUnknownQueryParameters: true,
 		Transformers:                 []huma.Transformer{translate, emptyLists},
 	}
+}
+
+// RequestsOnly is a registry that leaves out the schemas of replies. Requests are judged by theirs; those of replies are only for the
+// document, and are most of the work of registering routes.
+type RequestsOnly struct{ huma.Registry }
+
+// Schema implements huma.Registry. The hint for a body begins with the name of the type that has it.
+func (r RequestsOnly) Schema(t reflect.Type, allowRef bool, hint string) *huma.Schema {
+	if strings.HasPrefix(hint, "Reply[") || strings.HasPrefix(hint, "StatusReply[") {
+		return &huma.Schema{}
+	}
+	return r.Registry.Schema(t, allowRef, hint)
 }
 
 // ProblemResponse is how the document describes an answer that is a problem.

@@ -2,10 +2,9 @@
 // each has its result.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
 import { both } from "./access.mjs";
 import { enter, go, serving } from "./browser.mjs";
-import { Play } from "./play.mjs";
+import { Play, soon } from "./play.mjs";
 
 let play;
 const late = [];
@@ -29,16 +28,6 @@ async function fileMany(n, title) {
     numbers.push(...(await Promise.all(some.map((t) => play.file({ title: t })))));
   }
   return numbers;
-}
-
-/** Asks again until the answer is yes; false when the time is over. */
-async function soon(ask, limit) {
-  for (const end = Date.now() + limit; Date.now() < end; await pause(300)) {
-    if (await ask()) {
-      return true;
-    }
-  }
-  return false;
 }
 
 /** Shows the cases of one result. */

@@ -7,7 +7,7 @@ import { basename } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
-import { livingCookieOf } from "./sessions.mjs";
+import { forgetSessions, livingCookieOf } from "./sessions.mjs";
 
 export const artifacts = fileURLToPath(new URL("./artifacts/", import.meta.url));
 mkdirSync(artifacts, { recursive: true });
@@ -22,8 +22,10 @@ function executable() {
   return path;
 }
 
-// A spec is over before optimised scripts have paid for their compiling, and other cores are busy with other specs.
-const brief = ["--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=32"];
+// The last compiler does not pay for itself in the time of a run, and other cores are busy. Garbage may lie for a while.
+const brief = [
+  "--js-flags=--no-turbofan --single-threaded-gc --min-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode",
+];
 
 export async function launch(...flags) {
   return chromium.launch({
@@ -48,8 +50,11 @@ export async function launch(...flags) {
 
 export const program = fileURLToPath(new URL("../../bin/gongzhi", import.meta.url));
 
-/** The address under test: BASE_URL, or a fresh demonstration of the built program on a free port. */
-export async function target(...flags) {
+// The spec that is being played, for the names of what it leaves behind.
+let spec = basename(process.argv[1], ".spec.mjs");
+
+/** The address under test: BASE_URL, or a fresh demonstration of the built program, on a free port unless one is named. */
+export async function target({ flags = [], env = {}, port = 0 } = {}) {
   if (process.env.BASE_URL) {
     return { url: process.env.BASE_URL.replace(/\/$/, ""), close: () => {} };
   }
@@ -57,9 +62,9 @@ export async function target(...flags) {
     throw new Error(`${program} is missing: run «make build», or set BASE_URL to a running demonstration`);
   }
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
-  const child = spawn(program, ["up", "--demo", "--data", data, "--listen", "127.0.0.1:0", ...flags], {
-    env: { GOGC: "400", ...process.env },
-    stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${basename(process.argv[1], ".spec.mjs")}.log`, "w")],
+  const child = spawn(program, ["up", "--demo", "--data", data, "--listen", `127.0.0.1:${port}`, ...flags], {
+    env: { GOGC: "400", ...process.env, ...env },
+    stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
   });
   const ended = new Promise((resolve) => child.once("exit", resolve));
   const url = await new Promise((resolve, reject) => {
@@ -83,35 +88,55 @@ export async function target(...flags) {
   };
 }
 
-/**
- * What a spec is played on: the program and the browser, started before its first test and stopped after its last.
- * What the spec needs beside them is made ready with the address; a second hook would not wait for the first.
- */
-export function serving(ready = async () => {}, ...flags) {
-  const at = { url: "", browser: undefined, visit: (size, work, more) => visit(at.browser, at.url, size, work, more) };
-  let server;
-  before(async () => {
-    server = await target(...flags);
-    at.url = server.url;
-    at.browser = await launch(...brief);
-    await ready(at.url);
-  });
-  after(async () => {
-    await at.browser?.close();
-    await server?.close();
-  });
-  return at;
+let browsing;
+
+/** Chromium, for all specs of this process. It is closed after the last test of whoever asks first. */
+export function browser() {
+  if (!browsing) {
+    browsing = launch(...brief);
+    after(async () => (await browsing).close());
+  }
+  return browsing;
 }
 
 // The page of the last visit. The next one goes on in it: a page that is loaded anew costs ten times what the console needs to show another.
 let kept;
 
-// The address that this spec is played on.
+// The address that the spec is played on.
 let served;
+
+/** A fresh demonstration at the address of the last one, so that the page is kept; at another if somebody has taken the port meanwhile. */
+async function next(how) {
+  const again = served && (await target({ ...how, port: new URL(served).port }).catch(() => undefined));
+  if (!again) {
+    await kept?.page.context().close();
+    kept = undefined;
+  }
+  forgetSessions();
+  return again || target(how);
+}
+
+/**
+ * What a spec is played on: a program of its own, with more `flags` and `env`, started before its first test and stopped after its last.
+ * What the spec needs beside it is made ready with the address; a second hook would not wait for the first.
+ */
+export function serving(ready = async () => {}, how = {}) {
+  const at = { url: "", browser: undefined, visit: (size, work, more) => visit(at.browser, at.url, size, work, more) };
+  const launched = browser();
+  let server;
+  before(async ({ name }) => {
+    spec = name.endsWith(".spec.mjs") ? basename(name, ".spec.mjs") : spec;
+    server = await next({ ...how, env: { GOMAXPROCS: "1", ...how.env } }); // a second thread would mostly look for work
+    at.url = served = server.url;
+    at.browser = await launched;
+    await ready(at.url);
+  });
+  after(() => server?.close());
+  return at;
+}
 
 /** A page of one size; it remembers every script error, refused resource and failed asset. */
 async function open(browser, base, size) {
-  served = base;
   const context = await browser.newContext({
     locale: "zh-CN",
     timezoneId: "Asia/Shanghai",
@@ -155,7 +180,7 @@ export async function visit(browser, base, size, work, { own = false } = {}) {
     assert.deepEqual(problems, [], "the page made errors");
     assert.ok((await overflow(page)) <= 0, "the page is wider than the screen");
   } catch (error) {
-    await keep(page, `failed-${basename(process.argv[1], ".spec.mjs")}-${++failures}`).catch(() => {});
+    await keep(page, `failed-${spec}-${++failures}`).catch(() => {});
     await page.context().close();
     throw error;
   }
@@ -238,7 +263,7 @@ export async function choose(page, select, words) {
 /** Chooses a unit in the tree by keyboard: its name is typed, and the unit that is found is taken. */
 export async function chooseUnit(page, field, name) {
   await field.click();
-  await page.keyboard.type(name);
+  await page.keyboard.insertText(name);
   const box = page.locator(".ant-select-dropdown:visible");
   await box.locator(".filter-node.ant-select-tree-treenode-active", { hasText: name }).waitFor();
   await page.keyboard.press("Enter");
@@ -248,7 +273,7 @@ export async function chooseUnit(page, field, name) {
 /** Finds a person or a post by keyboard: what is typed finds several, and the first is taken. */
 export async function find(page, field, words) {
   await field.click();
-  await page.keyboard.type(words);
+  await page.keyboard.insertText(words);
   const box = page.locator(".ant-select-dropdown:visible");
   await box.locator(".ant-select-item-option-active", { hasText: words.split(" ")[0] }).waitFor();
   await page.keyboard.press("Enter");

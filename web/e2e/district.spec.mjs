@@ -17,7 +17,7 @@ const at = serving(async (url) => {
     await pause(500);
   }
   cases = (await play.ask("audit.dou", "GET", "/cases?limit=200")).items;
-}, "--past");
+}, { flags: ["--past"] });
 
 const numberOf = (words) => cases.find((c) => c.title.includes(words)).number;
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });

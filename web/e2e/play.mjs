@@ -35,6 +35,18 @@ export const sample = {
   contact: "示例-孙一",
 };
 
+/** Asks again, ever more seldom, until there is an answer that is not false; undefined when the time is over. */
+export async function soon(ask, limit) {
+  const end = Date.now() + limit;
+  for (let wait = 100; ; wait = Math.min(2 * wait, 1600)) {
+    const answer = await ask();
+    if (answer || Date.now() >= end) {
+      return answer || undefined;
+    }
+    await pause(Math.min(wait, end - Date.now()));
+  }
+}
+
 export class Play {
   #base;
 
@@ -59,13 +71,12 @@ export class Play {
 
   /** On a busy machine the engine answers after the request has been answered. */
   async #settled(login, command) {
-    for (const end = Date.now() + 90_000; Date.now() < end; await pause(200)) {
-      const { state, reason } = await this.ask(login, "GET", `/commands/${command}`);
-      if (state !== "pending") {
-        return assert.equal(state, "done", reason);
-      }
-    }
-    assert.fail(`the command ${command} stays pending`);
+    const ended = await soon(async () => {
+      const said = await this.ask(login, "GET", `/commands/${command}`);
+      return said.state !== "pending" && said;
+    }, 90_000);
+    assert.ok(ended, `the command ${command} stays pending`);
+    assert.equal(ended.state, "done", ended.reason);
   }
 
   /** Sends a form with files in somebody's name. */
@@ -100,13 +111,11 @@ export class Play {
 
   /** Lets days go by until the case has come to a stage: what hangs must hang for its time, and no notice ends on a day off. */
   async comes(login, number, stage) {
+    const open = async () =>
+      (await this.ask(login, "GET", `/cases/${number}`)).tasks.some((t) => t.stage === stage && t.state === "open");
     for (let left = 40; left > 0; left--) {
-      for (let tries = 5; tries > 0; tries--) {
-        const { tasks } = await this.ask(login, "GET", `/cases/${number}`);
-        if (tasks.some((t) => t.stage === stage && t.state === "open")) {
-          return;
-        }
-        await pause(100);
+      if (await soon(open, 400)) {
+        return;
       }
       const { now } = await this.ask("ops.bai", "GET", "/clock");
       await this.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(now) + day).toISOString() });

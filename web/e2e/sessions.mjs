@@ -7,6 +7,11 @@ export const demoPassword = process.env.DEMO_PASSWORD || "gongzhi-demo-2026";
 
 const cookies = new Map();
 
+/** Another demonstration knows none of them. */
+export function forgetSessions() {
+  cookies.clear();
+}
+
 /** The cookie of somebody's session at an address, begun when it is first needed. */
 export async function cookieOf(url, login) {
   const key = `${url} ${login}`;

@@ -14,12 +14,12 @@ await once(city, "listening");
 const issuer = `http://localhost:${city.address().port}`; // another site than ours
 const shut = () => city.close().closeAllConnections();
 after(shut);
-Object.assign(process.env, {
+const env = {
   GONGZHI_OIDC_ISSUER: issuer,
   GONGZHI_OIDC_CLIENT_ID: "gongzhi",
   GONGZHI_OIDC_CLIENT_SECRET: "a secret+of/theirs",
   GONGZHI_OIDC_CREATE: "groups=streets",
-});
+};
 
 let play;
 const at = serving((url) => {
@@ -29,7 +29,7 @@ const at = serving((url) => {
     clients: [
       {
         client_id: "gongzhi",
-        client_secret: process.env.GONGZHI_OIDC_CLIENT_SECRET,
+        client_secret: env.GONGZHI_OIDC_CLIENT_SECRET,
         redirect_uris: [`${url}/login/sso`],
         post_logout_redirect_uris: [`${url}/login`],
         backchannel_logout_uri: `${url}/sso/logout`,
@@ -65,7 +65,7 @@ const at = serving((url) => {
       r.setHeader("Content-Type", "text/html").end('<form><input name="who"></form>');
     }
   });
-});
+}, { env });
 
 const button = (page) => page.getByRole("button", { name: "用统一身份认证登录" });
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { enter, find, serving, shot } from "./browser.mjs";
-import { Play } from "./play.mjs";
+import { Play, soon } from "./play.mjs";
 
 let play;
 /** The cases: one that is late, one that nobody can act on, one that cannot write, and one that was ended in the engine. */
@@ -65,18 +65,6 @@ async function listed(kinds) {
     return kinds.every((kind) => items.some((i) => i.kind === kind));
   };
   assert.ok(await soon(found, 60_000), "not everything is found");
-}
-
-/** Asks again until the answer is yes; false when the time is over. */
-async function soon(ask, limit) {
-  const end = Date.now() + limit;
-  while (!(await ask())) {
-    if (Date.now() > end) {
-      return false;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 300));
-  }
-  return true;
 }
 
 const item = (page, words) => page.locator(".ops-item", { hasText: words });

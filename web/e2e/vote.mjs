@@ -1,7 +1,6 @@
 // Plays a vote of owners through the API where a test is not about a page: the stages around the roll and the window.
 import assert from "node:assert/strict";
-import { setTimeout as pause } from "node:timers/promises";
-import { Play } from "./play.mjs";
+import { Play, soon } from "./play.mjs";
 
 export const organiser = "ywh0103.wan";
 export const secretary = "sq0103.fu";
@@ -162,13 +161,7 @@ export class Vote extends Play {
 
   /** Waits for something to be there. */
   async until(what, look) {
-    for (const end = Date.now() + 30_000; Date.now() < end; await pause(50)) {
-      const seen = await look();
-      if (seen) {
-        return seen;
-      }
-    }
-    throw new assert.AssertionError({ message: `waited in vain for ${what}` });
+    return (await soon(look, 30_000)) ?? assert.fail(`waited in vain for ${what}`);
   }
 
   attach() {

@@ -1,0 +1,13 @@
+// Plays every second spec in one process. They share Chromium and a page of the console, whose scripts are then compiled once.
+import { readdirSync } from "node:fs";
+import { describe } from "node:test";
+import { browser } from "./browser.mjs";
+
+/** Plays the specs at even (0) or odd (1) places of the alphabet. */
+export function lane(place) {
+  browser();
+  const specs = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".spec.mjs"));
+  for (const spec of specs.sort().filter((_, i) => i % 2 === place)) {
+    describe(spec, () => import(`./${spec}`));
+  }
+}

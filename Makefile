@@ -88,14 +88,19 @@ generate: web/node_modules/.package-lock.json ## write the OpenAPI document and 
 
 ##@ Check
 
-# Two steps at a time, the longest first. Each says what it has to say when it has ended.
+# Where Linux offers it, a program that wakes lets the one that runs finish its turn: on two full cores, switching is much of the work.
+IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
+
+# Two steps at a time; each says what it has to say when it has ended. The browser goes first, since a page that has to wait is asked and
+# painted more often. The others take what it leaves.
 .PHONY: test
 test: ## everything: install what is missing, lint, build, every Go test on both databases, console, browser
 	@tools/scripts/steps need build
-	+@tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) step-test-go step-browser step-lint step-test-web step-scan
+	+@$(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) \
+		step-browser step-lint step-test-web step-scan step-test-go
 
 step-%:
-	+@tools/scripts/steps $*
+	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
 
 .PHONY: lint
 lint: need-go web/node_modules/.package-lock.json ## format, vet, staticcheck, our own checks, workflowcheck, the console's linter

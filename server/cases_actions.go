@@ -31,12 +31,9 @@ type acting struct {
 }
 
 func (s *Server) actOnTask(ctx context.Context, in *taskActionInput) (*rest.StatusReply[ActionResult], error) {
-	if out, err := s.repeated(ctx); out != nil || err != nil {
-		return out, err
-	}
 	a, err := s.onTask(ctx, in)
 	if err != nil {
-		return nil, s.keep(ctx, a.kase, a.task, a.words, err)
+		return s.impossible(ctx, a, err)
 	}
 	return s.submit(ctx, a.kase, a.task, a.command, a.words)
 }
@@ -114,17 +111,12 @@ func disputing(m matter, o offer, fields []string) (json.RawMessage, error) {
 }
 
 func (s *Server) actOnCase(ctx context.Context, in *caseActionInput) (*rest.StatusReply[ActionResult], error) {
-	if out, err := s.repeated(ctx); out != nil || err != nil {
-		return out, err
-	}
 	a, err := s.onCase(ctx, in)
-	if err != nil {
-		return nil, s.keep(ctx, a.kase, nil, a.words, err)
+	if err == nil && a.command.Action == procedure.ActTerminate {
+		err = s.proven(ctx)
 	}
-	if a.command.Action == procedure.ActTerminate {
-		if err := s.proven(ctx); err != nil {
-			return nil, err
-		}
+	if err != nil {
+		return s.impossible(ctx, a, err)
 	}
 	return s.submit(ctx, a.kase, nil, a.command, a.words)
 }
@@ -192,7 +184,7 @@ func (s *Server) readCopy(ctx context.Context, in *rest.IDPath) (*rest.StatusRep
 		return nil, errNotFound
 	}
 	if copies[n].ReadAt != nil {
-		return nil, conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事"))
+		return s.impossible(ctx, acting{}, conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
 	}
 	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: in.ID, Actor: actor}
 	if !kase.State.Open() {

@@ -20,14 +20,22 @@ const sendBudget = 5 * time.Second
 // followBudget is how long the server goes on waiting after that. By then the relay has taken over.
 const followBudget = time.Minute
 
-// repeated answers a request whose key is already stored, before the state of the case is looked at: the first request has
-// changed it.
+// repeated answers a request whose key is already stored, whatever the state of the case: the first request has changed it.
 func (s *Server) repeated(ctx context.Context) (*rest.StatusReply[ActionResult], error) {
 	stored, err := s.storedCommand(ctx)
 	if stored == nil || err != nil {
 		return nil, err
 	}
 	return s.deliver(ctx, *stored, nil)
+}
+
+// impossible answers an action that cannot be done now, unless the reason is that the same request has done it, even a moment ago. While an
+// action is possible nobody need look for its key: storing it finds the first.
+func (s *Server) impossible(ctx context.Context, a acting, why error) (*rest.StatusReply[ActionResult], error) {
+	if out, err := s.repeated(ctx); out != nil || err != nil {
+		return out, err
+	}
+	return nil, s.keep(ctx, a.kase, a.task, a.words, why)
 }
 
 // storedCommand finds the command of the request's key.

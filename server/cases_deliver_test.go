@@ -49,6 +49,70 @@ func TestRefusalIsRepeated(t *testing.T) {
 	}
 }
 
+// interrupted lets something happen just before the next case is read.
+type interrupted struct {
+	Reader
+	by func()
+}
+
+func (o *interrupted) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+	if by := o.by; by != nil {
+		o.by = nil
+		by()
+	}
+	return o.Reader.CaseDesk(ctx, s, number)
+}
+
+// TestDoubleClick: of two requests with one key, one is done while the other is on its way. That one is told so too, and not that somebody
+// was quicker.
+func TestDoubleClick(t *testing.T) {
+	t.Parallel()
+	reader := &interrupted{}
+	w := newWorld(t, func(o *Options) { reader.Reader, o.Reader = o.Reader, reader })
+	c, key := w.as("member"), newKey()
+	click := func(key string) int {
+		return c.keyed(key, http.MethodPost, w.taskPath(w.taskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}).Code
+	}
+	reader.by = func() {
+		require.Equal(t, http.StatusOK, click(key))
+		w.tasks[1].State = record.TaskDone
+	}
+	require.Equal(t, http.StatusOK, click(key))
+	require.Len(t, w.sent, 1)
+	require.Equal(t, http.StatusConflict, click(newKey()), "another request is too late")
+}
+
+// crossed is an intake in whose check something else happens, once; it then finds the application filed already.
+type crossed struct {
+	intake
+	by *func()
+}
+
+func (c crossed) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	if by := *c.by; by != nil {
+		*c.by = nil
+		by()
+		return procedure.Check{}, conflict("case.running", "已有相同的申请。")
+	}
+	return c.intake.Check(ctx, form, who, now)
+}
+
+// TestDoubleClickOnFiling: the same of an application, in whose way its own twin stands.
+func TestDoubleClickOnFiling(t *testing.T) {
+	t.Parallel()
+	var by func()
+	w := newWorld(t, func(o *Options) { o.Intakes["admission"] = crossed{by: &by} })
+	c, key := w.as("clerk"), newKey()
+	click := func(key string) int {
+		return c.keyed(key, http.MethodPost, "/cases", map[string]any{"kind": "admission", "form": map[string]any{"title": "摸底"}}).Code
+	}
+	by = func() { require.Equal(t, http.StatusCreated, click(key)) }
+	require.Equal(t, http.StatusCreated, click(key))
+	require.Len(t, w.sent, 1)
+	by = func() {}
+	require.Equal(t, http.StatusConflict, click(newKey()), "another request is refused")
+}
+
 // TestRefusedLater: the answer was lost at first, and the case refuses when the command comes again. What was written is kept
 // then; and what the relay has found meanwhile is said in its words.
 func TestRefusedLater(t *testing.T) {

@@ -17,7 +17,10 @@ func (s *Server) startCase(ctx context.Context, in *rest.Body[CaseInput]) (*rest
 		return nil, err
 	}
 	if stored == nil {
-		if stored, err = s.file(ctx, in.Body, nil); err != nil {
+		stored, err = s.file(ctx, in.Body, nil)
+	}
+	if err != nil { // what stands in its way may be the same request, a moment ago
+		if stored, _ = s.storedCommand(ctx); stored == nil {
 			return nil, err
 		}
 	}

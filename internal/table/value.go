@@ -95,9 +95,10 @@ var (
 // speaks against it. A .csv that a spreadsheet has opened and saved tells of it by its text alone.
 func (c Cell) Spoilt() string {
 	const mend = "，请将这一列设为文本后重新填写"
-	text := strings.ToUpper(norm.NFKC.String(c.Text))
+	narrow := norm.NFKC.String(c.Text)
+	text := strings.ToUpper(narrow)
 	switch {
-	case c.Date, dayText.MatchString(norm.NFKC.String(c.Text)), isDay(text):
+	case c.Date, dayText.MatchString(narrow), isDay(text):
 		return "可能被当作了日期" + mend
 	case exponent.MatchString(text):
 		return "是科学计数，末尾的数字已经失真" + mend
@@ -113,6 +114,9 @@ func (c Cell) Spoilt() string {
 
 // isDay tells of a day with its year in front.
 func isDay(text string) bool {
+	if len(text) < len("2006-1-2") || !strings.Contains("-/.", text[4:5]) { // most cells end here: failing to parse is slow
+		return false
+	}
 	for _, layout := range []string{"2006-1-2", "2006/1/2", "2006.1.2"} {
 		if _, err := time.Parse(layout, text); err == nil {
 			return true

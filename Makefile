@@ -221,7 +221,7 @@ lint-workflows: $(TOOLS)
 # Each check has a test that plants a violation and expects it to be found.
 .PHONY: lint-tools
 lint-tools: $(TOOLS)
-	cd tools && go vet ./... && go test ./...
+	cd tools && go vet ./... && $(GO_TEST) ./...
 
 .PHONY: lint-web
 lint-web: web/node_modules/.package-lock.json

@@ -57,7 +57,7 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 		h := worker.Housekeeping(c.sweeps, chores, watch, o)
 		worker.Batches(h, batches)
 		worker.Messages(h, postman)
-		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, pollers
+		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts, v.conductor(), a.counter(s, v.clock), &electorate.Conductor{Store: s}, family)
 		a.kinds.carry(w)
 		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) runner {
@@ -80,10 +80,10 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 	return nil
 }
 
-// pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same
+// Pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same
 // morning lie waiting to be asked for: what a worker has not taken within five seconds is replayed by another, for nothing, and what a
 // person does waits behind it. With enough the timers wait instead, each until its case can be worked on at once.
-const pollers = 32
+const Pollers = 32
 
 // rarely is the interval of schedules that are prompted when they have something to do.
 const rarely = 10 * time.Minute

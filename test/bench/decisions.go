@@ -88,10 +88,11 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 		id := ids[total+i]
 		return true, errors.Join(commit(ctx, "before "+id), plain.update(ctx, id), commit(ctx, "after "+id))
 	}
-	done, ratios, err := inTurns(each,
-		func(first int) (pace, error) { return b.stretch(ctx, first, each, decide) },
-		func(first int) (pace, error) { return b.stretch(ctx, first, each, update) },
-		func(first int) (pace, error) { return b.stretch(ctx, first, each, between) })
+	// Collecting the garbage of all sides takes a second or two. In long turns it would fall on one of them, by chance.
+	done, ratios, err := inTurns(each, 8*b.clients,
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, decide) },
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, update) },
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, between) })
 	if err != nil {
 		return err
 	}

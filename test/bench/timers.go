@@ -11,6 +11,8 @@ import (
 	"go.temporal.io/sdk/client"
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/app"
 )
 
 // timers measures the floor of reminders: what the engine takes when nothing is recorded.
@@ -48,7 +50,7 @@ func (b *bench) wake(ctx context.Context, c client.Client) (sample, error) {
 		}
 		return nil
 	}
-	w := sdkworker.New(c, queue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: 32}) // as many as the product has
+	w := sdkworker.New(c, queue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: app.Pollers})
 	w.RegisterWorkflowWithOptions(func(ctx workflow.Context, due time.Time) error {
 		if err := workflow.Sleep(ctx, due.Sub(workflow.Now(ctx))); err != nil {
 			return err

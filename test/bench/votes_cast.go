@@ -33,10 +33,10 @@ func (v *voting) accept(ctx context.Context) (err error) {
 	err = v.running(ctx, func(s *shape) (err error) {
 		c := v.castersAt(s.base, total)
 		defer c.close()
-		done, ratios, err = inTurns(each,
-			func(first int) (pace, error) { return c.cast(ctx, first, each) },
-			func(first int) (pace, error) { return plain.commit(ctx, false, first, each) },
-			func(first int) (pace, error) { return plain.commit(ctx, true, first, each) })
+		done, ratios, err = inTurns(each, each,
+			func(first, n int) (pace, error) { return c.cast(ctx, first, n) },
+			func(first, n int) (pace, error) { return plain.commit(ctx, false, first, n) },
+			func(first, n int) (pace, error) { return plain.commit(ctx, true, first, n) })
 		return err
 	})
 	if err != nil {

@@ -35,20 +35,26 @@ func (p *pace) add(o pace) {
 // rounds is how often the sides of a comparison take turns; one more round before them only warms up.
 const rounds = 5
 
-// inTurns lets the sides of a comparison do so many pieces of work each, from a first one on, round after round. It returns what each
-// side did, and how many times as fast as the second one the first was in each round.
-func inTurns(each int, sides ...func(first int) (pace, error)) (done []pace, ratios string, err error) {
+// inTurns lets the sides of a comparison do so many pieces of work each, round after round, and at most turn of them before the next side goes
+// on. It returns what each side did, and how many times as fast as the second one the first was in each round.
+func inTurns(each, turn int, sides ...func(first, n int) (pace, error)) (done []pace, ratios string, err error) {
 	done = make([]pace, len(sides))
 	var by []string
+	backwards := false // no side always finds the machine as the same other one left it
 	for round := range rounds + 1 {
 		got := make([]pace, len(sides))
-		for i := range sides {
-			if round%2 == 1 { // no side always finds the machine as the same other one left it
-				i = len(sides) - 1 - i
+		for first := 0; first < each; first += turn {
+			for i := range sides {
+				if backwards {
+					i = len(sides) - 1 - i
+				}
+				p, err := sides[i](round*each+first, min(turn, each-first))
+				if err != nil {
+					return nil, "", err
+				}
+				got[i].add(p)
 			}
-			if got[i], err = sides[i](round * each); err != nil {
-				return nil, "", err
-			}
+			backwards = !backwards
 		}
 		if round == 0 {
 			continue

@@ -213,10 +213,14 @@ lint-format:
 lint-vet: $(TOOLS)
 	GOGC=400 go vet -tags=nomsgpack,drill -vettool="$$PWD/$(TOOLS)/gongzhilint" $(PACKAGES)
 
-# Not through go vet, which would remember, but shows a check only the packages that are imported directly.
+# Not through go vet, which shows a check only the packages that are imported directly. Like go vet it does not read again what has passed:
+# the ids of a build stand for every source that goes into it.
 .PHONY: lint-workflows
 lint-workflows: $(TOOLS)
-	GOGC=400 $(TOOLS)/workflowcheck -config tools/workflowcheck.yaml ./workflows/...
+	@set -e; export GOGC=400; ids=$$(go list -export -test -deps -f '{{.BuildID}}' ./workflows/...); \
+	now=$$(echo "$$ids" | cat - tools/workflowcheck.yaml $(TOOLS)/workflowcheck | cksum); \
+	[ "$$now" = "$$(cat $(TOOLS)/workflowcheck.passed 2>/dev/null)" ] || $(TOOLS)/workflowcheck -config tools/workflowcheck.yaml ./workflows/...; \
+	echo "$$now" >$(TOOLS)/workflowcheck.passed
 
 # Each check has a test that plants a violation and expects it to be found.
 .PHONY: lint-tools

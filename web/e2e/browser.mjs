@@ -149,15 +149,18 @@ async function open(browser, base, size) {
   page.setDefaultTimeout(30_000);
   const problems = [];
   page.on("pageerror", (e) => problems.push(`script: ${e.message}`));
+  // Chromium says here what it could not load, too: listening to every response costs more.
   page.on("console", (m) => {
-    // Refusals by the API (4xx) are part of the game and are asserted where they are expected.
-    if (m.type() === "error" && !m.text().startsWith("Failed to load resource")) {
-      problems.push(`console: ${m.text()}`);
+    if (m.type() !== "error") {
+      return;
     }
-  });
-  page.on("response", (r) => {
-    if (r.status() >= 500 || (r.status() >= 400 && r.url().includes("/assets/"))) {
-      problems.push(`${r.status()} ${r.url()}`);
+    const { url } = m.location();
+    const status = Number(m.text().match(/^Failed to load resource: .* status of (\d+)/)?.[1]);
+    // Refusals by the API (4xx) are part of the game and are asserted where they are expected.
+    if (status >= 500 || (status >= 400 && url.includes("/assets/"))) {
+      problems.push(`${status} ${url}`);
+    } else if (!m.text().startsWith("Failed to load resource")) {
+      problems.push(`console: ${m.text()}`);
     }
   });
   return { page, problems };

@@ -93,3 +93,17 @@ describe("the menu on a phone", () => {
       }
     }));
 });
+
+it("a visit fails on an answer of 500 and on a missing asset, and not on a refusal", async () => {
+  const asking = (path, status) =>
+    at.visit("wide", async (page) => {
+      await page.goto("/v");
+      await page.route(`**${path}`, (route) => route.fulfill({ status }));
+      const said = page.waitForEvent("console");
+      await page.evaluate((p) => fetch(p).then(() => {}), path);
+      await said;
+    }, { own: true });
+  await assert.rejects(asking("/api/v1/clock", 500), /the page made errors/);
+  await assert.rejects(asking("/assets/gone.js", 404), /the page made errors/);
+  await asking("/api/v1/clock", 403);
+});

@@ -38,6 +38,21 @@ func (s *Server) impossible(ctx context.Context, a acting, why error) (*rest.Sta
 	return nil, s.keep(ctx, a.kase, a.task, a.words, why)
 }
 
+// storedOnce is the command of the request's key; store checks and stores it if there is none. What stands in its way may be the same
+// request, a moment ago.
+func (s *Server) storedOnce(ctx context.Context, store func() (*record.Command, error)) (*record.Command, error) {
+	stored, err := s.storedCommand(ctx)
+	if stored != nil || err != nil {
+		return stored, err
+	}
+	if stored, err = store(); err != nil {
+		if twin, _ := s.storedCommand(ctx); twin != nil {
+			return twin, nil
+		}
+	}
+	return stored, err
+}
+
 // storedCommand finds the command of the request's key.
 func (s *Server) storedCommand(ctx context.Context) (*record.Command, error) {
 	c := rest.CallOf(ctx)

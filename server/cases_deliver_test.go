@@ -82,6 +82,26 @@ func TestDoubleClick(t *testing.T) {
 	require.Equal(t, http.StatusConflict, click(newKey()), "another request is too late")
 }
 
+// TestDoubleClickOnACase: the same of an action on the case, which its twin has ended.
+func TestDoubleClickOnACase(t *testing.T) {
+	t.Parallel()
+	reader := &interrupted{}
+	w := newWorld(t, func(o *Options) { reader.Reader, o.Reader = o.Reader, reader })
+	c, key, number := w.as("clerk"), newKey(), "XW-ZR-2026-014"
+	click := func(key string) int {
+		return c.keyed(key, http.MethodPost, "/cases/"+number+"/actions", map[string]any{"action": "withdraw", "opinion": "不再需要"}).Code
+	}
+	reader.by = func() {
+		require.Equal(t, http.StatusOK, click(key))
+		kase := w.cases[number]
+		kase.State = procedure.Withdrawn
+		w.cases[number] = kase
+	}
+	require.Equal(t, http.StatusOK, click(key))
+	require.Len(t, w.sent, 1)
+	require.Equal(t, http.StatusConflict, click(newKey()), "another request is too late")
+}
+
 // crossed is an intake in whose check something else happens, once; it then finds the application filed already.
 type crossed struct {
 	intake

@@ -12,17 +12,9 @@ import (
 
 // startCase files a case: the check that the form showed all along is run once more, and blocks.
 func (s *Server) startCase(ctx context.Context, in *rest.Body[CaseInput]) (*rest.StatusReply[FilingResult], error) {
-	stored, err := s.storedCommand(ctx)
+	stored, err := s.storedOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in.Body, nil) })
 	if err != nil {
 		return nil, err
-	}
-	if stored == nil {
-		stored, err = s.file(ctx, in.Body, nil)
-	}
-	if err != nil { // what stands in its way may be the same request, a moment ago
-		if stored, _ = s.storedCommand(ctx); stored == nil {
-			return nil, err
-		}
 	}
 	return s.begin(ctx, *stored, in.Body.Draft)
 }

@@ -130,14 +130,9 @@ func (s *Server) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.R
 	}
 	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
 	ctx = asResident(ctx, version.FiledIn(form), rest.Digest(sent.Kind, form, len(pictures)))
-	stored, err := s.storedCommand(ctx)
+	stored, err := s.storedOnce(ctx, func() (*record.Command, error) { return s.storeReport(ctx, p, form, pictures, code, sent.Notice) })
 	if err != nil {
 		return nil, err
-	}
-	if stored == nil {
-		if stored, err = s.storeReport(ctx, p, form, pictures, code, sent.Notice); err != nil {
-			return nil, err
-		}
 	}
 	about(ctx, stored.Case)
 	if _, err := s.send(ctx, *stored); err != nil { // it is stored: the relay starts it

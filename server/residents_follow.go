@@ -171,14 +171,9 @@ func (s *Server) answerAsResident(ctx context.Context, in *rest.Body[ResidentAns
 		return nil, err
 	}
 	ctx = asResident(ctx, filed.Actor.Unit, rest.CallOf(ctx).Digest)
-	stored, err := s.storedCommand(ctx)
+	stored, err := s.storedOnce(ctx, func() (*record.Command, error) { return s.storeAnswer(ctx, filed, b) })
 	if err != nil {
 		return nil, err
-	}
-	if stored == nil {
-		if stored, err = s.storeAnswer(ctx, filed, b); err != nil {
-			return nil, err
-		}
 	}
 	_, err = s.send(ctx, *stored)
 	if no := procedure.AsError(err); no != nil { // an official was quicker; the case's own words would name him

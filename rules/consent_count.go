@@ -144,7 +144,7 @@ func checkedUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 		if i > 0 && sorted[i-1].Code == u.Code {
 			return nil, refuse(CodeUnitTwice, "编号 %.60q 在清册中重复", u.Code)
 		}
-		if c == ByOwner {
+		if c == ByOwner && len(u.Owners) > 1 {
 			u.Owners = slices.Compact(slices.Sorted(slices.Values(u.Owners)))
 		}
 		if err := u.check(c); err != nil {
@@ -189,16 +189,19 @@ func (u RollUnit) check(c Counting) error {
 // add appends the entries of the units, which are in their order, so that the first unit of an entry is met first.
 func (r *Roll) add(units []RollUnit, o RollOptions) error {
 	first := firstOfBuyer(units, o)
-	at := map[int]int{} // index of an entry's first unit: index of the entry
-	for i, u := range units {
-		n, ok := at[first[i]]
-		if !ok {
-			n = len(r.Entries)
-			at[first[i]] = n
-			r.Entries = append(r.Entries, RollEntry{Key: u.Code, Weight: Weight{Heads: 1}, Developer: u.Developer})
+	at := make([]int, len(units)) // by the index of an entry's first unit: the index of the entry
+	for i := range units {
+		if first[i] == i {
+			at[i] = int(r.Total.Heads)
 			r.Total.Heads++
 		}
-		e := &r.Entries[n]
+	}
+	r.Entries = make([]RollEntry, r.Total.Heads)
+	for i, u := range units {
+		e := &r.Entries[at[first[i]]]
+		if first[i] == i {
+			*e = RollEntry{Key: u.Code, Weight: Weight{Heads: 1}, Developer: u.Developer}
+		}
 		e.Units = append(e.Units, u.Code)
 		e.Owners = append(e.Owners, u.Owners...)
 		if o.Counting != ByOwner {
@@ -229,7 +232,7 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 		}
 		return i
 	}
-	holder := map[string]int{}
+	holder := make(map[string]int, len(units))
 	for i, u := range units {
 		first[i] = i
 		for _, h := range u.handles(o) {
@@ -249,16 +252,16 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 }
 
 // handles returns the names by which a unit is joined with others. The developer's
-// handle is empty, which no owner's id can be.
+// handle is empty, and that of several owners begins with a space, as no owner's id can.
 func (u RollUnit) handles(o RollOptions) []string {
 	switch {
 	case o.Counting != ByOwner:
 		return nil
 	case u.Developer:
 		return []string{""}
-	case o.BuyerKey == AnySharedOwner:
+	case o.BuyerKey == AnySharedOwner || len(u.Owners) == 1:
 		return u.Owners
 	default:
-		return []string{fmt.Sprintf("%q", u.Owners)}
+		return []string{fmt.Sprintf(" %q", u.Owners)}
 	}
 }

@@ -100,6 +100,20 @@ func TestCountKeys(t *testing.T) {
 	require.Equal(t, int64(3), roll.Total.Heads)
 }
 
+// An id may look like anything, also like the list of two others.
+func TestCountTellsAnOwnerFromASet(t *testing.T) {
+	t.Parallel()
+	roll, err := CountRoll([]RollUnit{
+		dwelling("1", 1, "A", "B"), dwelling("2", 1, `["A" "B"]`), dwelling("3", 1, "B", "A"), dwelling("4", 1, "A", "A"), dwelling("5", 1, "A"),
+	}, byOwner)
+	require.NoError(t, err)
+	var units [][]string
+	for _, e := range roll.Entries {
+		units = append(units, e.Units)
+	}
+	require.Equal(t, [][]string{{"1", "3"}, {"2"}, {"4", "5"}}, units)
+}
+
 func TestCountHouseholdsAndResidents(t *testing.T) {
 	t.Parallel()
 	for _, c := range []Counting{ByHousehold, ByResident} {

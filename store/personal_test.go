@@ -13,12 +13,13 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/personal"
 	"gongzhi/store"
+	"gongzhi/store/polls"
 	"gongzhi/store/storetest"
 )
 
 // documents are the columns whose fields are classified one by one.
 var documents = map[string]reflect.Type{
-	"poll_lines.body": reflect.TypeFor[ballot.Line](), "poll_persons.body": reflect.TypeFor[ballot.Voter](),
+	"poll_lines.body": reflect.TypeFor[ballot.Line](), "poll_persons.body": reflect.TypeFor[polls.Person](),
 	"poll_objections.body": reflect.TypeFor[ballot.Objection](), "electorate_voters.body": reflect.TypeFor[electorate.Elector](),
 	"electorate_objections.body": reflect.TypeFor[electorate.Appeal](), "notify_choices.body": reflect.TypeFor[notify.Choice](),
 }

@@ -9,6 +9,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
+	"hash"
 	"strings"
 
 	"golang.org/x/mod/sumdb/note"
@@ -38,13 +39,17 @@ func VerifierOf(ctx context.Context, all Secrets, number string) (string, error)
 }
 
 // Pseudonym stands for a voter in the public ledger of one poll. Without the secret nobody can tell whose it is, nor join two polls.
-func (s Secret) Pseudonym(number, voter string) string {
-	return hex.EncodeToString(s.derive("pseudonym", number, voter)[:10])
+func (s Secret) Pseudonym(number, voter string) string { return s.deriver().pseudonym(number, voter) }
+
+func (d *deriver) pseudonym(number, voter string) string {
+	return hex.EncodeToString(d.derive("pseudonym", number, voter)[:10])
 }
 
 // Code is the personal code of a voter in one poll: 80 bits as 16 characters in groups of four, as it is printed.
-func (s Secret) Code(number, voter string) string {
-	c := crockford.EncodeToString(s.derive("code", number, voter)[:10])
+func (s Secret) Code(number, voter string) string { return s.deriver().code(number, voter) }
+
+func (d *deriver) code(number, voter string) string {
+	c := crockford.EncodeToString(d.derive("code", number, voter)[:10])
 	return c[:4] + "-" + c[4:8] + "-" + c[8:12] + "-" + c[12:]
 }
 
@@ -89,9 +94,9 @@ func (s Secret) Signer(origin string) (note.Signer, error) {
 		return nil, err
 	}
 	// A verifier key is NAME+HASH+KEY. Its hash also names the private key, which is written after the algorithm's number.
-	hash := strings.Split(verifier, "+")[1]
+	name := strings.Split(verifier, "+")[1]
 	key := base64.StdEncoding.EncodeToString(append([]byte{1}, seed...))
-	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + hash + "+" + key)
+	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + name + "+" + key)
 }
 
 // Verifier is the text of the public key by which anybody checks the checkpoints of origin.
@@ -103,13 +108,30 @@ func (s Secret) Verifier(origin string) (string, error) {
 	return note.NewEd25519VerifierKey(origin, public)
 }
 
-// derive is the HMAC-SHA256 of parts for one purpose. The length before each part keeps "1", "23" from being "12", "3".
 func (s Secret) derive(purpose string, parts ...string) []byte {
-	text := make([]byte, 0, 128)
-	for _, part := range append([]string{"gongzhi ballot 1", purpose}, parts...) {
-		text = append(binary.BigEndian.AppendUint64(text, uint64(len(part))), part...)
+	return s.deriver().derive(purpose, parts...)
+}
+
+// deriver derives from a secret, for one goroutine. Making it costs more than deriving once.
+type deriver struct {
+	mac  hash.Hash
+	text []byte
+}
+
+func (s Secret) deriver() *deriver {
+	return &deriver{mac: hmac.New(sha256.New, s[:]), text: make([]byte, 0, 128)}
+}
+
+// derive is the HMAC-SHA256 of parts for one purpose, good until the next call. The length before each part keeps "1", "23" from being
+// "12", "3".
+func (d *deriver) derive(purpose string, parts ...string) []byte {
+	d.text = d.text[:0]
+	for _, list := range [][]string{{"gongzhi ballot 1", purpose}, parts} {
+		for _, part := range list {
+			d.text = append(binary.BigEndian.AppendUint64(d.text, uint64(len(part))), part...)
+		}
 	}
-	mac := hmac.New(sha256.New, s[:])
-	mac.Write(text)
-	return mac.Sum(text[:0])
+	d.mac.Reset()
+	d.mac.Write(d.text)
+	return d.mac.Sum(d.text[:0])
 }

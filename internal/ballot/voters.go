@@ -84,7 +84,7 @@ func countLines(lines iter.Seq2[Line, error], o rules.RollOptions) (rules.Roll, 
 // come.
 func buildVoters(number string, lines iter.Seq2[Line, error], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
-		width := max(4, len(strconv.Itoa(len(roll.Entries))))
+		keys, width := s.deriver(), max(4, len(strconv.Itoa(len(roll.Entries))))
 		further := map[string]int{} // heads by the codes of their units after the first
 		for i, e := range roll.Entries {
 			for _, code := range e.Units[1:] {
@@ -119,8 +119,8 @@ func buildVoters(number string, lines iter.Seq2[Line, error], roll rules.Roll, s
 				return
 			}
 			v.No = fmt.Sprintf("%0*d", width, i+1)
-			v.Pseudonym = s.Pseudonym(number, v.No)
-			v.CodeHash = CodeHash(s.Code(number, v.No))
+			v.Pseudonym = keys.pseudonym(number, v.No)
+			v.CodeHash = CodeHash(keys.code(number, v.No))
 			if !yield(v, nil) {
 				return
 			}

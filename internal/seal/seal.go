@@ -82,17 +82,26 @@ func (k Key) SealSame(text string) string {
 const mark = "v1."
 
 // SealText is Seal for a column of text.
-func (l Lock) SealText(whose, text string) string {
-	return mark + base64.RawStdEncoding.EncodeToString(l.Seal(whose, []byte(text)))
+func (l Lock) SealText(whose, text string) string { return l.SealColumn(whose, []byte(text)) }
+
+// SealColumn is SealText of bytes.
+func (l Lock) SealColumn(whose string, content []byte) string {
+	var room [512]byte // most contents fit, and leave no garbage
+	return string(base64.RawStdEncoding.AppendEncode(append(room[:0], mark...), l.Seal(whose, content)))
 }
 
 // OpenText opens what SealText gives.
 func (l Lock) OpenText(whose, sealed string) (string, bool) {
+	text, ok := l.OpenColumn(whose, sealed)
+	return string(text), ok
+}
+
+// OpenColumn is OpenText for whoever wants bytes.
+func (l Lock) OpenColumn(whose, sealed string) ([]byte, bool) {
 	body, marked := strings.CutPrefix(sealed, mark)
 	raw, err := base64.RawStdEncoding.DecodeString(body)
 	if !marked || err != nil {
-		return "", false
+		return nil, false
 	}
-	text, ok := l.Open(whose, raw)
-	return string(text), ok
+	return l.Open(whose, raw)
 }

@@ -21,7 +21,7 @@ func (w *Writer) ErasePhones(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	return resealPersons(tx, people, number, func(v ballot.Voter) ballot.Voter { v.Contact = ""; return v })
+	return resealPersons(tx, people, number, func(p Person) Person { p.Contact = ""; return p })
 }
 
 // EraseNames leaves of each voter what was published. Nothing that the ledger proves is touched: exports and receipts verify as before.
@@ -30,10 +30,7 @@ func (w *Writer) EraseNames(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	err = resealPersons(tx, people, number, func(v ballot.Voter) ballot.Voter {
-		return ballot.Voter{No: v.No, Pseudonym: v.Pseudonym, Building: v.Building, Masked: v.Masked, Weight: v.Weight}
-	})
-	if err != nil {
+	if err := resealPersons(tx, people, number, func(Person) Person { return Person{} }); err != nil {
 		return err
 	}
 	err = rewriteObjections(tx, number, func(row objectionRow) (string, error) {
@@ -58,7 +55,7 @@ func (w *Writer) EraseNames(tx *gorm.DB, number string) error {
 	return people.DropTexts(tx)
 }
 
-func resealPersons(tx *gorm.DB, people rolls.Roll, number string, change func(ballot.Voter) ballot.Voter) error {
+func resealPersons(tx *gorm.DB, people rolls.Roll, number string, change func(Person) Person) error {
 	return rewritePersons(tx, number, func(rows []personRow) (err error) {
 		for i, row := range rows {
 			if rows[i].Body, err = rolls.Reseal(people, personOf(row.No), row.Body, change); err != nil {

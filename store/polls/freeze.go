@@ -22,12 +22,12 @@ type freezing struct {
 	writing errgroup.Group // the voters before these, while these are made
 	number  string
 	people  rolls.Roll
-	texts   []rolls.Text
+	texts   []*rolls.Texts
 	rows    []voterRow
 	persons []personRow
 	voters  int
-	units   []string // of all voters
-	aliases []string // their pseudonyms
+	units   map[string]bool // of all voters
+	aliases map[string]bool // their pseudonyms
 	total   rules.Weight
 	sums    map[string]*sumRow // by building
 }
@@ -54,9 +54,6 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 	if err := f.writing.Wait(); err != nil {
 		return err
 	}
-	if err := f.ownPseudonyms(); err != nil {
-		return err
-	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
 	if err := f.script.TX.CreateInBatches(sums, rollBatch).Error; err != nil {
 		return fmt.Errorf("store the sums: %w", err)
@@ -69,15 +66,26 @@ func (f *freezing) add(v ballot.Voter) error {
 	if err != nil {
 		return err
 	}
-	f.rows, f.persons, f.texts = append(f.rows, row), append(f.persons, person), append(f.texts, searched(v))
-	f.units, f.aliases = append(f.units, v.Units...), append(f.aliases, v.Pseudonym)
+	if err := f.own(v); err != nil {
+		return err
+	}
+	if len(f.rows)%rollBatch == 0 {
+		f.texts = append(f.texts, &rolls.Texts{})
+	}
+	if err := f.texts[len(f.texts)-1].Add(searched(v)); err != nil {
+		return err
+	}
+	f.rows, f.persons = append(f.rows, row), append(f.persons, person)
 	f.voters++
 	f.total.Heads += v.Weight.Heads
 	f.total.Area += v.Weight.Area
-	if f.sums[v.Building] == nil {
-		f.sums[v.Building] = &sumRow{Poll: f.number, Building: v.Building}
+	b := f.sums[v.Building]
+	if b == nil {
+		b = &sumRow{Poll: f.number, Building: v.Building, FirstNo: v.No}
+		f.sums[v.Building] = b
 	}
-	f.sums[v.Building].Roll.add(1, v.Weight)
+	b.Roll.add(1, v.Weight)
+	b.FirstNo, b.LastNo = min(b.FirstNo, v.No), max(b.LastNo, v.No)
 	return nil
 }
 
@@ -86,12 +94,12 @@ func (f *freezing) flush() error {
 		return err
 	}
 	rows, persons, texts := f.rows, f.persons, f.texts
-	f.rows, f.persons, f.texts = make([]voterRow, 0, len(rows)), make([]personRow, 0, len(rows)), make([]rolls.Text, 0, len(rows))
+	f.rows, f.persons, f.texts = make([]voterRow, 0, len(rows)), make([]personRow, 0, len(rows)), nil
 	f.writing.Go(func() error { return f.write(rows, persons, texts) })
 	return nil
 }
 
-func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Text) error {
+func (f *freezing) write(rows []voterRow, persons []personRow, texts []*rolls.Texts) error {
 	err := db.Copy(f.script, "poll_voters", strings.Fields("poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
 		rows, func(r voterRow) []any {
 			return []any{r.Poll, r.No, r.Pseudonym, r.Masked, r.Building, r.Heads, r.Area, r.CodeHash, r.Choice, r.Channel, r.N, r.Leaf, r.Proxy, r.Signed}
@@ -106,37 +114,37 @@ func (f *freezing) write(rows []voterRow, persons []personRow, texts []rolls.Tex
 	if err != nil {
 		return fmt.Errorf("store the persons: %w", err)
 	}
-	for part := range slices.Chunk(texts, rollBatch) {
-		if err := f.people.AddTexts(f.script.TX, part); err != nil {
+	for _, part := range texts {
+		if err := f.people.StoreTexts(f.script.TX, part); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// ownPseudonyms refuses two voters who would be one in the ledger.
-func (f *freezing) ownPseudonyms() error {
-	slices.Sort(f.aliases)
-	if len(slices.Compact(f.aliases)) != f.voters {
+// own refuses a voter who would be one with another in the ledger, or has a unit of another.
+func (f *freezing) own(v ballot.Voter) error {
+	if f.aliases[v.Pseudonym] {
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
+	}
+	f.aliases[v.Pseudonym] = true
+	for _, unit := range v.Units {
+		if f.units[unit] {
+			return db.Invalid(ballot.CodeRoll, "清册中 %.60s 出现两次", unit)
+		}
+		f.units[unit] = true
 	}
 	return nil
 }
 
-// sameUnits refuses voters that were not made from the newest version: all units of the voters are its lines, each of one voter, and
-// the lines that are left are the excluded ones.
+// sameUnits refuses voters that were not made from the newest version: all units of the voters are its lines, and the lines
+// that are left are the excluded ones.
 func (f *freezing) sameUnits(p *pollRow, v pollRollRow) error {
-	slices.Sort(f.units)
-	for i, unit := range f.units {
-		if i > 0 && f.units[i-1] == unit {
-			return db.Invalid(ballot.CodeRoll, "清册中 %.60s 出现两次", unit)
-		}
-	}
 	found := 0
 	compare := func(rows *sql.Rows) error {
 		var code string
 		err := rows.Scan(&code)
-		if _, ours := slices.BinarySearch(f.units, code); ours {
+		if f.units[code] {
 			found++
 		}
 		return err

@@ -292,6 +292,26 @@ func testPollVoters(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, numbers(ballot.VoterFilter{Text: "%"}, "", 10), "a wildcard is a character")
 }
 
+// testPollBuildings finds the voters of a building although they came in no order, and those of another lie between them.
+func testPollBuildings(t *testing.T, b storetest.Bundle) {
+	ctx := t.Context()
+	lines, voters, total := estate(poll, 6)
+	for i, building := range []string{"甲", "乙", "甲", "乙", "丙", "甲"} {
+		voters[i].Building = building
+	}
+	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
+	_, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
+	require.NoError(t, err)
+	require.NoError(t, b.FreezeRoll(ctx, poll, each([]ballot.Voter{voters[2], voters[5], voters[3], voters[0], voters[4], voters[1]}), total))
+	for building, want := range map[string][]ballot.Voter{
+		"甲": {voters[0], voters[2], voters[5]}, "乙": {voters[1], voters[3]}, "丙": {voters[4]}, "丁": {},
+	} {
+		got, err := b.Voters(ctx, poll, ballot.VoterFilter{Building: building}, "", 10)
+		require.NoError(t, err)
+		require.Equal(t, want, got, building)
+	}
+}
+
 func testPollKept(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	openPoll(t, b, terms(poll), 4)

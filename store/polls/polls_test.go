@@ -32,6 +32,7 @@ var suite = map[string]func(*testing.T, storetest.Bundle){
 	"Roll":         testPollRoll,
 	"Order":        testPollOrder,
 	"Voters":       testPollVoters,
+	"Buildings":    testPollBuildings,
 	"Kept":         testPollKept,
 	"Door":         testPollDoor,
 	"Certified":    testPollCertified,

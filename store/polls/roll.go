@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strconv"
 
 	"gorm.io/gorm"
 
@@ -47,7 +48,7 @@ type pollLineRow struct {
 
 func (pollLineRow) TableName() string { return "poll_lines" }
 
-func (r pollLineRow) whose() string { return fmt.Sprintf("line %d %s", r.Version, r.Code) }
+func (r pollLineRow) whose() string { return "line " + strconv.Itoa(r.Version) + " " + r.Code }
 
 // rollBatch rows go into one statement: few enough for the parameters that SQLite allows.
 const rollBatch = 500
@@ -144,7 +145,8 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2
 		if err != nil {
 			return err
 		}
-		f := freezing{script: c, number: number, people: people, sums: map[string]*sumRow{}}
+		f := freezing{script: c, number: number, people: people, sums: map[string]*sumRow{},
+			units: make(map[string]bool, version.Lines), aliases: make(map[string]bool, version.Voters)}
 		if err := f.save(voters); err != nil {
 			return err
 		}

@@ -21,6 +21,8 @@ type sumRow struct {
 	No       sum    `gorm:"embedded;embeddedPrefix:no_"`
 	Abstain  sum    `gorm:"embedded;embeddedPrefix:abstain_"`
 	Signed   sum    `gorm:"embedded;embeddedPrefix:signed_"` // without a ballot
+	// The numbers of its voters lie between these two, and so do few others: numbers go building by building.
+	FirstNo, LastNo string
 }
 
 func (sumRow) TableName() string { return "poll_sums" }

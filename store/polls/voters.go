@@ -41,10 +41,21 @@ func (voterRow) TableName() string { return "poll_voters" }
 type personRow struct {
 	Poll string `gorm:"primaryKey"`
 	No   string `gorm:"primaryKey"`
-	Body string // ballot.Voter as frozen, sealed
+	Body string // a Person, sealed
 }
 
 func (personRow) TableName() string { return "poll_persons" }
+
+// Person is what a ballot.Voter has beyond his voterRow. Earlier releases stored all of him here, under the same names.
+type Person struct {
+	Key       string   `json:"key"`
+	Units     []string `json:"units"`
+	Address   string   `json:"address"`
+	Names     []string `json:"names"`
+	Speaker   string   `json:"speaker"`
+	Contact   string   `json:"contact,omitempty"`
+	Developer bool     `json:"developer,omitempty"`
+}
 
 // knownVoter is a voter with the person.
 type knownVoter struct {
@@ -65,14 +76,12 @@ func searched(v ballot.Voter) rolls.Text {
 }
 
 func newVoterRows(people rolls.Roll, number string, v ballot.Voter) (voterRow, personRow, error) {
-	v.Choice = ""
-	v.Channel = ""
-	v.N = 0
-	v.Signed = false
 	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
 		return voterRow{}, personRow{}, db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
 	}
-	body, err := people.Seal(personOf(v.No), v)
+	body, err := people.Seal(personOf(v.No), &Person{
+		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
+	})
 	return voterRow{
 		Poll: number, No: v.No, Pseudonym: v.Pseudonym, Masked: v.Masked, Building: v.Building, Heads: v.Weight.Heads,
 		Area: v.Weight.Area, CodeHash: v.CodeHash, Leaf: -1,
@@ -80,14 +89,13 @@ func newVoterRows(people rolls.Roll, number string, v ballot.Voter) (voterRow, p
 }
 
 func (r knownVoter) voter(people rolls.Roll) (ballot.Voter, error) {
-	v, err := rolls.Open[ballot.Voter](people, personOf(r.Row.No), r.Body)
 	row := r.Row
-	v.Choice = ballot.Choice(row.Choice)
-	v.Channel = ballot.Channel(row.Channel)
-	v.N = row.N
-	v.Signed = row.Signed
-	v.CodeHash = row.CodeHash
-	return v, err
+	p, err := rolls.Open[Person](people, personOf(row.No), r.Body)
+	return ballot.Voter{
+		Key: p.Key, Units: p.Units, Address: p.Address, Names: p.Names, Speaker: p.Speaker, Contact: p.Contact, Developer: p.Developer,
+		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(), CodeHash: row.CodeHash,
+		Choice: ballot.Choice(row.Choice), Channel: ballot.Channel(row.Channel), N: row.N, Signed: row.Signed,
+	}, err
 }
 
 func (r voterRow) weight() rules.Weight { return rules.Weight{Heads: r.Heads, Area: r.Area} }
@@ -113,10 +121,16 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 	if err != nil {
 		return nil, err
 	}
+	var building sumRow // of one that the roll lacks, no number lies between the first and the last
+	if f.Building != "" {
+		if err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error; err != nil {
+			return nil, fmt.Errorf("read the building: %w", err)
+		}
+	}
 	rows, err := rolls.Chosen[knownVoter](people, r.db.Read(ctx), f.Text, after, pageOf(limit), func() *gorm.DB {
 		q := known(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
 		if f.Building != "" {
-			q = q.Where("building = ?", f.Building)
+			q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
 		}
 		if f.Silent {
 			q = q.Where("choice = ''")

@@ -2,10 +2,12 @@
 package rolls
 
 import (
+	"encoding/json"
 	"fmt"
 
+	jsonv2 "github.com/go-json-experiment/json"
+
 	"gongzhi/internal/seal"
-	"gongzhi/store/db"
 )
 
 // Roll seals what lies on one roll.
@@ -17,11 +19,11 @@ type Roll struct {
 
 // Seal seals a value for a row. Whose it is names the row within the roll.
 func (r Roll) Seal(whose string, v any) (string, error) {
-	text, err := db.Encode(v)
+	text, err := json.Marshal(v)
 	if err != nil {
-		return "", err
+		return "", fmt.Errorf("encode %T: %w", v, err)
 	}
-	return r.SealText(whose, text), nil
+	return r.lock.SealColumn(whose, text), nil
 }
 
 // SealText seals what is encoded already.
@@ -38,12 +40,15 @@ func (r Roll) OpenText(whose, sealed string) (string, error) {
 
 // Open opens what Seal gives.
 func Open[V any](r Roll, whose, sealed string) (V, error) {
-	text, err := r.OpenText(whose, sealed)
-	if err != nil {
-		var none V
-		return none, err
+	var v V
+	text, ok := r.lock.OpenColumn(whose, sealed)
+	if !ok {
+		return v, r.strange(whose)
 	}
-	return db.Decode[V](text)
+	if err := jsonv2.Unmarshal(text, &v); err != nil {
+		return v, fmt.Errorf("decode %T: %w", v, err)
+	}
+	return v, nil
 }
 
 // Reseal seals what a change makes of a sealed value.

@@ -34,18 +34,39 @@ const between = "\x00"
 
 // AddTexts adds people, whom Find finds from then on. Whoever calls it holds the lock of the roll.
 func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
+	var all Texts
+	for _, p := range people {
+		if err := all.Add(p); err != nil {
+			return err
+		}
+	}
+	return r.StoreTexts(tx, &all)
+}
+
+// Texts gathers what is searched of some hundred people.
+type Texts struct{ all strings.Builder }
+
+// Add adds somebody.
+func (t *Texts) Add(p Text) error {
+	if err := db.CheckText(p.Texts...); err != nil {
+		return err
+	}
+	t.all.WriteString(between)
+	t.all.WriteString(p.No)
+	for _, text := range p.Texts {
+		t.all.WriteByte('\n')
+		t.all.WriteString(record.Searched(text))
+	}
+	return nil
+}
+
+// StoreTexts is AddTexts of what was gathered before.
+func (r Roll) StoreTexts(tx *gorm.DB, t *Texts) error {
 	row := textsRow{Roll: r.number}
 	if err := tx.Model(&row).Select("COALESCE(MAX(part), 0) + 1").Where("roll = ?", r.number).Scan(&row.Part).Error; err != nil {
 		return fmt.Errorf("read the texts of a roll: %w", err)
 	}
-	var all strings.Builder
-	for _, p := range people {
-		if err := db.CheckText(p.Texts...); err != nil {
-			return err
-		}
-		all.WriteString(between + p.No + "\n" + record.Searched(strings.Join(p.Texts, "\n")))
-	}
-	row.Body = r.lock.SealText(row.whose(), all.String())
+	row.Body = r.lock.SealText(row.whose(), t.all.String())
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("store the texts of a roll: %w", err)
 	}

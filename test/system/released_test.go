@@ -87,6 +87,11 @@ func goesOn(t *testing.T, release string) {
 
 	// The vote goes on: ballots from before count beside those from now.
 	vote := k.Cases["voting"]
+	var everybody, building record.Page[ballot.Voter]
+	w.as(t, organiser).get(t, "/polls/"+vote+"/voters?limit=200", &everybody)
+	w.as(t, organiser).get(t, "/polls/"+vote+"/voters?limit=200&building=2", &building)
+	require.NotEmpty(t, building.Items[0].Names)
+	require.Equal(t, slices.DeleteFunc(everybody.Items, func(v ballot.Voter) bool { return v.Building != "2" }), building.Items)
 	earlier := w.poll(t, vote).Leaves
 	require.Positive(t, earlier)
 	for _, code := range k.Codes {

@@ -45,10 +45,11 @@ func (plugin) CreateDB(
 	if err != nil {
 		return nil, err
 	}
-	if err := keepStatements(db, cfg); err != nil {
+	wal, err := keepStatements(db, cfg)
+	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	writes := sparingDB{db.(engineDB)} // the plugin's is always both
+	writes := sparingDB{db.(engineDB), wal} // the plugin's is always both
 	if kind != sqlplugin.DbKindMain {
 		return writes, nil
 	}

@@ -1,6 +1,8 @@
 package embedded
 
 import (
+	"errors"
+	"os"
 	"reflect"
 	"testing"
 
@@ -49,4 +51,25 @@ func TestTheEngineWritesThroughOurPool(t *testing.T) {
 	require.Equal(t, 1, ours.Stats().MaxOpenConnections)
 	part(sqlplugin.DbKindMain)
 	require.Same(t, ours, pool.DB)
+}
+
+// A commit of the engine is not confirmed unless the disk has taken it.
+func TestACommitWaitsForTheDisk(t *testing.T) {
+	t.Parallel()
+	d := newDataFile(t, t.TempDir())
+	require.NoError(t, d.prepare(t.Context()))
+	db, err := enginesql.NewSQLDB(sqlplugin.DbKindMain, storeConfig(d.path(), t.Name()), nil, newEngineLogger(quiet()), nil)
+	require.NoError(t, err)
+	defer func() { require.NoError(t, db.Close()) }()
+	commit := func(shard int32) error {
+		tx, err := db.BeginTx(t.Context())
+		require.NoError(t, err)
+		_, err = tx.InsertIntoShards(t.Context(), &sqlplugin.ShardsRow{ShardID: shard, Data: []byte{1}})
+		require.NoError(t, err)
+		return tx.Commit()
+	}
+	require.NoError(t, commit(7))
+	log := d.path() + "-wal" // SQLite goes on writing to the one that it has open
+	require.NoError(t, errors.Join(os.Remove(log), os.Mkdir(log, 0o700)))
+	require.ErrorContains(t, commit(8), "the disk has not taken")
 }

@@ -10,6 +10,7 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
+	"strings"
 
 	_ "modernc.org/sqlite" // the driver «sqlite»
 )
@@ -21,6 +22,7 @@ const keptStatements = 500
 type keeping struct {
 	dsn    string
 	driver driver.Driver
+	log    *Log
 }
 
 // Open is sql.Open for SQLite.
@@ -29,7 +31,7 @@ func Open(dsn string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sql.OpenDB(keeping{dsn, plain.Driver()}), plain.Close()
+	return sql.OpenDB(keeping{dsn, plain.Driver(), newLog()}), plain.Close()
 }
 
 // Keeps tells whether a pool is one of Open.
@@ -83,12 +85,6 @@ func (k *keeper) ExecContext(ctx context.Context, query string, args []driver.Na
 	return nil, driver.ErrSkip
 }
 
-type unsynced struct{}
-
-// Unsynced lets a statement with arguments, outside of a transaction, end before what it wrote is on the disk. The file has to be in WAL
-// mode with synchronous=FULL: its log is written in order, so the next commit takes the statement along. Until then a power cut may undo it, whole.
-func Unsynced(ctx context.Context) context.Context { return context.WithValue(ctx, unsynced{}, true) }
-
 // Prepare keeps nothing: database/sql asks for PrepareContext.
 func (k *keeper) Prepare(query string) (driver.Stmt, error) { return k.connection.Prepare(query) }
 
@@ -97,7 +93,8 @@ func (k *keeper) PrepareContext(ctx context.Context, query string) (driver.Stmt,
 		s.busy = true
 		return s, nil
 	}
-	inner, err := k.connection.PrepareContext(ctx, query)
+	// SQLite would plan by the value of a limit, and so compile the statement anew each time that it is given. By a sum it does not.
+	inner, err := k.connection.PrepareContext(ctx, strings.ReplaceAll(query, "LIMIT ?", "LIMIT 0+?"))
 	if err != nil {
 		return nil, err
 	}
@@ -141,20 +138,6 @@ type statement struct {
 	prepared
 	on   *keeper
 	busy bool
-}
-
-func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
-	if ctx.Value(unsynced{}) == nil {
-		return s.prepared.ExecContext(ctx, args)
-	}
-	if _, err := s.on.ExecContext(context.Background(), "PRAGMA synchronous=NORMAL", nil); err != nil {
-		return nil, err
-	}
-	result, err := s.prepared.ExecContext(ctx, args)
-	if _, fault := s.on.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); fault != nil {
-		s.on.unsafe = true
-	}
-	return result, err
 }
 
 func (s *statement) Close() error {

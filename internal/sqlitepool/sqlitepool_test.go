@@ -1,7 +1,6 @@
 package sqlitepool
 
 import (
-	"context"
 	"path/filepath"
 	"strconv"
 	"testing"
@@ -46,25 +45,21 @@ func TestKeeping(t *testing.T) {
 	}))
 }
 
-// Only the statement that was asked to goes without syncing, also when it fails.
-func TestUnsynced(t *testing.T) {
+// A limit means what it meant, however it is given.
+func TestLimits(t *testing.T) {
 	t.Parallel()
-	db, err := Open("file:" + filepath.Join(t.TempDir(), "sync.db") + "?_pragma=journal_mode(WAL)&_pragma=synchronous(FULL)")
+	db, err := Open(filepath.Join(t.TempDir(), "limit.db"))
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
-	db.SetMaxOpenConns(1)
-	_, err = db.Exec("CREATE TABLE seen (n INTEGER PRIMARY KEY, synchronous INTEGER)")
-	require.NoError(t, err)
-	note := func(ctx context.Context, n int) error {
-		_, err := db.ExecContext(ctx, "INSERT INTO seen SELECT ?, synchronous FROM pragma_synchronous", n)
-		return err
+	for _, c := range []struct {
+		limit string
+		args  []any
+		want  string
+	}{
+		{"LIMIT ?", []any{2}, "1,2"}, {"LIMIT ?", []any{-1}, "1,2,3"}, {"LIMIT ?2", []any{3, 1}, "1"}, {"LIMIT ? OFFSET ?", []any{1, 2}, "3"},
+	} {
+		var got string
+		require.NoError(t, db.QueryRow("SELECT group_concat(column1) FROM (SELECT * FROM (VALUES (1), (2), (3)) "+c.limit+")", c.args...).Scan(&got))
+		require.Equal(t, c.want, got, c.limit)
 	}
-	require.NoError(t, note(t.Context(), 1))
-	require.NoError(t, note(Unsynced(t.Context()), 2))
-	require.NoError(t, note(t.Context(), 3))
-	require.Error(t, note(Unsynced(t.Context()), 3))
-	require.NoError(t, note(t.Context(), 4))
-	var seen string
-	require.NoError(t, db.QueryRow("SELECT group_concat(synchronous ORDER BY n) FROM seen").Scan(&seen))
-	require.Equal(t, "2,1,2,2", seen, "2 is FULL, 1 NORMAL")
 }

@@ -1,7 +1,6 @@
 package db
 
 import (
-	"strconv"
 	"strings"
 
 	"gorm.io/gorm"
@@ -29,18 +28,7 @@ func (d sqliteDialect) Initialize(db *gorm.DB) error {
 	})
 	// Row locks do not exist here: the only writer holds the whole file.
 	db.ClauseBuilders["FOR"] = func(clause.Clause, clause.Builder) {}
-	db.ClauseBuilders["LIMIT"] = writeLimit
 	return nil
-}
-
-// writeLimit writes the number itself. SQLite plans by it, and so compiles a statement anew each time that it is given as a parameter.
-func writeLimit(c clause.Clause, b clause.Builder) {
-	l, ok := c.Expression.(clause.Limit)
-	if !ok || l.Limit == nil || *l.Limit < 0 || l.Offset > 0 {
-		c.Build(b)
-		return
-	}
-	_, _ = b.WriteString("LIMIT " + strconv.Itoa(*l.Limit))
 }
 
 // Migrator and DataTypeOf serve GORM's own migrations, which this package does not use.

@@ -1,0 +1,144 @@
+package sqlitepool
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"sync"
+)
+
+type unsynced struct{}
+
+// Unsynced lets a transaction, or a statement with arguments outside of one, end before what it wrote is on the disk. The file has to be in
+// WAL mode with synchronous=FULL: its log is written in order, so the next commit, or Log.Sync, takes it along. Until then a power cut may
+// undo it, whole.
+func Unsynced(ctx context.Context) context.Context { return context.WithValue(ctx, unsynced{}, true) }
+
+func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
+	if ctx.Value(unsynced{}) != nil {
+		if err := s.on.stopSyncing(); err != nil {
+			return nil, err
+		}
+		defer s.on.syncAgain()
+	}
+	return s.prepared.ExecContext(ctx, args)
+}
+
+func (k *keeper) BeginTx(ctx context.Context, o driver.TxOptions) (driver.Tx, error) {
+	if ctx.Value(unsynced{}) == nil {
+		return k.connection.BeginTx(ctx, o)
+	}
+	if err := k.stopSyncing(); err != nil {
+		return nil, err
+	}
+	tx, err := k.connection.BeginTx(ctx, o)
+	if err != nil {
+		k.syncAgain()
+		return nil, err
+	}
+	return unsyncedTx{tx, k}, nil
+}
+
+type unsyncedTx struct {
+	driver.Tx
+	on *keeper
+}
+
+func (t unsyncedTx) Commit() error {
+	defer t.on.syncAgain()
+	return t.Tx.Commit()
+}
+
+func (t unsyncedTx) Rollback() error {
+	defer t.on.syncAgain()
+	return t.Tx.Rollback()
+}
+
+func (k *keeper) stopSyncing() error {
+	_, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=NORMAL", nil)
+	return err
+}
+
+func (k *keeper) syncAgain() {
+	if _, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); err != nil {
+		k.unsafe = true
+	}
+}
+
+// Log is the write-ahead log of a pool's file. Whoever has committed Unsynced waits here for the disk, and the connection serves others
+// meanwhile.
+type Log struct {
+	flush func() error
+
+	mu          sync.Mutex
+	ended       sync.Cond
+	begun, done int // flushes
+	broken      error
+}
+
+func newLog() *Log {
+	l := &Log{}
+	l.ended.L = &l.mu
+	return l
+}
+
+// LogOf is the log of a pool of Open.
+func LogOf(pool *sql.DB) (*Log, error) {
+	ours, is := pool.Driver().(keeping)
+	if !is {
+		return nil, errors.New("the pool is not one of sqlitepool.Open")
+	}
+	var file string // reading the schema opens the log
+	if err := pool.QueryRow("SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'").Scan(&file); err != nil {
+		return nil, fmt.Errorf("find the file of the database: %w", err)
+	}
+	if _, err := os.Stat(file + "-wal"); err != nil {
+		return nil, fmt.Errorf("find the log of the database: %w", err)
+	}
+	l := ours.log
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.flush = func() error { return flush(file + "-wal") }
+	return l, nil
+}
+
+// flush opens the log each time: SQLite makes a new one after its last connection has ended. It has no lock on this file that closing
+// would release.
+func flush(name string) error {
+	f, err := os.OpenFile(name, os.O_WRONLY, 0)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil // SQLite removes a log when all of it is in the database, and that on the disk
+	}
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
+}
+
+// Sync waits until all that was committed before is on the disk. Those who come while the disk is busy share its next turn.
+//
+// Once it has failed, it fails for good: the system may have dropped what it could not write, and would report success the next time.
+func (l *Log) Sync() error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for mine := l.begun + 1; l.done < mine && l.broken == nil; { // one that has begun may have missed the commit
+		if l.begun > l.done {
+			l.ended.Wait()
+			continue
+		}
+		l.begun++
+		flush := l.flush
+		l.mu.Unlock()
+		err := flush()
+		l.mu.Lock()
+		if l.done++; err != nil {
+			l.broken = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
+		}
+		l.ended.Broadcast()
+	}
+	return l.broken
+}

@@ -4,6 +4,7 @@ package activities
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"gongzhi/calendar"
@@ -53,8 +54,12 @@ type Activities struct {
 	Lists     Lists
 }
 
-// Record writes events. It is idempotent by case and sequence number, so that the engine may repeat it.
-func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event) error {
-	_, err := a.Recorder.Append(ctx, number, events)
-	return err
+// Record writes events. It is idempotent by case and sequence number, so that the engine may repeat it. Whoever has earlier events in
+// reserve is told when they are missing; for anybody else that is a fault.
+func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event, reserve bool) (missing bool, err error) {
+	_, err = a.Recorder.Append(ctx, number, events)
+	if refusal, is := errors.AsType[*procedure.Error](err); is && reserve && refusal.Code == record.CodeGap {
+		return true, nil
+	}
+	return false, err
 }

@@ -1,8 +1,10 @@
 package store
 
+import "gongzhi/internal/record"
+
 // Codes of the refusals of this package, beside those of package db. They are stable: the API hands them on.
 const (
-	CodeGap       = "record.gap"
+	CodeGap       = record.CodeGap
 	CodeConflict  = "record.conflict"
 	CodeEvent     = "record.invalid"
 	CodeReference = "record.reference"

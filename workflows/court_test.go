@@ -56,6 +56,7 @@ type court struct {
 
 	unanswered int      // commands without a reply
 	planned    int      // what has been scheduled and has not happened
+	early      int64    // the last line that came too early
 	broken     []string // what the store would have refused
 }
 
@@ -92,6 +93,10 @@ func (c *court) Append(_ context.Context, number string, events []procedure.Even
 	if c.failed > 0 {
 		c.failed--
 		return 0, errors.New("database is down")
+	}
+	if len(events) > 0 && events[0].Seq > int64(len(c.events)+1) && events[0].Seq != c.early {
+		c.early = events[0].Seq // once: a case that insists is broken
+		return 0, procedure.Errorf(procedure.Invalid, record.CodeGap, "记录的序号不连续")
 	}
 	for _, e := range events {
 		if e.Seq <= int64(len(c.events)) {

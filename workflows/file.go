@@ -103,7 +103,7 @@ func (f *file) flush(ctx workflow.Context) {
 }
 
 // record puts on record everything that is not known to be there, in order: one writer at a time, everyone else waits until his
-// events are in. What a reply has carried already is recorded again: the record passes over what it has. It runs on a disconnected
+// events are in. What a reply has carried is nearly always there, and is sent only when the record misses it. It runs on a disconnected
 // context, so that what happened is recorded although the case is being cancelled.
 //
 // Recording is a normal activity: the engine knows the events before the database does. As a local activity it would write them
@@ -116,20 +116,28 @@ func (f *file) record(ctx workflow.Context) {
 		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, BackoffCoefficient: 2, MaximumInterval: time.Minute},
 	})
-	for want := f.seq; f.recorded < want; {
+	for want, missing := f.seq, false; f.recorded < want; {
 		if f.writing {
 			_ = workflow.Await(ctx, func() bool { return !f.writing })
 			continue
 		}
 		f.writing = true
 		batch := f.pending[:min(len(f.pending), batchSize)]
-		err := workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch).Get(ctx, nil)
+		carried := f.safe - f.recorded
+		reserve := !missing && 0 < carried && carried < int64(len(batch)) // batches end where histories have them end
+		if reserve {
+			batch = batch[carried:]
+		}
+		missing = false // older histories have no result
+		err := workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch, reserve).Get(ctx, &missing)
 		f.writing = false
 		if err != nil { // it retries for ever: only a history that contradicts the code comes here
 			f.err = err
 			return
 		}
-		f.known(batch[len(batch)-1].Seq)
+		if !missing {
+			f.known(batch[len(batch)-1].Seq)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -69,6 +70,31 @@ func TestRecord_ALostReplyLosesNothing(t *testing.T) {
 	}
 	same(t, played(0, "2026-09-07 10:05"), played(1, "2026-09-07 10:05"))
 	same(t, played(0, "2026-09-14 10:00"), played(1, "2026-09-14 10:00")) // reminders come between
+}
+
+// The clock sends what a reply has carried only when its sender has lost it.
+func TestRecord_TheClockSendsWhatIsNew(t *testing.T) {
+	t.Parallel()
+	played := func(deaf int) (sent []procedure.EventType) { // the first event of each Record
+		c := newCourt(t, "2026-09-07 09:00")
+		c.at("2026-09-07 10:00", func() {
+			c.deaf = deaf
+			c.SetOnActivityStartedListener(func(info *activity.Info, _ context.Context, args converter.EncodedValues) {
+				var events []procedure.Event
+				if info.ActivityType.Name == "Record" && args.Get(new(string), &events) == nil {
+					sent = append(sent, events[0].Type)
+				}
+			})
+			c.send(procedure.Command{Action: procedure.ActAnswer, Task: c.task("b", "XW-01").Task, Actor: street("XW-01"), Answer: procedure.Agree}, c.must)
+		})
+		c.say("2026-09-14 10:00", "b", street("XW-02"), procedure.Agree, "")
+		c.say("2026-09-14 11:00", "c", meeting, procedure.Agree, "")
+		c.trial(chaining(stageB, stageC))
+		return sent
+	}
+	calm := played(0)
+	require.Equal(t, procedure.TaskReminded, calm[0])
+	require.Equal(t, slices.Insert(calm, 1, procedure.TaskAnswered), played(1))
 }
 
 // What the clock causes is recorded by the case itself, as an activity that operators can see.

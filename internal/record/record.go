@@ -82,6 +82,9 @@ type Desk struct {
 	Stages []Stage
 }
 
+// CodeGap refuses events before which others are missing.
+const CodeGap = "record.gap"
+
 // Change is one line of the feed behind the live view.
 type Change struct {
 	ID   int64               `json:"id"`

@@ -73,11 +73,17 @@ func dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.TimerProcessorSchedulerWorkerCount.Key():    2,
 		// Timers are looked up through an index (plugin.go): with the default of 20 lookups a second, thousands that run out at once
 		// would wait to be read while the processor rests.
-		dynamicconfig.TimerProcessorMaxPollRPS.Key(): 200,
+		dynamicconfig.TimerProcessorMaxPollRPS.Key(): 50,
+		dynamicconfig.TimerTaskBatchSize.Key():       400,
 		// A queue goes through all tasks that it has not struck off whenever it looks for new ones, and by default strikes off twice a minute.
-		dynamicconfig.TimerProcessorUpdateAckInterval.Key():      5 * time.Second,
+		dynamicconfig.TimerProcessorUpdateAckInterval.Key():      2 * time.Second,
 		dynamicconfig.TransferProcessorUpdateAckInterval.Key():   5 * time.Second,
 		dynamicconfig.VisibilityProcessorUpdateAckInterval.Key(): 5 * time.Second,
+		// A queue with 9,000 tasks in memory drops them and rests for ten seconds, and one with 500 of a namespace reads them a second time,
+		// both for the sake of other namespaces. Here it stops reading before that, and goes on as soon as there is room.
+		dynamicconfig.QueuePendingTaskMaxCount.Key():          5_000,
+		dynamicconfig.QueueMoveGroupTaskCountBase.Key():       0,
+		dynamicconfig.TimerProcessorPollBackoffInterval.Key(): 200 * time.Millisecond,
 		// A second with more timers than two pages hold is no fault: by default the third look at it puts it behind all later ones.
 		dynamicconfig.QueueReaderStuckCriticalAttempts.Key():                    1000,
 		dynamicconfig.VisibilityProcessorSchedulerWorkerCount.Key():             schedulerWorkers,

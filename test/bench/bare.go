@@ -82,9 +82,9 @@ func (b *bare) listed(ctx context.Context, n int) error {
 	})
 }
 
-// update sends the one update that is measured and waits for its answer.
-func (b *bare) update(ctx context.Context, id string) error {
-	handle, err := b.client.UpdateWorkflow(ctx, bareUpdate(id, "decide"))
+// update sends an update that is measured and waits for its answer.
+func (b *bare) update(ctx context.Context, id, what string) error {
+	handle, err := b.client.UpdateWorkflow(ctx, bareUpdate(id, what))
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func (b *bare) update(ctx context.Context, id string) error {
 	if err := handle.Get(ctx, &done); err != nil {
 		return err
 	}
-	if done != "decide" {
+	if done != what {
 		return fmt.Errorf("the bare workflow answered %q", done)
 	}
 	return nil

@@ -29,6 +29,12 @@ func TestPercentiles(t *testing.T) {
 	}
 }
 
+func TestTicks(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, ticks{all: 255, stolen: 128}, readTicks("cpu  1 2 4 8 16 32 64 128 256 512"), "guests are among the users already")
+	require.Zero(t, readTicks("unknown"))
+}
+
 func TestOptions(t *testing.T) {
 	t.Parallel()
 	o, err := parse([]string{"-quick", "-cases", "77"})

@@ -2,9 +2,12 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strconv"
 	"time"
@@ -27,6 +30,7 @@ func decisions(ctx context.Context, b *bench) error {
 It is the cheapest honest one: one task answered, its stage left, nothing opened; the case stays open. Cases are filed and sessions
 signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open. The floor: the same between
 two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards.
+Then that behind a bare HTTP server, which knows no session, checks nothing and answers with a word.
 %d clients on each side, %d rounds in turn after one to warm up, at most %d s a stretch.
 `, b.clients, rounds, b.seconds)
 	return b.onEach(ctx, "decisions", func(ctx context.Context, p *place) error {
@@ -55,7 +59,7 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	if err != nil {
 		return err
 	}
-	ids := make([]string, 2*total) // the second half for the floor
+	ids := make([]string, 2*total) // the second half for both floors: with more, workers would not keep them all in memory
 	for i := range ids {
 		ids[i] = "bare:" + strconv.Itoa(i)
 	}
@@ -79,38 +83,72 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 		}
 		return status == http.StatusOK, err
 	}
-	update := func(ctx context.Context, _, i int) (bool, error) { return true, plain.update(ctx, ids[i]) }
+	update := func(ctx context.Context, _, i int) (bool, error) { return true, plain.update(ctx, ids[i], "decide") }
 	commit := func(ctx context.Context, id string) error {
 		_, err := raw.ExecContext(ctx, "INSERT INTO bare_commits VALUES ("+raw.mark+"1)", id)
 		return err
 	}
-	between := func(ctx context.Context, _, i int) (bool, error) {
-		id := ids[total+i]
-		return true, errors.Join(commit(ctx, "before "+id), plain.update(ctx, id), commit(ctx, "after "+id))
+	between := func(what string) act {
+		return func(ctx context.Context, _, i int) (bool, error) {
+			id := ids[total+i]
+			return true, errors.Join(commit(ctx, "before "+what+id), plain.update(ctx, id, what), commit(ctx, "after "+what+id))
+		}
 	}
-	// Collecting the garbage of all sides takes a second or two. In long turns it would fall on one of them, by chance.
-	done, ratios, err := inTurns(each, 8*b.clients,
+	asked, stop := overHTTP(b.clients, between("ask"))
+	defer stop()
+	// Collecting the garbage of all sides takes two or three seconds. Unless each has several turns meanwhile, it falls on one by chance.
+	done, ratios, err := inTurns(each, 4*b.clients,
 		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, decide) },
 		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, update) },
-		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, between) })
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, between("decide")) },
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, asked) })
 	if err != nil {
 		return err
 	}
 	if err := b.decided(ctx, office[0], tasks); err != nil {
 		return err
 	}
-	return b.printDecisions(done[0], done[1], done[2], ratios)
+	return b.printDecisions(done[0], done[1], done[2], done[3], ratios)
 }
 
-func (b *bench) printDecisions(product, base, floor pace, ratios string) error {
+// act is the ith piece of work of a side, by one of the clients.
+type act = func(ctx context.Context, client, i int) (bool, error)
+
+// overHTTP does the same behind a request, with the clients that ask the product.
+func overHTTP(clients int, work act) (asked act, stop func()) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var i int
+		err := json.NewDecoder(r.Body).Decode(&i)
+		if err == nil {
+			_, err = work(r.Context(), 0, i)
+		}
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		_, _ = io.WriteString(w, "done") // the client tells if it does not arrive
+	}))
+	users := make([]*user, clients)
+	for i := range users {
+		users[i] = visitor(server.URL)
+	}
+	asked = func(ctx context.Context, client, i int) (bool, error) {
+		_, _, err := users[client].send(ctx, http.MethodPost, "/", i)
+		return true, err
+	}
+	return asked, func() { closeAll(users); server.Close() }
+}
+
+func (b *bench) printDecisions(product, base, floor, asked pace, ratios string) error {
 	row := func(name string, s pace) []string {
 		return []string{name, strconv.Itoa(s.done), fmt.Sprintf("%.1f", s.rate()), ms(s.took.at(50)), ms(s.took.at(95)), strconv.Itoa(s.pending)}
 	}
 	throughput := product.rate() / base.rate()
 	latency := product.took.at(50).Seconds() / base.took.at(50).Seconds()
 	return b.table("side|done|per second|p50 ms|p95 ms|answered 202", [][]string{
-		row("product", product), row("bare workflow", base), row("… between two commits", floor),
+		row("product", product), row("bare workflow", base), row("… between two commits", floor), row("… and behind a request", asked),
 		{"the floor's ratio", "", fmt.Sprintf("%.2f", floor.rate()/base.rate())},
+		{"… behind a request", "", fmt.Sprintf("%.2f", asked.rate()/base.rate())},
 		{"ratio", "", fmt.Sprintf("%.2f", throughput), fmt.Sprintf("%.2f", latency), fmt.Sprintf("%.2f", product.took.at(95).Seconds()/base.took.at(95).Seconds())},
 		{"required", "", fmt.Sprintf("≥ %.1f: %s", leastThroughput, verdict(throughput >= leastThroughput)),
 			fmt.Sprintf("≤ %.0f: %s", mostLatency, verdict(latency <= mostLatency))},

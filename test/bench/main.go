@@ -198,8 +198,13 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 			continue
 		}
 		fmt.Fprintf(out, "\n== %s: %s\n", f.name, f.title)
+		before := readTicks(firstLine("/proc/stat"))
 		if err := f.print(ctx, b); err != nil {
 			return fmt.Errorf("%s: %w", f.name, err)
+		}
+		if now := readTicks(firstLine("/proc/stat")); now.stolen > before.stolen {
+			fmt.Fprintf(out, "meanwhile the host of this virtual machine kept %d %% of its processors' time\n",
+				100*(now.stolen-before.stolen)/(now.all-before.all))
 		}
 	}
 	fmt.Fprintf(out, "\ntook %s; %s\n", time.Since(began).Round(time.Second), b.log)

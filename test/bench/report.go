@@ -73,6 +73,19 @@ func firstLine(path string) string {
 	return line
 }
 
+// ticks are the time of all processors, and what of it a virtual machine wanted and did not get.
+type ticks struct{ all, stolen int64 }
+
+// readTicks reads the first line of /proc/stat; of any other there are none.
+func readTicks(line string) (t ticks) {
+	var user, nice, system, idle, disk, irq, soft int64
+	if _, err := fmt.Sscanf(line, "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &disk, &irq, &soft, &t.stolen); err != nil {
+		return ticks{}
+	}
+	t.all = user + nice + system + idle + disk + irq + soft + t.stolen
+	return t
+}
+
 // filesystem names the kind of file system below a folder: a commit costs nothing on one that lives in memory.
 func filesystem(dir string) string {
 	var s syscall.Statfs_t

@@ -93,12 +93,12 @@ func (s *Store) saveCalendar(ctx context.Context, what string, change func(*cale
 // newestCalendar is the last one saved, or the program's own (n = 0).
 func newestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 	var row calendarRow
-	err := tx.Order("n DESC").Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return calendar.Official(), 0, nil
-	}
-	if err != nil {
+	// Nearly every request asks. With a limit for a parameter, PostgreSQL would plan it anew each time.
+	if err := tx.Where("n = (SELECT MAX(n) FROM calendars)").Find(&row).Error; err != nil {
 		return nil, 0, fmt.Errorf("read the calendar: %w", err)
+	}
+	if row.N == 0 {
+		return calendar.Official(), 0, nil
 	}
 	c, err := row.calendar()
 	return c, row.N, err

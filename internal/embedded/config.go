@@ -71,7 +71,7 @@ func dynamicValues() dynamicconfig.StaticClient {
 		// thousands do at once, what they wake has to be worked on as fast as it comes.
 		dynamicconfig.TransferProcessorSchedulerWorkerCount.Key(): schedulerWorkers,
 		dynamicconfig.TimerProcessorSchedulerWorkerCount.Key():    2,
-		// Timers are looked up through an index (plugin.go): with the default of 20 lookups a second, thousands that run out at once
+		// Timers are looked up through an index (plugin.go): with the default of 20 lookups of 100 a second, thousands that run out at once
 		// would wait to be read while the processor rests.
 		dynamicconfig.TimerProcessorMaxPollRPS.Key(): 50,
 		dynamicconfig.TimerTaskBatchSize.Key():       400,
@@ -79,11 +79,13 @@ func dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.TimerProcessorUpdateAckInterval.Key():      2 * time.Second,
 		dynamicconfig.TransferProcessorUpdateAckInterval.Key():   5 * time.Second,
 		dynamicconfig.VisibilityProcessorUpdateAckInterval.Key(): 5 * time.Second,
-		// A queue with 9,000 tasks in memory drops them and rests for ten seconds, and one with 500 of a namespace reads them a second time,
-		// both for the sake of other namespaces. Here it stops reading before that, and goes on as soon as there is room.
+		// A queue with 9,000 tasks in memory drops them and rests for ten seconds. Here it stops reading before that, and goes on as soon as
+		// there is room.
 		dynamicconfig.QueuePendingTaskMaxCount.Key():          5_000,
-		dynamicconfig.QueueMoveGroupTaskCountBase.Key():       0,
 		dynamicconfig.TimerProcessorPollBackoffInterval.Key(): 200 * time.Millisecond,
+		// Nor does it put a busy namespace behind the others, which left the processor idle for a sixth of a morning's reminders. If the
+		// timer of the sweep waits too long behind them, a server looks itself (app/fallback_sweep.go).
+		dynamicconfig.QueueMoveGroupTaskCountBase.Key(): 0,
 		// A second with more timers than two pages hold is no fault: by default the third look at it puts it behind all later ones.
 		dynamicconfig.QueueReaderStuckCriticalAttempts.Key():                    1000,
 		dynamicconfig.VisibilityProcessorSchedulerWorkerCount.Key():             schedulerWorkers,

@@ -13,7 +13,7 @@ require (
 	github.com/emersion/go-smtp v0.25.1 // tests have a mail server
 	github.com/gabriel-vasile/mimetype v1.4.16 // what an attachment is, by its content
 	github.com/gin-gonic/gin v1.12.0 // routes
-	github.com/go-json-experiment/json v1.27.2 // reads rolls twice as fast; it is encoding/json/v2 from Go 1.27 on
+	github.com/go-json-experiment/json v1.27.2 // decodes rolls twice as fast; it is encoding/json/v2 from Go 1.27 on
 	github.com/google/uuid v1.6.0 // names an engine's file
 	github.com/jackc/pgx/v5 v5.12.0 // PostgreSQL
 	github.com/jmoiron/sqlx v1.4.0 // the embedded engine's pool is of this type

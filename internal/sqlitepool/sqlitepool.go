@@ -1,4 +1,5 @@
 // Package sqlitepool opens connections of SQLite that keep the statements they have compiled, for the store and for the embedded engine.
+// Their commits can share the way to the disk (sync.go).
 //
 // SQLite compiles a statement in this process each time it is asked for it: a tenth of the time of a decision, when nothing is
 // kept. GORM's own cache does not help: a statement first used in a transaction is closed with it, and is compiled again by

@@ -7,8 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"sync"
+	"time"
+
+	"gongzhi/internal/groupcommit"
 )
 
 type unsynced struct{}
@@ -72,17 +76,24 @@ func (k *keeper) syncAgain() {
 // Log is the write-ahead log of a pool's file. Whoever has committed Unsynced waits here for the disk, and the connection serves others
 // meanwhile.
 type Log struct {
-	flush func() error
-
-	mu          sync.Mutex
-	ended       sync.Cond
-	begun, done int // flushes
-	broken      error
+	turns  groupcommit.Writer[struct{}]
+	found  sync.Once
+	flush  func() error
+	broken error // only turns look at it, one after the other
 }
 
 func newLog() *Log {
 	l := &Log{}
-	l.ended.L = &l.mu
+	l.turns.Most, l.turns.Budget = math.MaxInt, time.Minute
+	l.turns.Write = func(context.Context, []struct{}) error {
+		if l.broken != nil {
+			return l.broken
+		}
+		if err := l.flush(); err != nil {
+			l.broken = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
+		}
+		return l.broken
+	}
 	return l
 }
 
@@ -100,9 +111,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 		return nil, fmt.Errorf("find the log of the database: %w", err)
 	}
 	l := ours.log
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.flush = func() error { return flush(file + "-wal") }
+	l.found.Do(func() { l.flush = func() error { return flush(file + "-wal") } })
 	return l, nil
 }
 
@@ -122,23 +131,4 @@ func flush(name string) error {
 // Sync waits until all that was committed before is on the disk. Those who come while the disk is busy share its next turn.
 //
 // Once it has failed, it fails for good: the system may have dropped what it could not write, and would report success the next time.
-func (l *Log) Sync() error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for mine := l.begun + 1; l.done < mine && l.broken == nil; { // one that has begun may have missed the commit
-		if l.begun > l.done {
-			l.ended.Wait()
-			continue
-		}
-		l.begun++
-		flush := l.flush
-		l.mu.Unlock()
-		err := flush()
-		l.mu.Lock()
-		if l.done++; err != nil {
-			l.broken = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
-		}
-		l.ended.Broadcast()
-	}
-	return l.broken
-}
+func (l *Log) Sync() error { return l.turns.Do(context.Background(), struct{}{}) }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -299,6 +300,7 @@ func testPollBuildings(t *testing.T, b storetest.Bundle) {
 	for i, building := range []string{"甲", "乙", "甲", "乙", "丙", "甲"} {
 		voters[i].Building = building
 	}
+	voters[0].Names, voters[1].Address = []string{"\"<𠮷&>\u2028\\"}, strings.Repeat("很长的住址", 200) // come back as they were sealed
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)

@@ -57,7 +57,7 @@ var Table = []Rule{
 	{Folder: "store", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
-	{Folder: "internal/sqlitepool", Never: frameworks},
+	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
 	{Folder: "store/dump", Never: frameworks},
 	// What is kept about whom is one list, which the store is held against; what people are told of it stands beside.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},

@@ -1,16 +1,19 @@
 package record
 
-import "strings"
+import (
+	"strings"
+	"unicode"
+)
 
 // Searched is a text as searches compare it: letters small, and what a Chinese keyboard types in full width in half width.
 func Searched(text string) string {
-	return strings.ToLower(strings.Map(func(r rune) rune {
+	return strings.Map(func(r rune) rune {
 		switch {
 		case r >= '！' && r <= '～':
-			return r - '！' + '!'
+			r -= '！' - '!'
 		case r == '　':
 			return ' '
 		}
-		return r
-	}, text))
+		return unicode.ToLower(r)
+	}, text)
 }

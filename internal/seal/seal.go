@@ -10,6 +10,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
+	"slices"
 	"strings"
 )
 
@@ -59,14 +60,16 @@ func (l Lock) Seal(whose string, content []byte) []byte {
 }
 
 // Open gives false for what this key has not sealed for this owner.
-func (l Lock) Open(whose string, sealed []byte) ([]byte, bool) {
+func (l Lock) Open(whose string, sealed []byte) ([]byte, bool) { return l.open(nil, whose, sealed) }
+
+func (l Lock) open(room []byte, whose string, sealed []byte) ([]byte, bool) {
 	n := l.aead.NonceSize()
 	if len(sealed) < n {
 		return nil, false
 	}
-	content, err := l.aead.Open(nil, sealed[:n], sealed[n:], []byte(whose))
+	content, err := l.aead.Open(room, sealed[:n], sealed[n:], []byte(whose))
 	for i := 0; err != nil && i < len(l.others); i++ {
-		content, err = l.others[i].Open(nil, sealed[:n], sealed[n:], []byte(whose))
+		content, err = l.others[i].Open(room, sealed[:n], sealed[n:], []byte(whose))
 	}
 	return content, err == nil
 }
@@ -92,16 +95,17 @@ func (l Lock) SealColumn(whose string, content []byte) string {
 
 // OpenText opens what SealText gives.
 func (l Lock) OpenText(whose, sealed string) (string, bool) {
-	text, ok := l.OpenColumn(whose, sealed)
+	text, ok := l.OpenColumn(new([]byte), whose, sealed)
 	return string(text), ok
 }
 
-// OpenColumn is OpenText for whoever wants bytes.
-func (l Lock) OpenColumn(whose, sealed string) ([]byte, bool) {
+// OpenColumn is OpenText for whoever opens many. What it gives lies in room, until that is used again.
+func (l Lock) OpenColumn(room *[]byte, whose, sealed string) ([]byte, bool) {
 	body, marked := strings.CutPrefix(sealed, mark)
-	raw, err := base64.RawStdEncoding.DecodeString(body)
+	*room = append(slices.Grow((*room)[:0], 2*len(body)), body...)
+	raw, err := base64.RawStdEncoding.AppendDecode((*room)[len(body):], *room)
 	if !marked || err != nil {
 		return nil, false
 	}
-	return l.Open(whose, raw)
+	return l.open((*room)[:0], whose, raw) // over the text, which is longer than the content
 }

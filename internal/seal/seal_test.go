@@ -2,6 +2,7 @@ package seal_test
 
 import (
 	"encoding/hex"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -55,4 +56,19 @@ func TestKept(t *testing.T) {
 	text, ok := key.Lock().OpenText("li", "v1.sZYa0bp8cTTQUL6+AdV8jh1w1YQQ5t77QWCSlE5auYURPu5vYOk0nSc")
 	require.True(t, ok)
 	require.Equal(t, "示例-李四", text)
+}
+
+// TestRoom: contents of any length open one after the other in the same room, also when the first key that is tried is not theirs.
+func TestRoom(t *testing.T) {
+	t.Parallel()
+	old, both := seal.Only(seal.Key{1}).Lock("people 1"), seal.Ring{Keys: []seal.Key{{2}, {1}}}.Lock("people 1")
+	var room []byte
+	for _, n := range []int{0, 1, 700, 2, 5000, 699} {
+		want := strings.Repeat("李", n)
+		for _, lock := range []seal.Lock{old, both} {
+			got, ok := both.OpenColumn(&room, "li", lock.SealText("li", want))
+			require.True(t, ok, n)
+			require.Equal(t, want, string(got))
+		}
+	}
 }

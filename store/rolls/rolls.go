@@ -41,14 +41,20 @@ func (r Roll) OpenText(whose, sealed string) (string, error) {
 // Open opens what Seal gives.
 func Open[V any](r Roll, whose, sealed string) (V, error) {
 	var v V
-	text, ok := r.lock.OpenColumn(whose, sealed)
+	err := r.OpenInto(&v, new([]byte), whose, sealed)
+	return v, err
+}
+
+// OpenInto is Open for whoever opens many, one after the other in the same room.
+func (r Roll) OpenInto(v any, room *[]byte, whose, sealed string) error {
+	text, ok := r.lock.OpenColumn(room, whose, sealed)
 	if !ok {
-		return v, r.strange(whose)
+		return r.strange(whose)
 	}
-	if err := jsonv2.Unmarshal(text, &v); err != nil {
-		return v, fmt.Errorf("decode %T: %w", v, err)
+	if err := jsonv2.Unmarshal(text, v); err != nil {
+		return fmt.Errorf("decode %T: %w", v, err)
 	}
-	return v, nil
+	return nil
 }
 
 // Reseal seals what a change makes of a sealed value.

@@ -141,8 +141,8 @@ func (noVotes) FailedSendings(context.Context) (map[string][]ballot.Sent, error)
 
 func (noVotes) Poll(context.Context, string) (ballot.Poll, error) { return ballot.Poll{}, gone("poll") }
 
-func (noVotes) VoterByCode(context.Context, string) (string, ballot.Voter, error) {
-	return "", ballot.Voter{}, gone("code")
+func (noVotes) VoterByCode(context.Context, ballot.Digest) (string, string, error) {
+	return "", "", gone("code")
 }
 
 // lockedWriter lets several goroutines log.

@@ -104,8 +104,8 @@ var errDisk = errors.New("relation polls does not exist")
 
 func (broken) Poll(context.Context, string) (ballot.Poll, error) { return ballot.Poll{}, errDisk }
 
-func (broken) VoterByCode(context.Context, string) (string, ballot.Voter, error) {
-	return "", ballot.Voter{}, errDisk
+func (broken) VoterByCode(context.Context, ballot.Digest) (string, string, error) {
+	return "", "", errDisk
 }
 
 func TestNoticePageMissing(t *testing.T) {

@@ -216,8 +216,6 @@ type Voter struct {
 	Channel Channel `json:"channel,omitempty"`
 	N       int     `json:"n,omitempty"`      // which of the voter's ballots
 	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot sheet, or opened the page with the code
-	// CodeHash finds the voter by the personal code, which is stored nowhere.
-	CodeHash string `json:"-"`
 }
 
 // MaskedVoter is a voter as everybody may see him: what the public roll has.

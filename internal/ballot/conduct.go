@@ -30,7 +30,7 @@ type Conductor struct {
 	Checkpoint func(ctx context.Context, number string) error
 
 	// freezing: one roll at a time. It is held in memory while its heads are counted, and read by a second connection while its
-	// voters are written by the first.
+	// codes are written by the first.
 	freezing sync.Mutex
 }
 
@@ -133,16 +133,18 @@ func (c *Conductor) frozen(ctx context.Context, number string) (Frozen, error) {
 func (c *Conductor) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	c.freezing.Lock()
 	defer c.freezing.Unlock()
-	lines := rollLines(ctx, c.Store, p.Number, v.Version)
-	roll, err := countLines(lines, p.Options)
-	if err != nil {
-		return err
-	}
 	secret, err := c.Secret.Of(ctx, p.Number)
 	if err != nil {
 		return err
 	}
-	return c.Store.FreezeRoll(ctx, p.Number, buildVoters(p.Number, lines, roll, secret), roll.Total)
+	return c.Store.FreezeRoll(ctx, p.Number, v.Version, secret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
+		roll, lines, err := countLines(rollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
+		if err != nil {
+			yield(Voter{}, err)
+			return
+		}
+		buildVoters(p.Number, lines, roll, secret)(yield)
+	})
 }
 
 // rollLines reads a version of the roll, a page at a time, each while the one before it is used; version 0 is the newest.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"sort"
 	"strings"
@@ -32,7 +33,8 @@ type kept struct {
 	lines      []ballot.Line // in the order of their codes
 	broken     error         // when the last page of them is read
 	frozen     []ballot.Voter
-	total      rules.Weight
+	version    int // that was frozen
+	codes      map[string]ballot.Digest
 }
 
 func (k *kept) Poll(context.Context, string) (ballot.Poll, error) {
@@ -52,17 +54,18 @@ func (k *kept) RollLines(_ context.Context, _ string, _ int, after string, limit
 	}
 	return page, nil
 }
-func (k *kept) FreezeRoll(_ context.Context, _ string, voters iter.Seq2[ballot.Voter, error], total rules.Weight) error {
+func (k *kept) FreezeRoll(_ context.Context, _ string, version int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+	k.version, k.codes = version, maps.Collect(codes)
 	for v, err := range voters {
 		if err != nil {
 			return err
 		}
 		k.frozen = append(k.frozen, v)
+		k.poll.All.Heads += v.Weight.Heads
+		k.poll.All.Area += v.Weight.Area
 	}
-	k.total = total
 	k.poll.Frozen = true
 	k.poll.Voters = int64(len(k.frozen))
-	k.poll.All = total
 	return nil
 }
 func (k *kept) CountBallots(context.Context, string) (rules.Totals, error) { return k.ballots, nil }
@@ -110,7 +113,7 @@ func TestConductor_CountsExactly(t *testing.T) {
 	}
 }
 
-// The roll is read page by page and never held whole: the voters are those that the import counted, whatever page their units are on.
+// The roll is read page by page: the voters are those that the import counted, whatever page their units are on.
 func TestConductor_FreezesTheVotersThatWereCounted(t *testing.T) {
 	t.Parallel()
 	var lines []ballot.Line
@@ -124,7 +127,7 @@ func TestConductor_FreezesTheVotersThatWereCounted(t *testing.T) {
 	_, err := conduct(k).FreezeRoll(t.Context(), "")
 	require.ErrorIs(t, err, k.broken)
 
-	k.broken, k.frozen = nil, nil
+	k.broken, k.versions = nil, []ballot.RollVersion{{Version: 3, Lines: len(lines), Voters: 4_000}}
 	frozen, err := conduct(k).FreezeRoll(t.Context(), "")
 	require.NoError(t, err)
 	voters, total, _, err := ballot.BuildVoters("", lines, o, ballot.Secret{})
@@ -135,6 +138,11 @@ func TestConductor_FreezesTheVotersThatWereCounted(t *testing.T) {
 	slices.SortFunc(k.frozen, func(a, b ballot.Voter) int { return strings.Compare(a.No, b.No) })
 	require.Equal(t, voters, k.frozen)
 	require.Equal(t, []string{"000000", "004000"}, k.frozen[0].Units)
+	require.Equal(t, 3, k.version)
+	require.Len(t, k.codes, 4_000)
+	for _, v := range voters {
+		require.Equal(t, ballot.CodeHash(ballot.Secret{}.Code("", v.No)), k.codes[v.No])
+	}
 }
 
 // When the running sums, which everybody looked at, are not what the ballots say, there is no result.

@@ -10,7 +10,9 @@ import (
 	"encoding/hex"
 	"fmt"
 	"hash"
+	"iter"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/mod/sumdb/note"
 
@@ -53,11 +55,31 @@ func (d *deriver) code(number, voter string) string {
 	return c[:4] + "-" + c[4:8] + "-" + c[8:12] + "-" + c[12:]
 }
 
-// CodeHash is what is stored of a code. Case, spaces and dashes make no difference, nor does an O for 0, an I or L for 1, nor the
+// Digest is what is stored of a personal code.
+type Digest [sha256.Size]byte
+
+// Codes gives the number of each of so many voters with the digest of his personal code. They do not depend on who the voters are.
+func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
+	return func(yield func(string, Digest) bool) {
+		keys := s.deriver()
+		for n := range voters {
+			if no := voterNo(n+1, voters); !yield(no, CodeHash(keys.code(number, no))) {
+				return
+			}
+		}
+	}
+}
+
+// CodeHash is the digest of a code. Case, spaces and dashes make no difference, nor does an O for 0, an I or L for 1, nor the
 // full width characters of a Chinese keyboard.
-func CodeHash(code string) string {
-	sum := sha256.Sum256([]byte("gongzhi code 1\n" + strings.Map(codeRune, code)))
-	return hex.EncodeToString(sum[:])
+func CodeHash(code string) Digest {
+	text := append(make([]byte, 0, 64), "gongzhi code 1\n"...)
+	for _, r := range code {
+		if r = codeRune(r); r >= 0 {
+			text = utf8.AppendRune(text, r)
+		}
+	}
+	return sha256.Sum256(text)
 }
 
 // codeRune returns the character of a code that r stands for, or a negative number for none.

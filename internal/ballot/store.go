@@ -19,9 +19,10 @@ type Store interface {
 	PreparePoll(ctx context.Context, t Terms) error
 	// AddRoll stores a new version of the roll with its fingerprint; refused once the roll is frozen.
 	AddRoll(ctx context.Context, number string, lines []Line, v RollVersion) (RollVersion, error)
-	// FreezeRoll turns the newest version into voters, which come in any order. Freezing a frozen roll changes nothing, and asks for
-	// none. It refuses an empty roll and objections to the roll that nobody has answered.
-	FreezeRoll(ctx context.Context, number string, voters iter.Seq2[Voter, error], total rules.Weight) error
+	// FreezeRoll stores the voters of a version and their codes, both in any order; the codes while it waits for the first voter.
+	// Freezing a frozen roll changes nothing, and asks for neither. It refuses a version that is not the newest, an empty roll, and
+	// objections to the roll that nobody has answered.
+	FreezeRoll(ctx context.Context, number string, version int, codes iter.Seq2[string, Digest], voters iter.Seq2[Voter, error]) error
 	// AnnouncePoll fixes the window of a frozen roll before it opens. The same window again changes nothing.
 	AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error
 	// OpenPoll opens the window. The same window again changes nothing.
@@ -75,7 +76,7 @@ type Reader interface {
 	MaskedVoters(ctx context.Context, number, after string, limit int) ([]MaskedVoter, error)           // in the order of numbers
 	// CountedVoters are the voters of a sealed vote with the ballots that count, in the order of numbers.
 	CountedVoters(ctx context.Context, number, after string, limit int) ([]CountedVoter, error)
-	VoterByCode(ctx context.Context, hash string) (number string, v Voter, err error)                      // CodeCode
+	VoterByCode(ctx context.Context, hash Digest) (number, no string, err error)                           // CodeCode
 	Cells(ctx context.Context, number string) ([]Cell, error)                                              // one for each building, unmerged, with choices
 	Totals(ctx context.Context, number string) (rules.Totals, error)                                       // from the running sums
 	CountBallots(ctx context.Context, number string) (rules.Totals, error)                                 // from the ballots themselves

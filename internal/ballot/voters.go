@@ -43,12 +43,12 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 			}
 		}
 	}
-	roll, err := countLines(each, o)
+	roll, again, err := countLines(each, len(lines), o)
 	if err != nil {
 		return nil, rules.Weight{}, nil, err
 	}
 	voters := make([]Voter, 0, len(roll.Entries))
-	for v, err := range buildVoters(number, each, roll, s) {
+	for v, err := range buildVoters(number, again, roll, s) {
 		if err != nil {
 			return nil, rules.Weight{}, nil, err
 		}
@@ -58,13 +58,16 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 	return voters, roll.Total, roll.Excluded, nil
 }
 
-// countLines counts the lines of a roll, which come in its order, into heads. Of a line only what the count needs stays in memory.
-func countLines(lines iter.Seq2[Line, error], o rules.RollOptions) (rules.Roll, error) {
-	var units []rules.RollUnit
+// countLines counts the n lines of a roll, which come in its order, into heads. It gives them again, with what a voter needs of them.
+func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
+	units := make([]rules.RollUnit, 0, n)
+	var kept packed
+	kept.all.Grow(n * usualPacked)
 	for l, err := range lines {
 		if err != nil {
-			return rules.Roll{}, err
+			return rules.Roll{}, nil, err
 		}
+		kept.add(l)
 		u := rollUnit(l, o)
 		u.Place = int64(len(units) + 1)
 		units = append(units, u)
@@ -77,14 +80,14 @@ func countLines(lines iter.Seq2[Line, error], o rules.RollOptions) (rules.Roll, 
 	for i := range roll.Entries {
 		roll.Entries[i].Owners = nil // they would stay in memory as long as the heads
 	}
-	return roll, err
+	return roll, kept.lines(), err
 }
 
 // buildVoters reads the lines that were counted once more, in the same order, and makes each head a voter as soon as all lines of it have
 // come.
-func buildVoters(number string, lines iter.Seq2[Line, error], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
+func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
-		keys, width := s.deriver(), max(4, len(strconv.Itoa(len(roll.Entries))))
+		keys := s.deriver()
 		further := map[string]int{} // heads by the codes of their units after the first
 		for i, e := range roll.Entries {
 			for _, code := range e.Units[1:] {
@@ -93,11 +96,8 @@ func buildVoters(number string, lines iter.Seq2[Line, error], roll rules.Roll, s
 		}
 		come := map[int][]Line{} // of a head with more units than have come
 		next := 0                // the head whose first unit has not come
-		for l, err := range lines {
-			if err != nil {
-				yield(Voter{}, err)
-				return
-			}
+		var mine []Line
+		for l := range lines {
 			i, counts := further[l.Code]
 			if !counts && next < len(roll.Entries) && roll.Entries[next].Key == l.Code {
 				i, counts = next, true
@@ -107,25 +107,30 @@ func buildVoters(number string, lines iter.Seq2[Line, error], roll rules.Roll, s
 				continue // excluded
 			}
 			e := roll.Entries[i]
-			mine := append(come[i], l)
-			if len(mine) < len(e.Units) {
-				come[i] = mine
+			if len(come[i])+1 < len(e.Units) {
+				come[i] = append(come[i], l)
 				continue
 			}
+			mine = append(append(mine[:0], come[i]...), l)
 			delete(come, i)
 			v, err := voter(e, mine)
 			if err != nil {
 				yield(Voter{}, err)
 				return
 			}
-			v.No = fmt.Sprintf("%0*d", width, i+1)
+			v.No = voterNo(i+1, len(roll.Entries))
 			v.Pseudonym = keys.pseudonym(number, v.No)
-			v.CodeHash = CodeHash(keys.code(number, v.No))
 			if !yield(v, nil) {
 				return
 			}
 		}
 	}
+}
+
+// voterNo is the number of a voter, 1 … all.
+func voterNo(n, all int) string {
+	no := strconv.Itoa(n)
+	return strings.Repeat("0", max(4, len(strconv.Itoa(all)))-len(no)) + no
 }
 
 // rollUnit is what the count needs of a line. A buyer key names the buyer; without one the owners do. Of an owner without id nobody can

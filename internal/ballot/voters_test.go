@@ -2,6 +2,7 @@ package ballot_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -58,14 +59,15 @@ func TestVoters(t *testing.T) {
 	voters := built(t, byOwner(rules.ExactSet), lines...)
 	require.Len(t, voters, 87)
 	s := ballot.Secret{1}
-	seen := map[string]bool{}
+	seen, codes := map[any]bool{}, maps.Collect(s.Codes("CN-1", len(voters)))
+	require.Len(t, codes, len(voters))
 	for i, v := range voters {
 		assert.Equal(t, fmt.Sprintf("%04d", i+1), v.No)
 		assert.Equal(t, s.Pseudonym("CN-1", v.No), v.Pseudonym)
-		assert.Equal(t, ballot.CodeHash(s.Code("CN-1", v.No)), v.CodeHash)
+		assert.Equal(t, ballot.CodeHash(s.Code("CN-1", v.No)), codes[v.No])
 		assert.True(t, i == 0 || voters[i-1].Key < v.Key, "in the order of keys")
-		assert.False(t, seen[v.Pseudonym] || seen[v.CodeHash])
-		seen[v.Pseudonym], seen[v.CodeHash] = true, true
+		assert.False(t, seen[v.Pseudonym] || seen[codes[v.No]])
+		seen[v.Pseudonym], seen[codes[v.No]] = true, true
 	}
 	byKey := map[string]ballot.Voter{}
 	for _, v := range voters {

@@ -12,20 +12,24 @@ import (
 	"gongzhi/server/rest"
 )
 
-// byCode finds the voter of a personal code, and the number of the poll. The code itself goes no further: not into an error, not into
+// byCode finds the numbers of the poll and the voter of a personal code. The code itself goes no further: not into an error, not into
 // the log.
-func (h *Handlers) byCode(ctx context.Context, code string) (number string, v ballot.Voter, err error) {
-	number, v, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
+func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, err error) {
+	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
 		err = h.wrongCode(ctx)
 	}
-	return number, v, err
+	return number, no, err
 }
 
 // OpenVote shows a voter the vote and the ballot that counts now. While the vote is open this is what the rules call logging in
 // (rules.SilentAbstains), and is noted.
 func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
-	number, v, err := h.byCode(ctx, in.Body.Code)
+	number, no, err := h.byCode(ctx, in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Store.Voter(ctx, number, no)
 	if err != nil {
 		return nil, err
 	}
@@ -84,12 +88,12 @@ func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]Rece
 // CastVote takes a ballot. The same request again gives the same receipt. The key is joined with the voter: keys of two voters may
 // be alike.
 func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*rest.Reply[ReceiptView], error) {
-	number, v, err := h.byCode(ctx, in.Body.Code)
+	number, no, err := h.byCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
 	r, err := h.Box.Cast(ctx, ballot.Cast{
-		Number: number, Voter: v.No, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(v.No, rest.CallOf(ctx).Key),
+		Number: number, Voter: no, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(no, rest.CallOf(ctx).Key),
 		Notice: personal.Told(personal.Resident, in.Body.Notice).Version,
 	})
 	if err != nil {

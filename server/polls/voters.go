@@ -3,6 +3,7 @@ package polls
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"strings"
@@ -106,10 +107,16 @@ func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[L
 	base := h.baseURL(ctx)
 	for _, v := range voters.Items {
 		code := secret.Code(in.Number, v.No)
-		if ballot.CodeHash(code) != v.CodeHash {
-			return nil, fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", in.Number)
-		}
 		out.Items = append(out.Items, CodeLetter{No: v.No, Address: v.Address, Names: v.Names, Units: v.Units, Code: code, Link: base + "/v#" + code})
+	}
+	if len(out.Items) > 0 {
+		_, _, err := h.Store.VoterByCode(ctx, ballot.CodeHash(out.Items[0].Code))
+		if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+			err = fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", in.Number)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
 	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
 		return nil, err

@@ -13,7 +13,6 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 )
 
 // Script is a transaction with a part that only writes. PostgreSQL is sent its statements together and answers them together:
@@ -86,27 +85,6 @@ func (c *Script) Change(rows int, text string, args ...any) error {
 	}
 	c.queued.QueuedQueries[c.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error { return exactly(tag.RowsAffected()) })
 	return nil
-}
-
-// Copy writes very many rows at once, in the fastest way that the database has.
-func Copy[R any](c *Script, table string, names []string, rows []R, values func(R) []any) error {
-	if c.conn == nil {
-		for piece := range Pieces(rows) {
-			list := make([][]any, len(piece))
-			for i, row := range piece {
-				list[i] = values(row)
-			}
-			if err := c.TX.Exec("INSERT INTO ? ?", clause.Table{Name: table}, clause.Values{Columns: columns(names), Values: list}).Error; err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	return c.raw(func(conn *pgx.Conn) error {
-		_, err := conn.CopyFrom(c.TX.Statement.Context, pgx.Identifier{table}, names,
-			pgx.CopyFromSlice(len(rows), func(i int) ([]any, error) { return values(rows[i]), nil }))
-		return err
-	})
 }
 
 func (c *Script) raw(use func(*pgx.Conn) error) error {

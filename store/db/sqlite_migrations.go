@@ -11,6 +11,7 @@ import (
 var sqliteWords = strings.NewReplacer(
 	` COLLATE "C"`, "", // SQLite compares text by its bytes anyway
 	"BYTEA", "BLOB",
+	"decode(code_hash, 'hex')", "unhex(code_hash)",
 	"/* PostgreSQL only */", "--", // the rest of the line
 	" WITH (fillfactor = 50)", "",
 	"/* WITHOUT ROWID */", "WITHOUT ROWID", // to PostgreSQL a comment

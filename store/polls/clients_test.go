@@ -255,7 +255,7 @@ func testPollGuards(t *testing.T, b storetest.Bundle) {
 			return err
 		},
 		"a code twice": func() error {
-			_, err := raw.ExecContext(ctx, "UPDATE poll_voters SET code_hash = 'same'")
+			_, err := raw.ExecContext(ctx, "INSERT INTO poll_codes SELECT hash, 'another', '0002' FROM poll_codes WHERE no = '0001'")
 			return err
 		},
 		"a choice without a leaf": func() error {

@@ -1,7 +1,7 @@
 package polls
 
 import (
-	"database/sql"
+	"cmp"
 	"fmt"
 	"iter"
 	"maps"
@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/ballot"
-	"gongzhi/rules"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -19,22 +18,41 @@ import (
 // freezing is a roll while it becomes voters, of which only a few are in memory at a time.
 type freezing struct {
 	script  *db.Script
-	writing errgroup.Group // the voters before these, while these are made
+	writing errgroup.Group // what came before these voters, while these are made
 	number  string
 	people  rolls.Roll
-	texts   []*rolls.Texts
-	rows    []voterRow
-	persons []personRow
-	voters  int
-	units   map[string]bool // of all voters
-	aliases map[string]bool // their pseudonyms
-	total   rules.Weight
+	made    *batch
+	written *batch
+	check   *rollCheck
 	sums    map[string]*sumRow // by building
 }
 
-// save stores the voters as they come.
-func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
+// batch is voters who are written together.
+type batch struct {
+	voters, persons *db.Bulk
+	texts           []*rolls.Texts
+	size            int
+	first, last     string // their numbers
+}
+
+// frozenAtOnce is the size of a batch.
+const frozenAtOnce = 32 * rollBatch
+
+func newFreezing(c *db.Script, people rolls.Roll, version pollRollRow) *freezing {
+	empty := func() *batch {
+		return &batch{
+			voters:  c.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
+			persons: c.Bulk("poll_persons", "poll no body"),
+		}
+	}
+	return &freezing{script: c, number: version.Poll, people: people, made: empty(), written: empty(), check: newRollCheck(version),
+		sums: map[string]*sumRow{}}
+}
+
+// save stores the voters as they come. The database has time for their codes while the first of them is waited for.
+func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	defer f.writing.Wait() // nothing outlives the transaction
+	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
 	for v, err := range voters {
 		if err != nil {
 			return err
@@ -42,16 +60,13 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 		if err := f.add(v); err != nil {
 			return err
 		}
-		if len(f.rows) == 8*rollBatch {
+		if f.made.size == frozenAtOnce {
 			if err := f.flush(); err != nil {
 				return err
 			}
 		}
 	}
-	if err := f.flush(); err != nil {
-		return err
-	}
-	if err := f.writing.Wait(); err != nil {
+	if err := cmp.Or(f.flush(), f.check.whole(), f.writing.Wait()); err != nil {
 		return err
 	}
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
@@ -62,98 +77,61 @@ func (f *freezing) save(voters iter.Seq2[ballot.Voter, error]) error {
 }
 
 func (f *freezing) add(v ballot.Voter) error {
-	row, person, err := newVoterRows(f.people, f.number, v)
+	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
+		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
+	}
+	person, err := f.people.Seal(personOf(v.No), &Person{
+		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
+	})
 	if err != nil {
 		return err
 	}
-	if err := f.own(v); err != nil {
+	b := f.made
+	if b.size == 0 {
+		b.first = v.No
+	}
+	if b.size%rollBatch == 0 {
+		b.texts = append(b.texts, &rolls.Texts{})
+	}
+	if err := b.texts[len(b.texts)-1].Add(searched(v)); err != nil {
 		return err
 	}
-	if len(f.rows)%rollBatch == 0 {
-		f.texts = append(f.texts, &rolls.Texts{})
+	b.voters.Add(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
+	b.persons.Add(f.number, v.No, person)
+	b.size, b.last = b.size+1, v.No
+	f.check.add(v)
+
+	sum := f.sums[v.Building]
+	if sum == nil {
+		sum = &sumRow{Poll: f.number, Building: v.Building, FirstNo: v.No}
+		f.sums[v.Building] = sum
 	}
-	if err := f.texts[len(f.texts)-1].Add(searched(v)); err != nil {
-		return err
-	}
-	f.rows, f.persons = append(f.rows, row), append(f.persons, person)
-	f.voters++
-	f.total.Heads += v.Weight.Heads
-	f.total.Area += v.Weight.Area
-	b := f.sums[v.Building]
-	if b == nil {
-		b = &sumRow{Poll: f.number, Building: v.Building, FirstNo: v.No}
-		f.sums[v.Building] = b
-	}
-	b.Roll.add(1, v.Weight)
-	b.FirstNo, b.LastNo = min(b.FirstNo, v.No), max(b.LastNo, v.No)
+	sum.Roll.add(1, v.Weight)
+	sum.FirstNo, sum.LastNo = min(sum.FirstNo, v.No), max(sum.LastNo, v.No)
 	return nil
 }
 
+// flush has the batch written as soon as the one before it is.
 func (f *freezing) flush() error {
-	if err := f.writing.Wait(); err != nil || len(f.rows) == 0 {
+	if err := f.writing.Wait(); err != nil {
 		return err
 	}
-	rows, persons, texts := f.rows, f.persons, f.texts
-	f.rows, f.persons, f.texts = make([]voterRow, 0, len(rows)), make([]personRow, 0, len(rows)), nil
-	f.writing.Go(func() error { return f.write(rows, persons, texts) })
+	f.made, f.written = f.written, f.made
+	f.made.size, f.made.texts = 0, nil
+	f.writing.Go(func() error { return f.write(f.written) })
 	return nil
 }
 
-func (f *freezing) write(rows []voterRow, persons []personRow, texts []*rolls.Texts) error {
-	err := db.Copy(f.script, "poll_voters", strings.Fields("poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
-		rows, func(r voterRow) []any {
-			return []any{r.Poll, r.No, r.Pseudonym, r.Masked, r.Building, r.Heads, r.Area, r.CodeHash, r.Choice, r.Channel, r.N, r.Leaf, r.Proxy, r.Signed}
-		})
+func (f *freezing) write(b *batch) error {
+	err := b.voters.Write()
 	if db.Twice(err) {
-		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", rows[0].No, rows[len(rows)-1].No)
+		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", b.first, b.last)
 	}
 	if err != nil {
 		return fmt.Errorf("store the voters: %w", err)
 	}
-	err = db.Copy(f.script, "poll_persons", []string{"poll", "no", "body"}, persons, func(r personRow) []any { return []any{r.Poll, r.No, r.Body} })
-	if err != nil {
+	if err := b.persons.Write(); err != nil {
 		return fmt.Errorf("store the persons: %w", err)
 	}
-	for _, part := range texts {
-		if err := f.people.StoreTexts(f.script.TX, part); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// own refuses a voter who would be one with another in the ledger, or has a unit of another.
-func (f *freezing) own(v ballot.Voter) error {
-	if f.aliases[v.Pseudonym] {
-		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
-	}
-	f.aliases[v.Pseudonym] = true
-	for _, unit := range v.Units {
-		if f.units[unit] {
-			return db.Invalid(ballot.CodeRoll, "清册中 %.60s 出现两次", unit)
-		}
-		f.units[unit] = true
-	}
-	return nil
-}
-
-// sameUnits refuses voters that were not made from the newest version: all units of the voters are its lines, and the lines
-// that are left are the excluded ones.
-func (f *freezing) sameUnits(p *pollRow, v pollRollRow) error {
-	found := 0
-	compare := func(rows *sql.Rows) error {
-		var code string
-		err := rows.Scan(&code)
-		if f.units[code] {
-			found++
-		}
-		return err
-	}
-	if err := db.Each(f.script.TX, compare, "SELECT code FROM poll_lines WHERE poll = ? AND version = ?", []any{f.number, p.Roll}); err != nil {
-		return fmt.Errorf("compare the roll: %w", err)
-	}
-	if found != len(f.units) || found+v.Excluded != v.Lines {
-		return otherRoll(p)
-	}
-	return nil
+	return f.people.StoreTexts(f.script.TX, b.texts...)
 }

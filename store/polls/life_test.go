@@ -140,7 +140,7 @@ func testPollRoll(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	lines, voters, total := estate(poll, 120)
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, each(voters), total), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, b, poll, 0, voters), ballot.CodeRoll)
 	_, err := b.AddRoll(ctx, poll, nil, ballot.RollVersion{Fingerprint: "x"})
 	storetest.Refused(t, err, ballot.CodeRoll)
 
@@ -167,12 +167,17 @@ func testPollRoll(t *testing.T, b storetest.Bundle) {
 	require.Len(t, old, len(less), "a correction leaves the version before as it was")
 
 	// The voters must have been made from the newest version.
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, each(nil), rules.Weight{}), ballot.CodeRoll)
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, each(fewer), part), ballot.CodeRoll)
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, each(voters), part), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, b, poll, 2, nil), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, b, poll, 2, fewer), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, b, poll, 1, voters), ballot.CodeRoll) // a correction of a name changes no sum
+	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 119), each(voters)), ballot.CodeRoll)
+	joined := slices.Clone(voters[1:]) // two voters are one, and all sums the same
+	joined[0].Units, joined[0].Weight = slices.Concat(voters[0].Units, voters[1].Units), rules.Weight{Heads: 2, Area: 8000 + 8001}
+	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), each(joined)), ballot.CodeRoll)
 	for name, edit := range map[string]func(v *ballot.Voter){
-		"another unit":   func(v *ballot.Voter) { v.Units = []string{v.Units[0], "9-9999-0"} },
-		"a unit twice":   func(v *ballot.Voter) { v.Units = voters[0].Units },
+		"another area":   func(v *ballot.Voter) { v.Weight.Area++ },
+		"a unit more":    func(v *ballot.Voter) { v.Units = append(v.Units, "9-9999-0") },
+		"a unit twice":   func(v *ballot.Voter) { v.Units[1] = voters[0].Key },
 		"a unit missing": func(v *ballot.Voter) { v.Units = v.Units[:1] },
 		"a number twice": func(v *ballot.Voter) { v.No = voters[0].No },
 		"a pseudonym":    func(v *ballot.Voter) { v.Pseudonym = voters[0].Pseudonym },
@@ -180,14 +185,14 @@ func testPollRoll(t *testing.T, b storetest.Bundle) {
 	} {
 		_, wrong, _ := estate(poll, 120)
 		edit(&wrong[2])
-		err := b.FreezeRoll(ctx, poll, each(wrong), total)
+		err := freeze(t, b, poll, 2, wrong)
 		require.Error(t, err, name)
 		storetest.Refused(t, err, ballot.CodeRoll)
 	}
 
 	o, err := b.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Line: lines[0].Code, Text: "面积不对", At: storetest.Now})
 	require.NoError(t, err)
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, each(voters), total), ballot.CodeObjection)
+	storetest.Refused(t, freeze(t, b, poll, 2, voters), ballot.CodeObjection)
 	answered := storetest.Now.AddDate(0, 0, 1)
 	o.Answer, o.Answered, o.By = "登记簿为准", &answered, reader1.Name
 	require.NoError(t, b.AnswerObjection(ctx, poll, o))
@@ -203,14 +208,14 @@ func testPollRoll(t *testing.T, b storetest.Bundle) {
 		yield(ballot.Voter{}, errors.New("the roll cannot be read"))
 	}
 	before := storetest.Dump(t, b, pollTables...)
-	require.ErrorContains(t, b.FreezeRoll(ctx, poll, broken, total), "cannot be read")
+	require.ErrorContains(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), broken), "cannot be read")
 	storetest.SameDump(t, before, storetest.Dump(t, b, pollTables...))
 	shuffled := slices.Clone(voters)
 	slices.Reverse(shuffled)
 	for range 2 {
-		require.NoError(t, b.FreezeRoll(ctx, poll, each(shuffled), total))
+		require.NoError(t, freeze(t, b, poll, 2, shuffled))
 	}
-	require.NoError(t, b.FreezeRoll(ctx, poll, each(fewer), part), "a frozen roll stays as it is")
+	require.NoError(t, freeze(t, b, poll, 1, fewer), "a frozen roll stays as it is")
 	_, err = b.AddRoll(ctx, poll, less, version(less, fewer, part))
 	storetest.Refused(t, err, ballot.CodeRoll)
 	_, err = b.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Text: "晚了", At: storetest.Now})
@@ -255,13 +260,14 @@ func testPollVoters(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, voters[2], v)
 	require.Len(t, v.Units, 2)
-	number, byCode, err := b.VoterByCode(ctx, v.CodeHash)
-	require.NoError(t, err)
-	require.Equal(t, poll, number)
-	require.Equal(t, v, byCode)
+	for _, of := range []string{poll, "XW-YZ-2026-002"} {
+		number, no, err := b.VoterByCode(ctx, ballot.CodeHash(secret.Code(of, "0003")))
+		require.NoError(t, err)
+		require.Equal(t, []string{of, "0003"}, []string{number, no})
+	}
 	_, err = b.Voter(ctx, poll, "9999")
 	storetest.Refused(t, err, ballot.CodeVoter)
-	for _, hash := range []string{"", "guessed"} {
+	for _, hash := range []ballot.Digest{{}, ballot.CodeHash(""), ballot.CodeHash(secret.Code(poll, "0121"))} {
 		_, _, err = b.VoterByCode(ctx, hash)
 		storetest.Refused(t, err, ballot.CodeCode)
 	}
@@ -304,7 +310,7 @@ func testPollBuildings(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	require.NoError(t, b.FreezeRoll(ctx, poll, each([]ballot.Voter{voters[2], voters[5], voters[3], voters[0], voters[4], voters[1]}), total))
+	require.NoError(t, freeze(t, b, poll, 1, []ballot.Voter{voters[2], voters[5], voters[3], voters[0], voters[4], voters[1]}))
 	for building, want := range map[string][]ballot.Voter{
 		"甲": {voters[0], voters[2], voters[5]}, "乙": {voters[1], voters[3]}, "丙": {voters[4]}, "丁": {},
 	} {

@@ -49,7 +49,7 @@ func testPollPage(t *testing.T, b storetest.Bundle) {
 	lines, voters, total := estate(number, 60)
 	_, err := b.AddRoll(ctx, number, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	require.NoError(t, b.FreezeRoll(ctx, number, each(voters), total))
+	require.NoError(t, freeze(t, b, number, 1, voters))
 	require.NoError(t, b.OpenPoll(ctx, number, opens, closes))
 	casts(t, b, web(number, 1, ballot.Yes, "a"))
 	casts(t, b, door(number, 51, ballot.No, "b"))

@@ -112,7 +112,7 @@ func testPollLetters(t *testing.T, b storetest.Bundle) {
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)
 	storetest.Refused(t, b.AddLetters(ctx, poll, "", run("0001", "0004", 4)), ballot.CodeRoll)
-	require.NoError(t, b.FreezeRoll(ctx, poll, each(voters), total))
+	require.NoError(t, freeze(t, b, poll, 1, voters))
 
 	require.NoError(t, b.AddLetters(ctx, poll, "", run("0001", "0004", 4)))
 	goesOn := run("0005", "0008", 4)

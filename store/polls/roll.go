@@ -122,8 +122,8 @@ func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
 	return row, nil
 }
 
-// FreezeRoll turns the newest version into voters. Freezing a frozen roll changes nothing.
-func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2[ballot.Voter, error], total rules.Weight) error {
+// FreezeRoll stores the voters of a version, which must be the newest. Freezing a frozen roll changes nothing.
+func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error {
 		tx := c.TX
 		switch {
@@ -141,34 +141,22 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, voters iter.Seq2
 		if err != nil {
 			return err
 		}
+		if of != version.Version {
+			return otherRoll(version)
+		}
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
-		f := freezing{script: c, number: number, people: people, sums: map[string]*sumRow{},
-			units: make(map[string]bool, version.Lines), aliases: make(map[string]bool, version.Voters)}
-		if err := f.save(voters); err != nil {
-			return err
-		}
-		if f.voters == 0 || f.total != total {
-			return db.Invalid(ballot.CodeRoll, "清册为空，或者各项之和与总数不符")
-		}
-		if version.Voters != f.voters || version.Heads != total.Heads || version.Area != total.Area {
-			return otherRoll(p)
-		}
-		if err := f.sameUnits(p, version); err != nil {
+		if err := newFreezing(c, people, version).save(codes, voters); err != nil {
 			return err
 		}
 		p.Frozen = true
-		p.Voters = int64(f.voters)
-		p.Heads = total.Heads
-		p.Area = total.Area
+		p.Voters = int64(version.Voters)
+		p.Heads = version.Heads
+		p.Area = version.Area
 		return nil
 	})
-}
-
-func otherRoll(p *pollRow) error {
-	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对", p.Number, p.Roll)
 }
 
 // allAnswered refuses while an objection to the roll has no answer.

@@ -33,7 +33,7 @@ var (
 
 // pollTables are the tables of votes.
 var pollTables = []string{
-	"polls", "poll_rolls", "poll_lines", "poll_voters", "poll_persons", "poll_leaves", "poll_sums", "poll_sheets",
+	"polls", "poll_rolls", "poll_lines", "poll_voters", "poll_persons", "poll_codes", "poll_leaves", "poll_sums", "poll_sheets",
 	"poll_objections", "poll_checkpoints", "poll_letters", "poll_gaps", "poll_witnesses",
 }
 
@@ -58,7 +58,7 @@ func estate(number string, n int) ([]ballot.Line, []ballot.Voter, rules.Weight) 
 		v := ballot.Voter{
 			No: fmt.Sprintf("%04d", i+1), Pseudonym: fmt.Sprintf("%020x", i+1), Building: building,
 			Address: "听雨花园 " + building + " 幢", Names: []string{fmt.Sprintf("示例-业主%d", i+1)}, Masked: building + "-** 示*",
-			Weight: rules.Weight{Heads: 1}, CodeHash: fmt.Sprintf("hash of %s %d", number, i+1),
+			Weight: rules.Weight{Heads: 1},
 		}
 		for unit := range 1 + i%3/2 {
 			line := ballot.Line{
@@ -95,6 +95,14 @@ func each(voters []ballot.Voter) iter.Seq2[ballot.Voter, error] {
 	}
 }
 
+// secret makes the personal codes.
+var secret = ballot.Secret{7}
+
+// freeze freezes a version of the roll.
+func freeze(t *testing.T, b storetest.Bundle, number string, version int, voters []ballot.Voter) error {
+	return b.FreezeRoll(t.Context(), number, version, secret.Codes(number, len(voters)), each(voters))
+}
+
 // frozenPoll prepares a vote with a frozen roll.
 func frozenPoll(t *testing.T, b storetest.Bundle, terms ballot.Terms, n int) {
 	t.Helper()
@@ -102,7 +110,7 @@ func frozenPoll(t *testing.T, b storetest.Bundle, terms ballot.Terms, n int) {
 	require.NoError(t, b.PreparePoll(t.Context(), terms))
 	_, err := b.AddRoll(t.Context(), terms.Number, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	require.NoError(t, b.FreezeRoll(t.Context(), terms.Number, each(voters), total))
+	require.NoError(t, freeze(t, b, terms.Number, 1, voters))
 }
 
 // openPoll prepares a vote and opens its window.

@@ -26,7 +26,6 @@ type voterRow struct {
 	Building  string
 	Heads     int64
 	Area      int64
-	CodeHash  string
 	Choice    string
 	Channel   string
 	N         int
@@ -75,25 +74,12 @@ func searched(v ballot.Voter) rolls.Text {
 	return rolls.Text{No: v.No, Texts: slices.Concat([]string{v.Address}, v.Names, v.Units)}
 }
 
-func newVoterRows(people rolls.Roll, number string, v ballot.Voter) (voterRow, personRow, error) {
-	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
-		return voterRow{}, personRow{}, db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
-	}
-	body, err := people.Seal(personOf(v.No), &Person{
-		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
-	})
-	return voterRow{
-		Poll: number, No: v.No, Pseudonym: v.Pseudonym, Masked: v.Masked, Building: v.Building, Heads: v.Weight.Heads,
-		Area: v.Weight.Area, CodeHash: v.CodeHash, Leaf: -1,
-	}, personRow{Poll: number, No: v.No, Body: body}, err
-}
-
 func (r knownVoter) voter(people rolls.Roll) (ballot.Voter, error) {
 	row := r.Row
 	p, err := rolls.Open[Person](people, personOf(row.No), r.Body)
 	return ballot.Voter{
 		Key: p.Key, Units: p.Units, Address: p.Address, Names: p.Names, Speaker: p.Speaker, Contact: p.Contact, Developer: p.Developer,
-		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(), CodeHash: row.CodeHash,
+		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(),
 		Choice: ballot.Choice(row.Choice), Channel: ballot.Channel(row.Channel), N: row.N, Signed: row.Signed,
 	}, err
 }
@@ -166,12 +152,7 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	if err != nil {
 		return ballot.Voter{}, err
 	}
-	return r.opened(ctx, row)
-}
-
-// opened is a voter of whom it is known which roll it is.
-func (r *Reader) opened(ctx context.Context, row knownVoter) (ballot.Voter, error) {
-	people, err := r.rolls.Roll(r.db.Read(ctx), row.Row.Poll)
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return ballot.Voter{}, err
 	}
@@ -232,8 +213,9 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 	var opening errgroup.Group // most of the work, so side by side
 	for first := 0; first < len(rows); first += rollBatch {
 		opening.Go(func() (err error) {
+			var room []byte
 			for i := first; i < min(first+rollBatch, len(rows)) && err == nil; i++ {
-				lines[i], err = rolls.Open[ballot.Line](people, rows[i].whose(), rows[i].Body)
+				err = people.OpenInto(&lines[i], &room, rows[i].whose(), rows[i].Body)
 			}
 			return err
 		})
@@ -242,5 +224,5 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 }
 
 const voterColumns = `poll_voters.poll, poll_voters.no, poll_voters.pseudonym, poll_voters.masked, poll_voters.building, poll_voters.heads,
-	poll_voters.area, poll_voters.code_hash, poll_voters.choice, poll_voters.channel, poll_voters.n, poll_voters.leaf,
+	poll_voters.area, poll_voters.choice, poll_voters.channel, poll_voters.n, poll_voters.leaf,
 	poll_voters.proxy, poll_voters.signed`

@@ -61,14 +61,20 @@ func (t *Texts) Add(p Text) error {
 }
 
 // StoreTexts is AddTexts of what was gathered before.
-func (r Roll) StoreTexts(tx *gorm.DB, t *Texts) error {
-	row := textsRow{Roll: r.number}
-	if err := tx.Model(&row).Select("COALESCE(MAX(part), 0) + 1").Where("roll = ?", r.number).Scan(&row.Part).Error; err != nil {
+func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
+	var last int
+	if err := tx.Model(&textsRow{}).Select("COALESCE(MAX(part), 0)").Where("roll = ?", r.number).Scan(&last).Error; err != nil {
 		return fmt.Errorf("read the texts of a roll: %w", err)
 	}
-	row.Body = r.lock.SealText(row.whose(), t.all.String())
-	if err := tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("store the texts of a roll: %w", err)
+	rows := make([]textsRow, len(parts))
+	for i, t := range parts {
+		rows[i] = textsRow{Roll: r.number, Part: last + 1 + i}
+		rows[i].Body = r.lock.SealText(rows[i].whose(), t.all.String())
+	}
+	for few := range slices.Chunk(rows, 2) { // the driver grows its buffers anew for a larger statement
+		if err := tx.Create(&few).Error; err != nil {
+			return fmt.Errorf("store the texts of a roll: %w", err)
+		}
 	}
 	return nil
 }

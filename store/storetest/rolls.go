@@ -58,13 +58,13 @@ func saveRolls(t *testing.T, b Bundle) {
 	answered := Now
 	o.Answer, o.Answered, o.By = "已核对", &answered, "示例-李四"
 	require.NoError(t, b.AnswerObjection(ctx, voteOf, o))
-	require.NoError(t, b.FreezeRoll(ctx, voteOf, func(yield func(ballot.Voter, error) bool) {
+	require.NoError(t, b.FreezeRoll(ctx, voteOf, 1, ballot.Secret{1}.Codes(voteOf, len(voters)), func(yield func(ballot.Voter, error) bool) {
 		for _, v := range voters {
 			if !yield(v, nil) {
 				return
 			}
 		}
-	}, total))
+	}))
 	require.NoError(t, b.OpenPoll(ctx, voteOf, Now, Now.AddDate(0, 0, 9)))
 	clock := func(time.Time) time.Time { return Now.Add(time.Hour) }
 	accepted := b.Cast(ctx, []ballot.Cast{{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"}}, clock)

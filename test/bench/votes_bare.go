@@ -208,7 +208,7 @@ func (p *bareVotes) one(ctx context.Context, statements []*sql.Stmt, voter int) 
 	no := voterNo(voter, p.voters)
 	text := strings.Replace(p.leaf, "voter ", "voter "+no, 1)
 	tracker := ballot.Tracker(text)
-	request := ballot.CodeHash(no)
+	request := fmt.Sprintf("%x", ballot.CodeHash(no))
 	values := [][]any{{voter, request, no, text, tracker}, {voter, no}, {building(voter)}, {}}
 	tx, err := p.db.BeginTx(ctx, nil)
 	if err != nil {

@@ -96,7 +96,7 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 		return err
 	}
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100} {
+		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100, "poll_codes": 100} {
 			if _, err := tx.Exec(ctx, fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill)); err != nil {
 				return err
 			}

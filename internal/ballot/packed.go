@@ -1,0 +1,79 @@
+package ballot
+
+import (
+	"encoding/binary"
+	"iter"
+	"strings"
+)
+
+// packed holds what voters are made of, line after line, in a fraction of the room that the lines would take and without pointers for the
+// garbage collector to follow. So a roll of a million lines is opened once, not again after its heads are counted.
+type packed struct{ all strings.Builder }
+
+// usualPacked is what a line with one owner and his telephone takes, in bytes.
+const usualPacked = 64
+
+// homeTexts and ownerTexts are the texts that voter reads.
+func homeTexts(l *Line) [7]*string {
+	return [...]*string{&l.Code, &l.Building, &l.Stair, &l.Room, &l.Voter, &l.Guardian, &l.Contact}
+}
+func ownerTexts(o *Owner) [2]*string { return [...]*string{&o.Name, &o.Person} }
+
+func (p *packed) add(l Line) {
+	for _, text := range homeTexts(&l) {
+		p.text(*text)
+	}
+	if l.Developer {
+		p.number(1)
+	} else {
+		p.number(0)
+	}
+	p.number(len(l.Owners))
+	for _, o := range l.Owners {
+		for _, text := range ownerTexts(&o) {
+			p.text(*text)
+		}
+	}
+}
+
+func (p *packed) number(n int) {
+	p.all.Write(binary.AppendUvarint(make([]byte, 0, binary.MaxVarintLen64), uint64(n)))
+}
+
+func (p *packed) text(s string) {
+	p.number(len(s))
+	p.all.WriteString(s)
+}
+
+// lines gives them back in their order.
+func (p *packed) lines() iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		rest := p.all.String()
+		number := func() int {
+			n, size := binary.Uvarint([]byte(rest[:min(len(rest), binary.MaxVarintLen64)]))
+			rest = rest[size:]
+			return int(n)
+		}
+		text := func() (s string) {
+			n := number()
+			s, rest = rest[:n], rest[n:]
+			return s
+		}
+		for rest != "" {
+			var l Line
+			for _, field := range homeTexts(&l) {
+				*field = text()
+			}
+			l.Developer = number() == 1
+			l.Owners = make([]Owner, number())
+			for i := range l.Owners {
+				for _, field := range ownerTexts(&l.Owners[i]) {
+					*field = text()
+				}
+			}
+			if !yield(l) {
+				return
+			}
+		}
+	}
+}

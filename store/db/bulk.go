@@ -1,0 +1,96 @@
+package db
+
+import (
+	"bytes"
+	"encoding/binary"
+	"io"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+	"gorm.io/gorm/clause"
+)
+
+// Bulk is very many rows of one table, to be written in the fastest way that the database has. One goroutine may fill it while another uses
+// the transaction.
+type Bulk struct {
+	script  *Script
+	table   string
+	columns []string
+	rows    [][]any // for SQLite
+	encoded []byte  // for PostgreSQL
+}
+
+// The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: a tenth of all work of freezing a roll.
+const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
+
+// Bulk begins rows with these columns, between which stand spaces. Both names are constants.
+func (c *Script) Bulk(table, columns string) *Bulk {
+	return &Bulk{script: c, table: table, columns: strings.Fields(columns)}
+}
+
+// Add adds a row: a string for TEXT, a []byte for BYTEA, an int64 for BIGINT, a bool for BOOLEAN.
+func (b *Bulk) Add(values ...any) {
+	if b.script.conn == nil {
+		row := make([]any, len(values))
+		for i, value := range values {
+			row[i] = again(value)
+		}
+		b.rows = append(b.rows, row)
+		return
+	}
+	order := binary.BigEndian
+	out := order.AppendUint16(b.encoded, uint16(len(values)))
+	for _, value := range values {
+		switch v := value.(type) {
+		case string:
+			out = append(order.AppendUint32(out, uint32(len(v))), v...)
+		case []byte:
+			out = append(order.AppendUint32(out, uint32(len(v))), v...)
+		case int64:
+			out = order.AppendUint64(order.AppendUint32(out, 8), uint64(v))
+		case bool:
+			if out = append(order.AppendUint32(out, 1), 0); v {
+				out[len(out)-1] = 1
+			}
+		default:
+			panic(notBulk)
+		}
+	}
+	b.encoded = out
+}
+
+const notBulk = "db: Bulk does not know the type of a value"
+
+// again copies a value, so that those of Add need not be on the heap.
+func again(value any) any {
+	switch v := value.(type) {
+	case string:
+		return v
+	case []byte:
+		return append([]byte{}, v...)
+	case int64:
+		return v
+	case bool:
+		return v
+	}
+	panic(notBulk)
+}
+
+// Write writes the rows at once, and leaves their room for the next.
+func (b *Bulk) Write() error {
+	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
+	tx := b.script.TX
+	for piece := range Pieces(b.rows) {
+		if err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: columns(b.columns), Values: piece}).Error; err != nil {
+			return err
+		}
+	}
+	if len(b.encoded) == 0 {
+		return nil
+	}
+	return b.script.raw(func(conn *pgx.Conn) error {
+		all := io.MultiReader(strings.NewReader(copyHeader), bytes.NewReader(b.encoded), strings.NewReader(copyTrailer))
+		_, err := conn.PgConn().CopyFrom(tx.Statement.Context, all, "COPY "+b.table+" ("+strings.Join(b.columns, ", ")+") FROM STDIN BINARY")
+		return err
+	})
+}

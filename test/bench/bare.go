@@ -12,13 +12,15 @@ import (
 	sdklog "go.temporal.io/sdk/log"
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/app"
 )
 
 // bareQueue is the task queue of the bare workflows.
 const bareQueue = "bare"
 
 // bare is what the product is compared with: a workflow that takes one update, runs one empty local activity for it and goes on
-// waiting, as a case does after a decision. It runs in the product's namespace, with a worker and a connection of its own.
+// waiting, as a case does after a decision. It runs in the product's namespace, with a connection of its own and a worker like the product's.
 type bare struct {
 	client client.Client
 	worker sdkworker.Worker
@@ -31,7 +33,7 @@ func startBare(s *shape, log slog.Handler) (*bare, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &bare{client: c, worker: sdkworker.New(c, bareQueue, sdkworker.Options{})}
+	b := &bare{client: c, worker: sdkworker.New(c, bareQueue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: app.Pollers})}
 	b.worker.RegisterWorkflowWithOptions(bareWorkflow, workflow.RegisterOptions{Name: "bare"})
 	if err := b.worker.Start(); err != nil {
 		c.Close()

@@ -49,7 +49,7 @@ const unattended = "X-Gongzhi-Unattended"
 
 func (s *Server) newManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
-	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: scs.GobCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
+	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
 	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: "/"}
 	m.ErrorFunc = func(w http.ResponseWriter, r *http.Request, err error) { s.problem(r.Context(), err).Write(w) }
 	return m

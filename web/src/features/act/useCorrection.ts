@@ -4,6 +4,7 @@ import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
 import { formToSend, withDefaults } from "../../lib/form";
 import { useProposals } from "../../lib/proposals";
+import { useSettled } from "../../lib/settled";
 
 /**
  * The application of a case while its applicant corrects it. It is kept in this tab until it is sent, and judged as it is typed, as
@@ -30,11 +31,7 @@ export function useCorrection(detail: CaseDetail, task: string | undefined) {
     }
   }, [task, key, text, changed]);
 
-  const [settled, setSettled] = useState(text);
-  useEffect(() => {
-    const timer = window.setTimeout(() => setSettled(text), 600);
-    return () => window.clearTimeout(timer);
-  }, [text]);
+  const settled = useSettled(text, 600);
   const check = useQuery({
     queryKey: ["correction", task, settled],
     enabled: Boolean(task) && (changed || asks),

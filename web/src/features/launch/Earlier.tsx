@@ -7,8 +7,8 @@ import type { FormData, Procedure } from "../../api/types";
 import { useUnitName } from "../../components/useUnitName";
 import { dayOf, shortDay } from "../../lib/dates";
 import { copied, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
+import { useSettled } from "../../lib/settled";
 import { useCase } from "../case/api";
-import { useSettled } from "./api";
 
 interface Props {
   procedure: Procedure;

@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
-import { useEffect, useState } from "react";
 import { api, data, freeData } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
+import { useSettled } from "../../lib/settled";
 
 export function useProcedures() {
   return useQuery({
@@ -44,13 +44,4 @@ export function useCheck(kind: string, form: FormData, draft: string | undefined
   });
   /** Whether the judgement is about what the form says now. */
   return { ...query, judged: text === now && query.isSuccess && !query.isPlaceholderData };
-}
-
-export function useSettled<T>(value: T, delay: number): T {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = window.setTimeout(() => setSettled(value), delay);
-    return () => window.clearTimeout(timer);
-  }, [value, delay]);
-  return settled;
 }

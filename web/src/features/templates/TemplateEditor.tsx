@@ -1,9 +1,10 @@
 import { Alert, App, Button, Popconfirm } from "antd";
-import { useEffect, useId, useRef, useState } from "react";
+import { useId, useRef, useState } from "react";
 import { sentenceOf } from "../../api/errors";
 import type { MessageTemplate, TemplateField, TemplateWords } from "../../api/types";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { moment } from "../../lib/dates";
+import { useSettled } from "../../lib/settled";
 import { usePreview, useSaveTemplate } from "./api";
 import { ChipText } from "./ChipText";
 import { placeholderOf, toChips, toSource } from "./chips";
@@ -27,7 +28,7 @@ export function TemplateEditor({ template, fields }: Props) {
   const { message } = App.useApp();
   const dirty = changedWords(kept, words);
   useLeaveGuard(dirty);
-  const asked = useSettled(words);
+  const asked = useSettled(words, 350);
   const empty = emptyParts(words);
   const preview = usePreview(template.kind, both(asked, toSource), Object.keys(emptyParts(asked)).length === 0);
   const refused = refusedParts(preview.error ?? save.error);
@@ -95,16 +96,6 @@ function whoChanged(t: MessageTemplate): string {
   }
   const who = `${t.by_name || t.by || "系统管理员"} 于 ${moment(t.at)}`;
   return t.changed ? `${who} 修改。` : `${who} 恢复默认，现在用的是程序自带的文字。`;
-}
-
-/** A value once it has not changed for a moment: the server is not asked at every key. */
-function useSettled<T>(value: T): T {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = window.setTimeout(() => setSettled(value), 350);
-    return () => window.clearTimeout(timer);
-  }, [value]);
-  return settled;
 }
 
 interface WordsProps {

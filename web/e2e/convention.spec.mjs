@@ -11,13 +11,30 @@ const at = serving(async (url) => {
 
 const people = { wide: ["sq0101.tao", "sq0101.jing"], phone: ["sq0102.jiang", "sq0102.duan"] };
 
+/** Leaves a field empty, then fills it: what was said of the empty one is gone before the server has been asked again. */
+async function mended(page, field, value, complaint) {
+  const said = page.locator(`${field}__error`).getByText(complaint);
+  await page.locator(field).focus();
+  await page.locator(field).blur();
+  await said.waitFor();
+  let answer;
+  const answered = new Promise((resolve) => {
+    answer = resolve;
+  });
+  await page.route("**/check", (route) => answered.then(() => route.continue()));
+  await page.locator(field).fill(value);
+  await said.waitFor({ state: "detached", timeout: 5000 });
+  answer();
+  await page.unrouteAll({ behavior: "wait" });
+}
+
 for (const size of ["wide", "phone"]) {
   describe(size, () => {
     it("files a convention, and registers the assembly that decides on it", () =>
       at.visit(size, async (page) => {
         const [chair, party] = people[size];
         await enter(page, chair, "/launch/convention");
-        await page.locator("#f_title").fill("槐荫社区居民公约");
+        await mended(page, "#f_title", "槐荫社区居民公约", "请填写公约名称");
         await page.locator("#f_why").fill("增加电动自行车充电和楼道堆物的约定。");
         await page.locator("#f_text").fill("第一条 楼道不堆放杂物。\n第二条 电动自行车在充电棚充电。");
         assert.equal(await page.locator("#f_present").count(), 0, "the assembly has not met yet");
@@ -39,7 +56,7 @@ for (const size of ["wide", "phone"]) {
         const { now } = await play.ask(chair, "GET", "/clock");
         await page.locator("#f_held").fill(now.slice(0, 10));
         await page.locator("#f_held").press("Enter");
-        await page.locator("#f_eligible").fill("1640");
+        await mended(page, "#f_eligible", "1640", "请填写应到人数");
         await page.locator("#f_present").fill("902");
         await page.locator("#f_yes").fill("655");
         await page.locator(".act input[type=file]").setInputFiles({ name: "签到表.txt", mimeType: "text/plain", buffer: Buffer.from("签到") });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { propose } from "./proposals";
+import { propose, standing } from "./proposals";
 
 it("fills what is empty, and follows its own proposal", () => {
   expect(propose({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
@@ -20,4 +20,13 @@ it("reaches into lists without touching the form it was given", () => {
   const filled = propose(form, { "changes.0.item.keywords": ["下载率"] }, {});
   expect(filled).toEqual({ changes: [{ item: { title: "下载率指标", keywords: ["下载率"] } }] });
   expect(form.changes[0]?.item).toEqual({ title: "下载率指标" });
+});
+
+it("holds nothing against a field that was changed after the check", () => {
+  const block = (field: string, more = {}) => ({ level: "block" as const, code: field, field, message: "", ...more });
+  const stay = [block("rows.1.name"), block("title", { stops: true }), block("title", { level: "warn" }), block("")];
+  const found = [block("title"), block("rows.0.name"), ...stay];
+  const judged = { rows: [{ name: "" }, { name: "" }] };
+  expect(standing(found, judged, judged)).toEqual(found);
+  expect(standing(found, judged, { title: "公约", rows: [{ name: "甲" }, { name: "" }] })).toEqual(stay);
 });

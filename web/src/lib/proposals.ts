@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { FormData } from "../api/types";
+import type { Finding, FormData } from "../api/types";
 
 type Node = Record<string, unknown> | unknown[];
 
@@ -21,6 +21,12 @@ function withValue(at: unknown, path: string[], value: unknown): unknown {
 }
 
 const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
+
+/** What the check found, without what it held against fields that have been changed since: a filled field is not told to be filled. */
+export function standing(findings: Finding[], judged: FormData | undefined, form: FormData): Finding[] {
+  const changed = (path: string[]) => !same(valueAt(judged, path), valueAt(form, path));
+  return findings.filter((f) => !(f.level === "block" && !f.stops && f.field && changed(f.field.split("."))));
+}
 
 /**
  * Fills in what the check proposes: fields that are empty, and those that still hold the last proposal. What a person has chosen or

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
 import { formToSend, withDefaults } from "../../lib/form";
-import { useProposals } from "../../lib/proposals";
+import { standing, useProposals } from "../../lib/proposals";
 import { useSettled } from "../../lib/settled";
 
 /**
@@ -35,13 +35,11 @@ export function useCorrection(detail: CaseDetail, task: string | undefined) {
   const check = useQuery({
     queryKey: ["correction", task, settled],
     enabled: Boolean(task) && (changed || asks),
-    queryFn: () =>
-      data(
-        api.POST("/api/v1/tasks/{id}/check", {
-          params: { path: { id: task ?? "" } },
-          body: { form: JSON.parse(settled) },
-        }),
-      ),
+    queryFn: async () => {
+      const of: FormData = JSON.parse(settled);
+      const params = { path: { id: task ?? "" } };
+      return { ...(await data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: of } }))), of };
+    },
     placeholderData: (old) => old,
     staleTime: 30_000,
     gcTime: 60_000,
@@ -50,7 +48,7 @@ export function useCorrection(detail: CaseDetail, task: string | undefined) {
   return {
     form,
     setForm,
-    findings: changed || asks ? (check.data?.findings ?? []) : [],
+    findings: changed || asks ? standing(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody. */

@@ -11,7 +11,7 @@ import { useMe } from "../../app/session";
 import { Uploads } from "../../components/Uploads";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
-import { useProposals } from "../../lib/proposals";
+import { standing, useProposals } from "../../lib/proposals";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck } from "./api";
 import { CheckPanel } from "./CheckPanel";
@@ -137,7 +137,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             procedure={procedure}
             form={form}
             onChange={setForm}
-            findings={findings}
+            findings={standing(findings, judgement?.of, sent)}
             refused={refused?.fields ?? []}
             showAll={tried}
           />

@@ -30,13 +30,11 @@ export function useCheck(kind: string, form: FormData, draft: string | undefined
   const text = useSettled(now, 600);
   const query = useQuery({
     queryKey: ["check", kind, text],
-    queryFn: () =>
-      data(
-        api.POST("/api/v1/procedures/{kind}/check", {
-          params: { path: { kind } },
-          body: { form: JSON.parse(text), ...(draft ? { draft } : {}) },
-        }),
-      ),
+    queryFn: async () => {
+      const of: FormData = JSON.parse(text);
+      const body = { form: of, ...(draft ? { draft } : {}) };
+      return { ...(await data(api.POST("/api/v1/procedures/{kind}/check", { params: { path: { kind } }, body }))), of };
+    },
     // The last judgement stays on screen while the next one is asked for.
     placeholderData: (old) => old,
     staleTime: 30_000,

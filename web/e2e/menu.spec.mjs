@@ -92,6 +92,24 @@ describe("the menu on a phone", () => {
         await bar(page).locator("a.entry-on", { hasText: "运行监控" }).waitFor();
       }
     }));
+
+  it("does not move for whoever wants no motion", () =>
+    at.visit("phone", async (page) => {
+      const moving = () =>
+        page.evaluate(() => {
+          const styles = [...document.querySelectorAll("*")].flatMap((e) => [null, "::before", "::after"].map((p) => getComputedStyle(e, p)));
+          return styles.filter((s) => s.animationName !== "none" || /[1-9]/.test(s.transitionDuration)).length;
+        });
+      await enter(page, "sq0101.tao");
+      await more(page).click();
+      await sheet(page).waitFor();
+      assert.equal(await moving(), 0);
+      await page.emulateMedia({ reducedMotion: "no-preference" });
+      assert.ok((await moving()) > 0, "the control");
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.keyboard.press("Escape");
+      await sheet(page).waitFor({ state: "hidden" });
+    }));
 });
 
 it("a visit fails on an answer of 500 and on a missing asset, and not on a refusal", async () => {

@@ -65,7 +65,13 @@ type sparingDB struct {
 
 // BeginTx begins a transaction that shares its way to the disk with others. They can read what it wrote a moment before it is there; but
 // the engine keeps a workflow locked until its commit has returned, and whatever they commit lies behind it in the log.
+//
+// After a failed sync none begins. The engine tries again at once, would meet what it has written, and confirm that. Refused, it gives up
+// its shard, and answers for no workflow until it can write again.
 func (d sparingDB) BeginTx(ctx context.Context) (sqlplugin.Tx, error) {
+	if err := d.log.Err(); err != nil {
+		return nil, err
+	}
 	tx, err := d.engineDB.BeginTx(sqlitepool.Unsynced(ctx))
 	if err != nil {
 		return nil, err

@@ -72,4 +72,6 @@ func TestACommitWaitsForTheDisk(t *testing.T) {
 	log := d.path() + "-wal" // SQLite goes on writing to the one that it has open
 	require.NoError(t, errors.Join(os.Remove(log), os.Mkdir(log, 0o700)))
 	require.ErrorContains(t, commit(8), "the disk has not taken")
+	_, err = db.BeginTx(t.Context())
+	require.ErrorContains(t, err, "the disk has not taken")
 }

@@ -10,6 +10,7 @@ import (
 	"math"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gongzhi/internal/groupcommit"
@@ -79,20 +80,21 @@ type Log struct {
 	turns  groupcommit.Writer[struct{}]
 	found  sync.Once
 	flush  func() error
-	broken error // only turns look at it, one after the other
+	broken atomic.Pointer[error]
 }
 
 func newLog() *Log {
 	l := &Log{}
 	l.turns.Most, l.turns.Budget = math.MaxInt, time.Minute
 	l.turns.Write = func(context.Context, []struct{}) error {
-		if l.broken != nil {
-			return l.broken
+		if err := l.Err(); err != nil {
+			return err
 		}
 		if err := l.flush(); err != nil {
-			l.broken = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
+			err = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
+			l.broken.Store(&err)
 		}
-		return l.broken
+		return l.Err()
 	}
 	return l
 }
@@ -132,3 +134,11 @@ func flush(name string) error {
 //
 // Once it has failed, it fails for good: the system may have dropped what it could not write, and would report success the next time.
 func (l *Log) Sync() error { return l.turns.Do(context.Background(), struct{}{}) }
+
+// Err is why Sync has failed, if it ever has.
+func (l *Log) Err() error {
+	if err := l.broken.Load(); err != nil {
+		return *err
+	}
+	return nil
+}

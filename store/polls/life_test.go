@@ -223,6 +223,15 @@ func testPollRoll(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, total, exact(t, b, poll).All)
 }
 
+// testPollNobody: a roll of which every line is excluded has nobody to vote.
+func testPollNobody(t *testing.T, b storetest.Bundle) {
+	require.NoError(t, b.PreparePoll(t.Context(), terms(poll)))
+	lines, _, _ := estate(poll, 2)
+	_, err := b.AddRoll(t.Context(), poll, lines, ballot.RollVersion{Fingerprint: "f", Excluded: len(lines), At: storetest.Now})
+	require.NoError(t, err)
+	storetest.Refused(t, freeze(t, b, poll, 1, nil), ballot.CodeRoll)
+}
+
 // testPollOrder reads a roll as somebody walks, and one that was stored before places were in the order of its codes.
 func testPollOrder(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()

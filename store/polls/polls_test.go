@@ -30,6 +30,7 @@ var suite = map[string]func(*testing.T, storetest.Bundle){
 	"Life":         testPollLife,
 	"Lists":        testPollLists,
 	"Roll":         testPollRoll,
+	"Nobody":       testPollNobody,
 	"Order":        testPollOrder,
 	"Voters":       testPollVoters,
 	"Buildings":    testPollBuildings,

@@ -17,6 +17,7 @@ const usualPacked = 64
 func homeTexts(l *Line) [7]*string {
 	return [...]*string{&l.Code, &l.Building, &l.Stair, &l.Room, &l.Voter, &l.Guardian, &l.Contact}
 }
+
 func ownerTexts(o *Owner) [2]*string { return [...]*string{&o.Name, &o.Person} }
 
 func (p *packed) add(l Line) {

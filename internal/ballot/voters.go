@@ -83,8 +83,7 @@ func countLines(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules
 	return roll, kept.lines(), err
 }
 
-// buildVoters reads the lines that were counted once more, in the same order, and makes each head a voter as soon as all lines of it have
-// come.
+// buildVoters takes the lines that were counted, in the same order, and makes each head a voter as soon as all lines of it have come.
 func buildVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()

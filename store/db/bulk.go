@@ -20,7 +20,7 @@ type Bulk struct {
 	encoded []byte  // for PostgreSQL
 }
 
-// The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: a tenth of all work of freezing a roll.
+// The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: an eighth of the program's work on a roll.
 const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
 
 // Bulk begins rows with these columns, between which stand spaces. Both names are constants.

@@ -31,7 +31,7 @@ func Encode(v any) (string, error) {
 	return string(b), nil
 }
 
-// Decode reads what Encode gives, by the rules of encoding/json in half of its time.
+// Decode reads what Encode gives, by the rules of encoding/json in about half of its time.
 func Decode[V any](body string) (V, error) {
 	var v V
 	if err := jsonv1.Unmarshal([]byte(body), &v); err != nil {

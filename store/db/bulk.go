@@ -23,13 +23,13 @@ type Bulk struct {
 // The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: an eighth of the program's work on a roll.
 const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
 
-// Bulk begins rows with these columns, between which stand spaces. Both names are constants.
+// Bulk begins rows with these columns, between which stand spaces.
 func (c *Script) Bulk(table, columns string) *Bulk {
 	return &Bulk{script: c, table: table, columns: strings.Fields(columns)}
 }
 
-// Add adds a row: a string for TEXT, a []byte for BYTEA, an int64 for BIGINT, a bool for BOOLEAN.
-func (b *Bulk) Add(values ...any) {
+// Row adds a row: a string for TEXT, a []byte for BYTEA, an int64 for BIGINT, a bool for BOOLEAN.
+func (b *Bulk) Row(values ...any) {
 	if b.script.conn == nil {
 		row := make([]any, len(values))
 		for i, value := range values {
@@ -61,7 +61,7 @@ func (b *Bulk) Add(values ...any) {
 
 const notBulk = "db: Bulk does not know the type of a value"
 
-// again copies a value, so that those of Add need not be on the heap.
+// again copies a value, so that those of Row need not be on the heap.
 func again(value any) any {
 	switch v := value.(type) {
 	case string:

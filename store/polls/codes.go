@@ -35,7 +35,7 @@ func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Dige
 	rows := c.Bulk("poll_codes", "hash poll no")
 	for part := range slices.Chunk(all, frozenAtOnce) {
 		for i := range part {
-			rows.Add(part[i].hash[:], v.Poll, part[i].no)
+			rows.Row(part[i].hash[:], v.Poll, part[i].no)
 		}
 		if err := rows.Write(); err != nil {
 			return fmt.Errorf("store the codes: %w", err)

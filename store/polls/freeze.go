@@ -96,8 +96,8 @@ func (f *freezing) add(v ballot.Voter) error {
 	if err := b.texts[len(b.texts)-1].Add(searched(v)); err != nil {
 		return err
 	}
-	b.voters.Add(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
-	b.persons.Add(f.number, v.No, person)
+	b.voters.Row(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
+	b.persons.Row(f.number, v.No, person)
 	b.size, b.last = b.size+1, v.No
 	f.check.add(v)
 

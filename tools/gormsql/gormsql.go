@@ -22,7 +22,8 @@ var sqlAt = map[string]int{
 // are called they are checked like GORM's methods, so that in their own package the text passes.
 var handsOn = map[string]map[string][]int{
 	"gongzhi/store/db": {
-		"Each": {2}, "Insert": {1}, "Add": {0}, "Change": {1}, "Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
+		"Each": {2}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
+		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
 	},
 }
 

@@ -29,3 +29,5 @@ func Other(db *gorm.DB, text string) {
 	db.Raw(text)             // want `gorm's Raw is not made of constants`
 	Each(db, nil, text, nil) // want `db's Each is not made of constants`
 }
+
+func (s *Script) Bulk(table, columns string) {}

@@ -31,6 +31,7 @@ var suite = map[string]func(*testing.T, storetest.Bundle){
 	"Lists":        testPollLists,
 	"Roll":         testPollRoll,
 	"Nobody":       testPollNobody,
+	"Large":        testPollLarge,
 	"Order":        testPollOrder,
 	"Voters":       testPollVoters,
 	"Buildings":    testPollBuildings,

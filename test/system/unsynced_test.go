@@ -19,32 +19,50 @@ import (
 // TestADiskThatDoesNotSync: what the engine cannot bring to the disk is promised, not confirmed, and is done after the next start.
 func TestADiskThatDoesNotSync(t *testing.T) {
 	t.Parallel()
+	t.Run("decision", func(t *testing.T) {
+		unsynced(t, "office.qian", http.StatusOK, func(w *town) request {
+			number := w.file(t, "tjj.sun", admission.Kind, application("落不了盘的"))
+			return request{path: actions(w.task(t, number, "formal-review", "office.qian").ID), body: decision(procedure.Accept, "")}
+		})
+	})
+	t.Run("filing", func(t *testing.T) {
+		unsynced(t, "tjj.sun", http.StatusCreated, func(*town) request {
+			return request{path: "/cases", body: filing(admission.Kind, application("落不了盘的"))}
+		})
+	})
+}
+
+func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) request) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	p := up(t, nil, dir, "--demo")
 	w := newTown(p.url, demo.Password)
-	number := w.file(t, "tjj.sun", admission.Kind, application("落不了盘的"))
-	task := w.task(t, number, "formal-review", "office.qian")
-	before := w.look(t, number).Case.Seq
+	q := prepare(w)
+	q.method, q.key = "POST", crand.Text()
+	who := w.as(t, login)
 
 	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; nobody can sync it by its name
 	require.NoError(t, errors.Join(os.Rename(log, log+".aside"), os.Mkdir(log, 0o700)))
-	accept := request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, ""), key: crand.Text()}
 	for range 2 { // the engine has written it by the second time
-		got := w.as(t, "office.qian").do(t, accept)
+		got := who.do(t, q)
 		require.Equal(t, http.StatusAccepted, got.status, "%s", got)
 	}
-	require.Equal(t, before, w.look(t, number).Case.Seq, "the record is ahead of the engine's disk")
+	require.Equal(t, record.CommandPending, state(t, who, q.key).State, "the record is ahead of the engine's disk")
 	require.Contains(t, p.out.String(), "the disk has not taken")
 
 	require.NoError(t, p.cmd.Process.Kill())
 	<-p.exited
 	require.NoError(t, errors.Join(os.Remove(log), os.Rename(log+".aside", log)))
 	w = newTown(up(t, nil, dir, "--demo").url, demo.Password)
-	office := w.as(t, "office.qian")
-	eventually(t, "the same request is confirmed", sweepLimit, func() bool { return office.do(t, accept).status == http.StatusOK })
-	require.Equal(t, record.CommandDone, state(t, office, accept.key).State)
-	require.Greater(t, w.look(t, number).Case.Seq, before)
+	who = w.as(t, login)
+	eventually(t, "the same request is confirmed", sweepLimit, func() bool { return who.do(t, q).status == confirmed })
+	var done struct {
+		State record.CommandState
+		Case  string
+	}
+	who.get(t, "/commands/"+q.key, &done)
+	require.Equal(t, record.CommandDone, done.State)
 	var v record.Verification
-	w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
+	w.as(t, "audit.dou").get(t, "/cases/"+done.Case+"/verify", &v)
 	require.True(t, v.Whole(), "%+v", v)
 }

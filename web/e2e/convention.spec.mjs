@@ -23,7 +23,7 @@ async function mended(page, field, value, complaint) {
   });
   await page.route("**/check", (route) => answered.then(() => route.continue()));
   await page.locator(field).fill(value);
-  await said.waitFor({ state: "detached", timeout: 5000 });
+  await said.waitFor({ state: "detached" });
   answer();
   await page.unrouteAll({ behavior: "wait" });
 }

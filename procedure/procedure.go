@@ -229,6 +229,8 @@ type Stage struct {
 	// Asks are fields of the application that are asked for here and not before: what the stage itself has brought to light. Such a
 	// stage Corrects.
 	Asks []string `json:"asks,omitempty"`
+	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage.
+	Writes []string `json:"-"`
 	// Anew tells that what a stage asks for is filled in from nothing each time: another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
 	// Settled are fields that a stage which Corrects takes over as they are: the text on which a meeting has voted.
@@ -238,6 +240,10 @@ type Stage struct {
 	Many bool `json:"many,omitempty"`
 	// Halts names a clock of the case that stands still while the stage is open.
 	Halts string `json:"halts,omitempty"`
+	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
+	Amends *Amendment `json:"-"`
+	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
+	Excludes []PartyKind `json:"-"`
 }
 
 // Option is one answer open to the holder of a task.

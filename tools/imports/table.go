@@ -19,7 +19,7 @@ const (
 
 var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
-	pure = []string{"rules", "calendar", "procedure", "internal/record"}
+	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity"}
 	// effects reach outside of the process. Pure packages and workflows stay away from them.
 	effects = []string{"os", "net", "syscall", "database/sql", "log"}
 	// frameworks stay away from the pure packages.
@@ -33,15 +33,15 @@ var (
 //	read    console -> server -> store.Reader
 //	ballot  console -> server -> ballot -> store
 var Table = []Rule{
-	{Folder: "rules", Never: join(frameworks, effects)},
+	{Folder: "rules", Ours: []string{"internal/identity"}, Never: join(frameworks, effects)},
 	{Folder: "calendar", Never: join(frameworks, effects)},
-	{Folder: "procedure", Ours: []string{"rules", "calendar", "procedure"}, Never: join(frameworks, effects)},
+	{Folder: "procedure", Ours: []string{"rules", "calendar", "procedure", "internal/identity"}, Never: join(frameworks, effects)},
 
 	{Folder: "internal/record", Ours: pure, Never: join(frameworks, effects)},
 
 	// The table of a list is read alike by page and by command.
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/staff", Ours: join(pure, []string{"internal/identity", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/count", "internal/notify"}), Never: []string{gin, gorm, server}},
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count", "internal/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
@@ -73,7 +73,7 @@ var Table = []Rule{
 	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
-	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/identity", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/table"}), Never: join(frameworks, effects)},
 	// How a notice stands on paper: it is handed the text, and knows no case.
 	{Folder: "internal/paper", Never: join(frameworks, effects)},
 	{Folder: "internal/count", Ours: pure, Never: join(frameworks, effects)},
@@ -88,7 +88,7 @@ var Table = []Rule{
 	// What suppliers offer is sealed and opened in one place, which is handed where it is kept.
 	{Folder: "internal/bidding", Ours: join(pure, []string{"internal/seal"}), Never: join(frameworks, effects)},
 	// Who may vote, and how many voted for whom, are kept apart.
-	{Folder: "internal/electorate", Ours: join(pure, []string{"internal/identity", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/electorate", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// Who is who, and which home is which, is compared in one place, whatever the list is for.
 	{Folder: "internal/identity", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// A recount is worth something only if it shares no code with the count.

@@ -40,10 +40,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
 	}
-	c.carryOut()
-	c.Decide(purchase.Performance)
-	c.Decide(purchase.Archive)
-	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(matter.Parts)))
+	return c.serve()
 }
 
 type purchaseCase struct {
@@ -196,23 +193,4 @@ func (c purchaseCase) award(place int) (signed bool) {
 	}
 	c.Together(lanes...)
 	return signed
-}
-
-// carryOut accepts and pays the service part by part. What those who are served say comes first.
-func (c purchaseCase) carryOut() {
-	c.serving = true
-	c.Phase(procedure.Executing, "合同已签订，开始服务")
-	for i, day := range c.matter.Parts {
-		part := About(fmt.Sprintf("第 %d 期", i+1))
-		c.pass("service", fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, nil)
-		c.take(purchase.Opinion, part)
-		for good := false; !good && !c.over(); {
-			c.take(purchase.Acceptance, part)
-			c.post(purchase.PaperAccepted)
-			if good = c.matter.Refused == 0; !good {
-				c.take(purchase.Rectify, part)
-			}
-		}
-		c.take(purchase.Payment, part)
-	}
 }

@@ -21,25 +21,7 @@ func (c purchaseCase) sign(period *clock) bool {
 	if answer != procedure.Submit {
 		return false
 	}
-	duties := []procedure.Stage{purchase.Contract}
-	if purchase.Lawful(c.matter.Channel) {
-		duties = append(duties, purchase.Copy)
-	}
-	if c.matter.Deposit {
-		duties = append(duties, purchase.Winner)
-	}
-	lanes := []func(Case){func(k Case) {
-		c.on(k).pass("begin", "服务开始", c.matter.From.Start(), purchase.Signature.Basis, nil)
-	}}
-	for _, s := range duties {
-		lanes = append(lanes, func(k Case) {
-			if k.Decide(s) == procedure.Publish {
-				c.on(k).post(purchase.PaperContract)
-			}
-		})
-	}
-	c.Together(lanes...)
-	return !c.over() && c.asked() == nil
+	return c.awaitService()
 }
 
 // challengeEnds is the end of the last day on which a supplier can challenge the result: it is counted from the end of the notice.

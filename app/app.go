@@ -92,20 +92,11 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	a.log.InfoContext(ctx, "starting", "version", Version())
-	names := map[procedure.Kind]string{}
-	for _, c := range a.kinds.all() {
-		names[c.Kind] = c.Name
-	}
-	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		Catalog: a.kinds.all(), KeepDeeds: cfg.keepDeeds()})
+	s, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	a.Store = s
-	a.onClose("database", func(context.Context) error { return s.Close() })
-	if err := errors.Join(s.AddReleasedYears(ctx), a.followPublished(ctx, s)); err != nil {
-		return err
-	}
+	a.followPublished(s)
 
 	cases, err := a.dial(cfg, cfg.TemporalNamespace)
 	if err != nil {
@@ -181,18 +172,38 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		operations := server.Operations{Console: console, Incidents: s, Views: s, Sweeper: a.fallbackSweep(s, k, m, sweeps), Proposals: s, Machine: m,
 			Batches: s, Starter: starter(sweeps), Version: Version(),
 			Vitals: vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}}
-		return a.serve(ctx, cfg, p, s, operations, eng, k, v)
+		api, err := a.api(ctx, cfg, p, s, operations, eng, k, v)
+		if err != nil {
+			return err
+		}
+		return a.serve(cfg, api)
 	}
 	return nil
 }
 
-// serve starts the API and the console.
-func (a *App) serve(
+// openStore opens the database, with the released calendars and what districts have published.
+func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
+	names := map[procedure.Kind]string{}
+	for _, c := range a.kinds.all() {
+		names[c.Kind] = c.Name
+	}
+	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
+		Catalog: a.kinds.all(), KeepDeeds: cfg.keepDeeds()})
+	if err != nil {
+		return nil, err
+	}
+	a.Store, a.kinds.store = s, s.Reader()
+	a.onClose("database", func(context.Context) error { return s.Close() })
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx))
+}
+
+// api builds the API and the console.
+func (a *App) api(
 	ctx context.Context, cfg Config, p Parts, s *store.Store, operations server.Operations, eng *engine.Engine, k *clock, v *votes,
-) error {
+) (*server.Server, error) {
 	bucket, err := openBucket(ctx, cfg.BlobURL)
 	if err != nil {
-		return fmt.Errorf("files at %s: %w", cfg.BlobURL, err)
+		return nil, fmt.Errorf("files at %s: %w", cfg.BlobURL, err)
 	}
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
 	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
@@ -201,26 +212,28 @@ func (a *App) serve(
 	adapter := people{s, k, a.kinds}
 	letters, err := notifying(cfg, s)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	safe, err := v.safe(blobs{bucket})
 	if err != nil {
-		return err
+		return nil, err
 	}
-	a.clear(safe, v)
+	if k.skipped == nil {
+		a.clear(safe, v)
+	}
 	judges := judging(cfg, s.Reader())
 	judges.offers = &safe
 	player := a.forecaster(s, k)
 	o := server.Options{
 		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
 		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Registers: s, Indicators: s, Contracts: s, Notifying: letters,
-		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: time.Now, Clock: k.Mapping, Bidding: safe,
+		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: k.engineNow, Clock: k.Mapping, Bidding: safe,
 		Definitions: s, Residents: s, FormReads: judges, Forecaster: player, Rehearser: player,
 		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if o.SSO, err = cfg.identityProvider(); err != nil {
-		return err
+		return nil, err
 	}
 	if cfg.TrustedProxies != "" {
 		o.TrustedProxies = strings.Split(cfg.TrustedProxies, ",")
@@ -231,10 +244,11 @@ func (a *App) serve(
 		o.DemoPassword, o.DemoTries, o.DemoBusy = p.Demo.Password, p.Demo.Tries, p.Demo.Busy
 		o.DemoFaults = a.faults
 	}
-	api, err := server.New(o)
-	if err != nil {
-		return err
-	}
+	return server.New(o)
+}
+
+// serve listens for the API and the console.
+func (a *App) serve(cfg Config, api *server.Server) error {
 	listener, err := listen(cfg.Listen)
 	if err != nil {
 		return err

@@ -20,6 +20,7 @@ type clock struct {
 	mapping procedure.Clock
 	store   clockStore
 	tell    teller
+	skipped SkippedTime // nil: real time passes
 }
 
 type clockStore interface {
@@ -37,13 +38,24 @@ type teller func(ctx context.Context, numbers []string, signal string, payload a
 
 // Mapping is the clock as filings carry it.
 func (k *clock) Mapping() procedure.Clock {
+	if k.skipped != nil {
+		return procedure.Clock{Since: k.skipped.EngineNow(), At: k.skipped.CaseNow(), Speed: 1}
+	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.mapping
 }
 
 // Now is the time of cases.
-func (k *clock) Now() time.Time { return k.Mapping().Case(time.Now()) }
+func (k *clock) Now() time.Time { return k.Mapping().Case(k.engineNow()) }
+
+// engineNow is the time by which sessions, caches and retries live.
+func (k *clock) engineNow() time.Time {
+	if k.skipped != nil {
+		return k.skipped.EngineNow()
+	}
+	return time.Now()
+}
 
 // restore gives a demo the time it had, or starts it at the given moment. A changed speed changes the mapping, and open cases
 // are told.

@@ -2,7 +2,6 @@ package app
 
 import (
 	"context"
-	"time"
 
 	"gongzhi/activities"
 	"gongzhi/internal/engine"
@@ -16,7 +15,7 @@ import (
 func (a *App) family(cfg Config, s *store.Store, k *clock, eng *engine.Engine) (*activities.Family, error) {
 	f, err := server.NewFiler(server.Options{
 		Reader: reads{s.Reader(), k}, Commands: people{s, k, a.kinds}, Engine: eng, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judging(cfg, s.Reader())),
-		Definitions: s, FormReads: judging(cfg, s.Reader()), Now: time.Now, Clock: k.Mapping,
+		Definitions: s, FormReads: judging(cfg, s.Reader()), Now: k.engineNow, Clock: k.Mapping,
 	})
 	return &activities.Family{Opener: f}, err
 }

@@ -72,9 +72,8 @@ func (k kinds) carry(w sdkworker.Worker) {
 // publishedEvery is how long it takes at most until a program knows what another one has published.
 const publishedEvery = 2 * time.Second
 
-// followPublished reads what districts have published, now and as long as the program runs.
-func (a *App) followPublished(ctx context.Context, s *store.Store) error {
-	a.kinds.store = s.Reader()
+// followPublished reads what districts publish as long as the program runs.
+func (a *App) followPublished(s *store.Store) {
 	following, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
@@ -89,5 +88,4 @@ func (a *App) followPublished(ctx context.Context, s *store.Store) error {
 		}
 	}()
 	a.onClose("definitions", func(context.Context) error { cancel(); <-done; return nil })
-	return s.ReadPublished(ctx)
 }

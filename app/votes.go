@@ -48,7 +48,12 @@ func (a *App) votes(ctx context.Context, cfg Config, s *store.Store, k *clock) (
 }
 
 // caseTime turns the database's time into case time.
-func (v *votes) caseTime(t time.Time) time.Time { return v.clock.Mapping().Case(t) }
+func (v *votes) caseTime(t time.Time) time.Time {
+	if v.clock.skipped != nil { // the database's clock does not skip
+		return v.clock.Now()
+	}
+	return v.clock.Mapping().Case(t)
+}
 
 // safe takes and opens the offers of suppliers. Their key comes from the secret of the votes, which lies outside of the database.
 func (v *votes) safe(files bidding.Blobs) (bidding.Safe, error) {

@@ -28,14 +28,13 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
-	acts := &activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}
-	chores := &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Terms: s, Contracts: s, Now: time.Now, Clock: v.clock.Mapping}
+	chores := housekeeping(s, eng, v.clock)
 	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m)}
 	batches, err := a.batches(s, v.clock, eng, m, c.sweeps)
 	if err != nil {
 		return err
 	}
-	family, err := a.family(cfg, s, v.clock, eng)
+	acts, err := a.caseActivities(cfg, s, eng, v)
 	if err != nil {
 		return err
 	}
@@ -58,7 +57,7 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 		worker.Batches(h, batches)
 		worker.Messages(h, postman)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
-		w := worker.Cases(c.cases, engine.TaskQueue, o, acts, v.conductor(), a.counter(s, v.clock), &electorate.Conductor{Store: s}, family)
+		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
 		a.kinds.carry(w)
 		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) runner {
 			return &worker.Prompter{Client: c.sweeps, Name: name, Former: former, Rarely: rarely, Every: tellEvery, Due: due, Log: a.log}
@@ -78,6 +77,17 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 		}
 	}
 	return nil
+}
+
+// caseActivities are the values whose methods are the activities of cases.
+func (a *App) caseActivities(cfg Config, s *store.Store, eng *engine.Engine, v *votes) ([]any, error) {
+	family, err := a.family(cfg, s, v.clock, eng)
+	return []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}, v.conductor(), a.counter(s, v.clock),
+		&electorate.Conductor{Store: s}, family}, err
+}
+
+func housekeeping(s *store.Store, eng *engine.Engine, k *clock) *activities.Housekeeping {
+	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Terms: s, Contracts: s, Now: k.engineNow, Clock: k.Mapping}
 }
 
 // Pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same

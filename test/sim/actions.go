@@ -1,0 +1,141 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/server"
+	"gongzhi/workflows"
+)
+
+// delegation lets a deputy act for somebody (委托).
+type delegation struct{ of, deputy *Actor }
+
+// useAnyAction has somebody who is concerned use an action other than an answer, of those that the case's page offers him.
+func (c *Case) useAnyAction() {
+	w := c.W
+	people := []*Actor{w.Operator, c.somebody()}
+	for _, t := range c.Tasks[max(0, len(c.Tasks)-4):] {
+		people = append(people, w.whoMayAnswer(t.Holder)...)
+	}
+	by := Pick(w, people)
+	r := by.Get("/cases/" + c.Number)
+	if !r.OK() {
+		return
+	}
+	if w.Chance(5) {
+		by.Post("/cases/"+c.Number+"/forecast", Object{})
+		return
+	}
+	var page server.CaseDetail
+	r.Into(&page)
+	offers := slices.DeleteFunc(page.Actions, func(o server.ActionOffer) bool {
+		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
+		return !o.Allowed || o.Action == procedure.ActAnswer || ends && !w.Chance(15)
+	})
+	if len(offers) == 0 {
+		return
+	}
+	o := Pick(w, offers)
+	body, doubtful := c.request(by, o)
+	if o.Task == "" {
+		r = c.Act(by, body)
+	} else {
+		r = by.Post("/tasks/"+o.Task+"/actions", body)
+	}
+	if !r.OK() && !doubtful {
+		c.Failf("refused."+string(o.Action), "%s is offered and its input is valid: %s", o.Label, r)
+	}
+	if o.Action == procedure.ActSuspend && r.OK() && w.Chance(70) {
+		c.Act(by, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"})
+	}
+}
+
+// changeStaff lets a holder of one of a case's tasks leave or name a deputy, or fills a vacant post.
+func (w *World) changeStaff(c *Case) {
+	tasks := c.OpenTasks()
+	if len(tasks) == 0 {
+		return
+	}
+	task := Pick(w, tasks)
+	holders := slices.DeleteFunc(w.whoMayAnswer(task.Holder), func(a *Actor) bool { return slices.Contains(procedure.Separated(), a.Role) })
+	switch {
+	case len(holders) == 0:
+		c.fillPost(task)
+	case w.Chance(40):
+		w.Dismiss(Pick(w, holders))
+	default:
+		of, deputy := Pick(w, holders), c.somebody()
+		if of.Post("/delegations", Object{"to": deputy.User, "begin": w.Today().String(), "end": w.Today().AddDays(30).String()}).OK() {
+			w.deputies = append(w.deputies, delegation{of, deputy})
+		}
+	}
+	w.housekeep()
+}
+
+// housekeep runs what the product runs on a schedule.
+func (w *World) housekeep() {
+	if err := w.engine.Run(workflows.Housekeeping); err != nil {
+		w.Failf("housekeeping.failed", "", "%v", err)
+	}
+	w.Advance(w.Now())
+}
+
+// fillPost appoints somebody to the post that a task waits for, unless it is held. Where no unit has the post, every department that
+// should have it gets it.
+func (c *Case) fillPost(t server.TaskView) (appointed bool) {
+	w, h := c.W, t.Holder
+	units := []string{h.Unit}
+	if h.Unit == DistrictCode {
+		units = departmentsWith(h.Role)
+	}
+	for _, unit := range units {
+		if h.User == "" && !slices.Contains(procedure.Separated(), h.Role) && len(w.Holders(unit, h.Role)) == 0 {
+			w.Appoint(unit, h.Role)
+			appointed = true
+		}
+	}
+	return appointed
+}
+
+// remedy does what the screens say about a case that nobody can move: lift the suspension, fill the vacant post, give a task back to
+// its post when the person who got it cannot answer. It tells whether it did anything.
+func (c *Case) remedy() bool {
+	w := c.W
+	if c.Case.Suspended != nil {
+		return c.Act(w.Operator, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"}).Must().OK()
+	}
+	for _, t := range c.OpenTasks() {
+		if c.stage(t.Stage).Optional {
+			continue
+		}
+		seat := c.seat(t.ID)
+		switch {
+		case c.fillPost(t):
+		case c.signedTwice == t.ID && t.Holder.User == "": // a 会签 needs another person
+			c.signedTwice = ""
+			w.Appoint(t.Holder.Unit, t.Holder.Role)
+		case c.reassigned[t.ID] || t.Holder == seat && t.Holder.User == "" && t.Added == "":
+			continue
+		default:
+			c.reassigned[t.ID] = true
+			if seat.User != "" || t.Added != "" || seat.Unit == DistrictCode {
+				seat = c.anyPost()
+			}
+			w.Operator.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActTransfer, "opinion": "原办理人不能办理。",
+				"target": Object{"unit": seat.Unit, "role": seat.Role}})
+		}
+		w.housekeep()
+		return true
+	}
+	if c.idle == 1 {
+		w.housekeep()
+	}
+	return false
+}
+
+// anyPost is a post whose holders have nothing to do with the case.
+func (c *Case) anyPost() procedure.Holder {
+	a := c.W.Appoint(DistrictCode+"-ZFB", procedure.GovernmentOffice)
+	return procedure.Holder{Unit: a.Unit, Role: a.Role}
+}

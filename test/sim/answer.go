@@ -1,0 +1,186 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
+func (c *Case) tryAnswer(task server.TaskView) bool {
+	w := c.W
+	optional := c.stage(task.Stage).Optional
+	skip := optional && !w.Upset(8)
+	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
+		return false
+	}
+	for _, by := range Shuffled(w, w.whoMayAnswer(task.Holder)) {
+		t := &Turn{Task: task, By: by, Offers: c.answers(by, task.ID), Form: c.Form(), Body: Object{}, Skip: skip}
+		// An answer that stands on something has a first step; any other that is not allowed is not this person's to give.
+		if !slices.ContainsFunc(t.Offers, func(o server.ActionOffer) bool { return o.Allowed || o.First != nil }) && c.forbidden(by, t) {
+			continue
+		}
+		t.Answer = w.chooseAnswer(task, t.Offers)
+		if c.driver.Answer != nil && task.Added == "" && task.Owner == nil { // advice needs no form
+			c.driver.Answer(t)
+		}
+		if t.Skip {
+			return false
+		}
+		return c.send(t)
+	}
+	return false
+}
+
+// forbidden tells whether a task is not for somebody, whatever he answers.
+func (c *Case) forbidden(by *Actor, t *Turn) bool {
+	if len(t.Offers) == 0 {
+		return true
+	}
+	r := by.Post("/tasks/"+t.Task.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": t.Offers[0].Answer})
+	if r.OK() {
+		c.Failf("button.wrong", "%s was not allowed (%s), and is accepted", t.Offers[0].Label, t.Offers[0].WhyNot)
+		return true
+	}
+	if r.Says("answer.same_person") {
+		c.signedTwice = t.Task.ID
+	}
+	return r.Status == 403 || r.Status == 404
+}
+
+// answers are the answers of a task as somebody sees them.
+func (c *Case) answers(by *Actor, task string) []server.ActionOffer {
+	r := by.Get("/tasks/" + task)
+	if !r.OK() {
+		return nil
+	}
+	var d server.TaskDetail
+	r.Into(&d)
+	return slices.DeleteFunc(d.Actions, func(o server.ActionOffer) bool { return o.Action != procedure.ActAnswer })
+}
+
+// whoMayAnswer are the holders of a task, and their deputies.
+func (w *World) whoMayAnswer(h procedure.Holder) (out []*Actor) {
+	holds := func(a *Actor) bool { return h.Competent(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role}) }
+	for _, a := range w.Actors {
+		if holds(a) {
+			out = append(out, a)
+		}
+	}
+	for _, d := range w.deputies {
+		if !w.Calm && holds(d.of) && slices.Contains(w.Actors, d.deputy) {
+			out = append(out, d.deputy)
+		}
+	}
+	return out
+}
+
+// chooseAnswer is the first answer that leads on, and in an upset world sometimes any other.
+func (w *World) chooseAnswer(task server.TaskView, offers []server.ActionOffer) procedure.Answer {
+	if w.Upset(22) {
+		o := Pick(w, offers)
+		if o.Allowed && (!o.Danger || w.Chance(50)) {
+			return o.Answer
+		}
+	}
+	for _, o := range task.Answers() {
+		if o.Effect == procedure.Forward && !o.Danger {
+			return o.Answer
+		}
+	}
+	return offers[0].Answer
+}
+
+// send gives a prepared answer. An answer that is offered, with input that is not doubtful, must be accepted.
+func (c *Case) send(t *Turn) bool {
+	find := func(offers []server.ActionOffer) server.ActionOffer {
+		if i := slices.IndexFunc(offers, func(o server.ActionOffer) bool { return o.Answer == t.Answer }); i >= 0 {
+			return offers[i]
+		}
+		return server.ActionOffer{}
+	}
+	offer := find(t.Offers)
+	body, doubtful := c.request(t.By, offer)
+	if offer.Needs.Form {
+		body["form"] = t.Form
+	}
+	maps.Copy(body, t.Body)
+	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
+	if t.Done != nil {
+		t.Done(r)
+	}
+	if r.OK() {
+		return true
+	}
+	if !find(c.answers(t.By, t.Task.ID)).Allowed {
+		return false
+	}
+	if !t.Doubtful && !doubtful {
+		c.Failf("refused."+string(c.Case.Kind)+"."+t.Task.Stage, "%s is offered and its input is valid: %s", offer.Label, r)
+	}
+	return !c.W.Calm
+}
+
+// request fills in what an action needs. It is doubtful where the product may know better than the button: to whom something can be given.
+func (c *Case) request(by *Actor, o server.ActionOffer) (body Object, doubtful bool) {
+	w, needs := c.W, o.Needs
+	body = Object{"action": o.Action}
+	if o.Answer != "" {
+		body["answer"] = o.Answer
+	}
+	if needs.Opinion {
+		body["opinion"] = "情况已经核实，理由见附件。"
+	}
+	if needs.Attachment {
+		body["files"] = []string{by.Attach()}
+	}
+	if len(needs.ReturnTo) > 0 {
+		body["return_to"], body["mode"] = Pick(w, needs.ReturnTo).Stage, Pick(w, []procedure.ReturnMode{procedure.Rerun, procedure.Straight})
+	}
+	if len(needs.Ground) > 0 {
+		body["ground"] = Pick(w, needs.Ground).Ground
+	}
+	if len(needs.Removable) > 0 {
+		body["removed"] = Pick(w, needs.Removable).Task
+	}
+	if len(needs.Notice) > 0 {
+		body["notice"] = Pick(w, needs.Notice).Notice
+	}
+	if needs.Days > 0 {
+		body["days"] = w.Between(max(needs.Least, 1), max(needs.Days, needs.Least))
+	}
+	if needs.Target {
+		body["target"], doubtful = c.anyTarget(needs.To), true
+	}
+	return body, doubtful
+}
+
+// anyTarget is a post or a person to give something to: often the applicant, who has the most to gain.
+func (c *Case) anyTarget(limit *procedure.Addressee) Object {
+	w := c.W
+	if limit != nil {
+		fit := slices.DeleteFunc(w.Holders("", limit.Role), func(a *Actor) bool {
+			return len(limit.Levels) > 0 && !slices.Contains(limit.Levels, a.Role.Level())
+		})
+		if len(fit) > 0 {
+			return Object{"unit": Pick(w, fit).Unit, "role": limit.Role}
+		}
+	}
+	to := c.somebody()
+	if w.Chance(50) {
+		return Object{"unit": to.Unit, "user": to.User}
+	}
+	return Object{"unit": to.Unit, "role": to.Role}
+}
+
+// somebody is a random official; one time in four the applicant.
+func (c *Case) somebody() *Actor {
+	w := c.W
+	applicant := slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return a.User != c.Case.Initiator })
+	if len(applicant) > 0 && w.Chance(25) {
+		return Pick(w, applicant)
+	}
+	return Pick(w, w.Actors)
+}

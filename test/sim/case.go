@@ -1,0 +1,201 @@
+package sim
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// Case is a case as an auditor reads it, kept up to date by World.Observe.
+type Case struct {
+	W      *World
+	Number string
+	server.CaseDetail
+	Events []server.EventView
+
+	model     Model
+	driver    Driver
+	checked   int // events that the common invariants have seen
+	calmSteps int
+	idle      int // waits in a row with nothing that could be answered
+
+	signedTwice string          // the task whose holder has signed in another seat already
+	reassigned  map[string]bool // tasks that the operator has given away
+}
+
+// File files an application. It returns nil, and the response, when it is refused.
+func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response) {
+	r := by.Post("/cases", Object{"kind": kind, "form": form, "files": []string{}})
+	if !r.OK() {
+		return nil, r
+	}
+	var filed struct{ Number string }
+	r.Into(&filed)
+	w.Observe()
+	return w.Case(filed.Number), r
+}
+
+// Case finds a case that has been observed; nil: there is none.
+func (w *World) Case(number string) *Case {
+	i := slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Number == number })
+	if i < 0 {
+		return nil
+	}
+	return w.Cases[i]
+}
+
+// Observe reads the cases that have moved, and checks their invariants. The simulator calls it after every step; a driver calls it when it
+// needs to see what its own requests have done.
+func (w *World) Observe() {
+	if w.observing { // an invariant has made a request
+		return
+	}
+	w.observing = true
+	defer func() { w.observing = false }()
+	for _, f := range w.engine.Faults() {
+		number := strings.TrimPrefix(f.Workflow, "case:")
+		if f.Activity == "" {
+			w.Fatalf("workflow.failed", number, "%v", f.Err)
+		}
+		w.Failf("activity.failed", number, "%s: %v", f.Activity, f.Err)
+	}
+	var moved []*Case
+	for _, id := range w.engine.Changed() {
+		number := strings.TrimPrefix(id, "case:")
+		c := w.Case(number)
+		if c == nil {
+			c = &Case{W: w, Number: number, reassigned: map[string]bool{}}
+			w.Cases = append(w.Cases, c)
+		}
+		if c.refresh() {
+			moved = append(moved, c)
+		}
+	}
+	for _, c := range moved {
+		if c.checked == 0 {
+			c.attachDriver()
+		}
+		w.coverage.note(c)
+		c.checkCommon()
+		if c.driver.Check != nil {
+			c.driver.Check()
+		}
+	}
+}
+
+const eventsPerPage = 500
+
+// refresh reads the case again, and tells whether its record has grown.
+func (c *Case) refresh() (grown bool) {
+	for more := true; more; {
+		var events []server.EventView
+		c.W.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", c.Number, eventsPerPage, len(c.Events))).Into(&events)
+		c.Events = append(c.Events, events...)
+		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
+	}
+	if grown {
+		c.CaseDetail = server.CaseDetail{}
+		c.W.Auditor.Get("/cases/" + c.Number).Into(&c.CaseDetail)
+	}
+	return grown
+}
+
+func (c *Case) attachDriver() {
+	for _, m := range c.W.models {
+		if slices.Contains(m.Kinds, c.Case.Kind) || m.Kinds == nil && c.model.Name == "" {
+			c.model = m
+		}
+	}
+	if c.model.Drive != nil {
+		c.driver = c.model.Drive(c)
+	}
+}
+
+// Open tells whether the case still moves.
+func (c *Case) Open() bool { return c.Case.State.Open() }
+
+// Form is a copy of the form in force.
+func (c *Case) Form() (form Object) {
+	c.Decode(c.Filing.Form, &form)
+	return form
+}
+
+// Decode reads JSON of the case: its form, or the data or fields of an event.
+func (c *Case) Decode(raw json.RawMessage, into any) {
+	if err := json.Unmarshal(raw, into); err != nil {
+		c.W.Fatalf("sim.response", c.Number, "%v in %s", err, raw)
+	}
+}
+
+// OpenTasks are the tasks that can be answered now.
+func (c *Case) OpenTasks() []server.TaskView {
+	return slices.DeleteFunc(slices.Clone(c.Tasks), func(t server.TaskView) bool { return t.State != record.TaskOpen })
+}
+
+// At tells whether a stage has an open task.
+func (c *Case) At(stage string) bool {
+	return slices.ContainsFunc(c.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage })
+}
+
+// Waiting is the open wait with a code; nil: there is none.
+func (c *Case) Waiting(what string) *server.WaitView {
+	i := slices.IndexFunc(c.Waits, func(w server.WaitView) bool { return w.Closed == nil && w.What == what })
+	if i < 0 {
+		return nil
+	}
+	return &c.Waits[i]
+}
+
+// Payload is an event with its data.
+type Payload[T any] struct {
+	server.EventView
+	Value T
+}
+
+// EventsOf are the events of one type with their data: EventsOf[procedure.Left](c, procedure.StageLeft).
+func EventsOf[T any](c *Case, kind procedure.EventType) (out []Payload[T]) {
+	for _, e := range c.Events {
+		if e.Type == kind {
+			p := Payload[T]{EventView: e}
+			c.Decode(e.Data, &p.Value)
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// Act does something to the case as a whole.
+func (c *Case) Act(by *Actor, body Object) *Response {
+	return by.Post("/cases/"+c.Number+"/actions", body)
+}
+
+// Failf reports a broken invariant of the case.
+func (c *Case) Failf(rule, format string, args ...any) { c.W.Failf(rule, c.Number, format, args...) }
+
+func (c *Case) stage(name string) procedure.Stage {
+	s, _ := procedure.Procedure{Stages: c.Procedure.Stages}.Stage(name)
+	return s
+}
+
+func (c *Case) task(id string) server.TaskView {
+	i := slices.IndexFunc(c.Tasks, func(t server.TaskView) bool { return t.ID == id })
+	if i < 0 {
+		c.W.Fatalf("task.unknown", c.Number, "the record names the task %s, which the case does not show", id)
+	}
+	return c.Tasks[i]
+}
+
+// seat is to whom a task was given when it was opened.
+func (c *Case) seat(task string) procedure.Holder {
+	for _, e := range EventsOf[procedure.Opened](c, procedure.TaskOpened) {
+		if e.Value.Task == task {
+			return e.Value.Holder
+		}
+	}
+	return procedure.Holder{}
+}

@@ -1,0 +1,52 @@
+package sim
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Coverage counts how often each stage ("admission/decision") and each answer ("admission/decision/agree") was reached.
+type Coverage map[string]int
+
+// expect lists the stages and answers of a procedure as not reached.
+func (cov Coverage) expect(name string, stages []procedure.Stage) {
+	for _, s := range stages {
+		cov[name+"/"+s.Name] += 0
+		for _, o := range s.Options {
+			cov[name+"/"+s.Name+"/"+string(o.Answer)] += 0
+		}
+	}
+}
+
+// note counts the events of a case that are new.
+func (cov Coverage) note(c *Case) {
+	name := cmp.Or(c.driver.Coverage, string(c.Case.Kind))
+	if name == NoCoverage {
+		return
+	}
+	if c.checked == 0 {
+		cov.expect(name, c.Procedure.Stages)
+	}
+	for _, e := range c.Events[c.checked:] {
+		if e.Type != procedure.StageEntered && e.Type != procedure.TaskAnswered {
+			continue
+		}
+		var p struct{ Stage, Answer string }
+		c.Decode(e.Data, &p)
+		key := name + "/" + p.Stage
+		if p.Answer != "" {
+			key += "/" + p.Answer
+		}
+		if _, declared := cov[key]; declared { // an added signer has answers of his own
+			cov[key]++
+		}
+	}
+}
+
+// Missed are the stages and answers that were never reached.
+func (cov Coverage) Missed() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(cov)), func(key string) bool { return cov[key] > 0 })
+}

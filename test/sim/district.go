@@ -1,0 +1,219 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// DistrictCode is the code of the generated district.
+const DistrictCode = "LH"
+
+const password = "simulated-2026"
+
+var passwordHash = sync.OnceValues(func() (string, error) { return server.HashPublished(password) })
+
+// District is a district of real shape: people with two posts, vacant posts, namesakes, two communities with one name.
+type District struct {
+	Departments, Streets, Communities []record.Unit
+	// Actors are the posts that are held now.
+	Actors                   []*Actor
+	Admin, Operator, Auditor *Actor
+
+	accounts int
+	deputies []delegation
+}
+
+// Actor is a person in one post, with a session of its own.
+type Actor struct {
+	*Client
+	User, Name string
+	Unit       string
+	Role       procedure.Role
+	PostID     string
+}
+
+var (
+	surnames   = []rune("王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹")
+	givenNames = []rune("伟芳娜敏静丽强磊军洋勇艳杰娟涛明超秀霞平刚桂英华玉兰国建文")
+)
+
+// PersonName is a random name. They repeat, as real ones do.
+func (w *World) PersonName() string {
+	name := []rune{Pick(w, surnames), Pick(w, givenNames)}
+	if w.Chance(65) {
+		name = append(name, Pick(w, givenNames))
+	}
+	return string(name)
+}
+
+// departments are those of the district with their posts.
+var departments = []struct {
+	code, name string
+	roles      []procedure.Role
+}{
+	{"ZFB", "区政府办", []procedure.Role{procedure.GovernmentOffice, procedure.Supervision}},
+	{"ZZB", "区委组织部", []procedure.Role{procedure.Organisation, procedure.AdmissionMember}},
+	{"SGB", "区委社会工作部", []procedure.Role{procedure.AdmissionOffice, procedure.JointMeeting}},
+	{"MZJ", "区民政局", []procedure.Role{procedure.AdmissionMember, procedure.DepartmentClerk, procedure.DepartmentHead}},
+	{"CZJ", "区财政局", []procedure.Role{procedure.AdmissionMember, procedure.PurchaseOffice}},
+	{"TJJ", "区统计局", []procedure.Role{procedure.DepartmentClerk, procedure.DepartmentHead}},
+	{"CGJ", "区城管局", []procedure.Role{procedure.DepartmentClerk, procedure.DepartmentHead}},
+	{"CY", "区城运中心", []procedure.Role{procedure.Hotline}},
+	{"SJJ", "区数据局", procedure.Separated()},
+}
+
+// generateDistrict writes the district as an import would.
+func (w *World) generateDistrict(ctx context.Context) error {
+	hash, err := passwordHash()
+	if err != nil {
+		return err
+	}
+	s := w.program.Store
+	city := record.Unit{Code: "JB", Name: "江滨市", Level: procedure.City, Path: "/JB/"}
+	below := func(parent record.Unit, code, name string, level procedure.Level) record.Unit {
+		return record.Unit{Code: code, Name: name, Level: level, Parent: parent.Code, Path: parent.Path + code + "/", District: DistrictCode}
+	}
+	district := below(city, DistrictCode, "临河区", procedure.District)
+	var absent procedure.Role // no unit has this post yet
+	if w.Chance(25) {
+		absent = Pick(w, []procedure.Role{procedure.AdmissionMember, procedure.AdmissionMember, procedure.PurchaseOffice, procedure.Organisation, procedure.Supervision})
+	}
+	staff := func(u record.Unit, roles []procedure.Role) {
+		var last *Actor
+		for _, role := range roles {
+			separated := slices.Contains(procedure.Separated(), role)
+			if !separated && (role == absent || w.Chance(4)) {
+				continue
+			}
+			twoPosts := role == procedure.PartySecretary && w.Chance(60) || w.Chance(10) // 一肩挑 is the usual case
+			if last != nil && twoPosts && !separated {
+				last = w.newActor(last.User, last.Name, u.Code, role)
+			} else {
+				last = w.newActor(w.newLogin(), w.PersonName(), u.Code, role)
+			}
+			w.Actors = append(w.Actors, last)
+			if !separated && w.Chance(15) {
+				w.Actors = append(w.Actors, w.newActor(w.newLogin(), w.PersonName(), u.Code, role))
+			}
+		}
+	}
+	for _, d := range departments {
+		w.Departments = append(w.Departments, below(district, DistrictCode+"-"+d.code, d.name, procedure.Department))
+		staff(w.Departments[len(w.Departments)-1], d.roles)
+	}
+	names := []string{"新华", "望江", "柳岸", "石桥", "新华", "东湖", "南园", "北辰"}
+	for i, name := range []string{"东关街道", "西城街道"} {
+		street := below(district, fmt.Sprintf("%s-%02d", DistrictCode, i+1), name, procedure.Street)
+		w.Streets = append(w.Streets, street)
+		staff(street, rolesAt(procedure.Street))
+		for n := range w.Between(2, 4) {
+			w.Communities = append(w.Communities, below(street, fmt.Sprintf("%02d%02d", i+1, n+1), names[4*i+n]+"社区", procedure.Community))
+			staff(w.Communities[len(w.Communities)-1], rolesAt(procedure.Community))
+		}
+	}
+	for _, u := range slices.Concat([]record.Unit{city, district}, w.Departments, w.Streets, w.Communities) {
+		if err := s.SaveUnit(ctx, u); err != nil {
+			return err
+		}
+	}
+	created := map[string]bool{}
+	for _, a := range w.Actors {
+		if !created[a.User] {
+			if err := s.CreateUser(ctx, record.User{ID: a.User, Name: a.Name}, hash); err != nil {
+				return err
+			}
+		}
+		created[a.User], a.PostID = true, fmt.Sprintf("%s-%s", a.User, a.Role)
+		if err := s.SavePost(ctx, record.Post{ID: a.PostID, User: a.User, Unit: a.Unit, Role: a.Role, RoleName: a.Role.Title(), From: "2025-01-01"}); err != nil {
+			return err
+		}
+	}
+	officers := DistrictCode + "-SJJ"
+	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator), w.Actor(officers, procedure.Auditor)
+	return nil
+}
+
+func rolesAt(level procedure.Level) []procedure.Role {
+	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return r.Level() != level })
+}
+
+// departmentsWith are the codes of the departments that have a post when all are filled.
+func departmentsWith(role procedure.Role) (codes []string) {
+	for _, d := range departments {
+		if slices.Contains(d.roles, role) {
+			codes = append(codes, DistrictCode+"-"+d.code)
+		}
+	}
+	return codes
+}
+
+func (w *World) newLogin() string {
+	w.accounts++
+	return fmt.Sprintf("u%d", w.accounts)
+}
+
+func (w *World) newActor(user, name, unit string, role procedure.Role) *Actor {
+	a := &Actor{Client: w.Stranger(fmt.Sprintf("%s %s@%s", user, role, unit)), User: user, Name: name, Unit: unit, Role: role}
+	a.signIn = func() {
+		var me server.Me
+		a.Post("/session", Object{"login": user, "password": password}).Into(&me)
+		if me.Active.ID != a.PostID {
+			a.Do(http.MethodPut, "/session/post", Object{"post": a.PostID}).Must()
+		}
+	}
+	return a
+}
+
+// Holders are the people in a post of a unit. An empty unit or role matches every one.
+func (w *World) Holders(unit string, role procedure.Role) []*Actor {
+	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return unit != "" && a.Unit != unit || role != "" && a.Role != role })
+}
+
+// Actor is somebody in a post of a unit. A vacant post is filled first.
+func (w *World) Actor(unit string, role procedure.Role) *Actor {
+	if holders := w.Holders(unit, role); len(holders) > 0 {
+		return Pick(w, holders)
+	}
+	return w.Appoint(unit, role)
+}
+
+// Appoint gives a post to a new person.
+func (w *World) Appoint(unit string, role procedure.Role) *Actor {
+	a := w.newActor(w.newLogin(), w.PersonName(), unit, role)
+	hash, err := passwordHash() // an account made through the API would cost a real password hash
+	if err == nil {
+		err = w.program.Store.CreateUser(context.Background(), record.User{ID: a.User, Name: a.Name}, hash)
+	}
+	if err != nil {
+		w.Fatalf("sim.account", "", "%v", err)
+	}
+	var post record.Post
+	w.Admin.Post("/posts", Object{"user": a.User, "unit": unit, "role": role, "from": w.Today().String()}).Into(&post)
+	a.PostID = post.ID
+	w.Actors = append(w.Actors, a)
+	return a
+}
+
+// Dismiss ends somebody's post. The actor makes no more requests.
+func (w *World) Dismiss(a *Actor) {
+	if w.Admin.Do(http.MethodDelete, "/posts/"+a.PostID, nil).OK() {
+		w.Actors = slices.DeleteFunc(w.Actors, func(o *Actor) bool { return o == a })
+	}
+}
+
+// CommunitiesOf are the communities of a street.
+func (w *World) CommunitiesOf(street string) []record.Unit {
+	return slices.DeleteFunc(slices.Clone(w.Communities), func(u record.Unit) bool { return u.Parent != street })
+}
+
+// StreetOf is the code of a community's street.
+func (w *World) StreetOf(community string) string {
+	return DistrictCode + "-" + community[:2]
+}

@@ -1,0 +1,121 @@
+package sim
+
+import (
+	"net/http"
+	"regexp"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// checkResponse holds what is true of every request: no fault, and no command that stays pending.
+func (w *World) checkResponse(r *Response) {
+	switch {
+	case r.Status >= http.StatusInternalServerError:
+		w.Fatalf("status.5xx", "", "%s → %s", r.request, r)
+	case r.Status == http.StatusAccepted:
+		w.Observe() // a failing activity says more
+		w.Fatalf("command.pending", "", "%s → %s", r.request, r.Body)
+	}
+}
+
+// checkCommon holds the invariants of all procedures on the events that are new.
+func (c *Case) checkCommon() {
+	events := c.Events[c.checked:]
+	c.checked = len(c.Events)
+	for _, e := range events {
+		switch e.Type {
+		case procedure.TaskAnswered:
+			var a procedure.Answered
+			c.Decode(e.Data, &a)
+			c.checkRecusal(e, a)
+			c.checkLateness(e, a)
+		case procedure.StageLeft:
+			var left procedure.Left
+			c.Decode(e.Data, &left)
+			c.checkSignatures(left)
+		case procedure.NoticePosted:
+			var n procedure.Posted
+			c.Decode(e.Data, &n)
+			c.checkNotice(n)
+		case procedure.CaseClosed:
+			c.checkClosed(e)
+		}
+	}
+}
+
+// checkRecusal: nobody decides on his own application, in his own name or in another's, and nobody does it in his name.
+func (c *Case) checkRecusal(e server.EventView, a procedure.Answered) {
+	own := c.Case.Initiator != "" && (e.Actor.User == c.Case.Initiator || e.Actor.For == c.Case.Initiator)
+	if own && c.driver.Judges != nil && c.driver.Judges(a.Stage) && c.task(a.Task).Added == "" {
+		c.Failf("self-approval", "%s has filed the case and answers %s: %s", e.Actor.Title(), a.Title, a.Label)
+	}
+}
+
+// checkLateness: whoever got a task after its deadline and answers within the hour is not the one who is late.
+func (c *Case) checkLateness(e server.EventView, a procedure.Answered) {
+	t := c.task(a.Task)
+	var got time.Time
+	if t.Added != "" {
+		got = t.OpenedAt
+	}
+	for _, moved := range EventsOf[procedure.Moved](c, procedure.TaskMoved) {
+		if moved.Value.Task == a.Task && moved.Value.How == procedure.ActTransfer && moved.Seq < e.Seq {
+			got = moved.At
+		}
+	}
+	newcomer := t.Added != "" || a.Holder != c.seat(a.Task)
+	if a.Late && newcomer && t.Due != nil && got.After(*t.Due) && e.At.Sub(got) < time.Hour {
+		c.Failf("late.unjust", "%s got %s after its deadline, answered within the hour, and is recorded as late", e.Actor.Title(), a.Title)
+	}
+}
+
+// checkSignatures: a 会签 that has passed was signed by different people, and in no seat that stood for posts which did not exist.
+func (c *Case) checkSignatures(left procedure.Left) {
+	if c.stage(left.Stage).Sign != procedure.All || left.Answer != procedure.Agree && left.Answer != procedure.AgreeIf {
+		return
+	}
+	for _, t := range c.Tasks {
+		seat := c.seat(t.ID)
+		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || t.State != record.TaskDone || seat.Unit != DistrictCode {
+			continue
+		}
+		var units []string
+		for _, a := range c.W.Holders("", seat.Role) {
+			units = append(units, a.Unit)
+		}
+		if slices.Sort(units); len(slices.Compact(units)) > 1 {
+			c.Failf("countersign.cut", "%s has passed with one signature for all that hold the post", left.Title)
+		}
+	}
+}
+
+// unfilled finds what a template leaves when a variable has no value.
+var unfilled = regexp.MustCompile(`\{[a-z_]+\}|%!|<nil>|<no value>|0001-01-01|\b1年1月1日`)
+
+func (c *Case) checkNotice(n procedure.Posted) {
+	if n.Title == "" || n.Text == "" || unfilled.MatchString(n.Title+n.Text) {
+		c.Failf("notice.unfilled", "%s: %s", n.Title, n.Text)
+	}
+}
+
+// checkClosed: a closed case has no open task, takes nothing, and its record is whole.
+func (c *Case) checkClosed(e server.EventView) {
+	w := c.W
+	if e.Seq != int64(len(c.Events)) {
+		c.Failf("closed.grows", "%d events follow the end", int64(len(c.Events))-e.Seq)
+	}
+	if slices.ContainsFunc(c.Tasks, func(t server.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
+		c.Failf("closed.task", "a task is still open")
+	}
+	if r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"}); r.Status != http.StatusConflict {
+		c.Failf("closed.takes", "a closed case answers an action with %s", r)
+	}
+	var v server.Verification
+	if w.Auditor.Get("/cases/" + c.Number + "/verify").Into(&v); !v.OK {
+		c.Failf("record.broken", "%+v", v.Broken)
+	}
+}

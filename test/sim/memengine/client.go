@@ -1,0 +1,113 @@
+package memengine
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	enumspb "go.temporal.io/api/enums/v1"
+	"go.temporal.io/api/serviceerror"
+	workflowpb "go.temporal.io/api/workflow/v1"
+	"go.temporal.io/api/workflowservice/v1"
+	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/testsuite"
+
+	"gongzhi/procedure"
+)
+
+var (
+	errGone       = serviceerror.NewNotFound("workflow not found, or it has ended")
+	errUnfinished = errors.New("the update has not completed although its workflow is blocked")
+)
+
+// UpdateWorkflow implements client.Client.
+func (e *Engine) UpdateWorkflow(_ context.Context, o client.UpdateWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+	r := e.runs[o.WorkflowID]
+	switch {
+	case r == nil || r.ended:
+		return nil, errGone
+	case r.busy:
+		return nil, fmt.Errorf("%s waits for an activity that sends it an update", o.WorkflowID)
+	}
+	u := &update{err: errUnfinished}
+	r.do(func() {
+		r.env.UpdateWorkflow(o.UpdateName, o.UpdateID, &testsuite.TestUpdateCallback{
+			OnAccept:   func() {},
+			OnReject:   func(err error) { u.err = err },
+			OnComplete: func(result any, err error) { u.result, u.err = result, err },
+		}, o.Args...)
+	})
+	return u, nil
+}
+
+// update is an update that has ended.
+type update struct {
+	client.WorkflowUpdateHandle
+	result any
+	err    error
+}
+
+func (u *update) Get(_ context.Context, into any) error {
+	if u.err != nil {
+		return u.err
+	}
+	raw, err := json.Marshal(u.result)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, into)
+}
+
+type startOperation struct {
+	client.WithStartWorkflowOperation
+	id, workflow string
+	args         []any
+}
+
+// NewWithStartWorkflowOperation implements client.Client.
+func (e *Engine) NewWithStartWorkflowOperation(o client.StartWorkflowOptions, workflow any, args ...any) client.WithStartWorkflowOperation {
+	for i, arg := range args {
+		if filing, ok := arg.(procedure.Filing); ok { // the engine's time is the time of cases, as in production
+			filing.Clock = procedure.RealClock()
+			args[i] = filing
+		}
+	}
+	return startOperation{id: o.ID, workflow: fmt.Sprint(workflow), args: args}
+}
+
+// UpdateWithStartWorkflow implements client.Client. The workflow takes its first step before the update arrives; if that ends it, the
+// update has an empty result.
+func (e *Engine) UpdateWithStartWorkflow(ctx context.Context, o client.UpdateWithStartWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+	s, ok := o.StartWorkflowOperation.(startOperation)
+	if !ok || e.workflows[s.workflow] == nil {
+		return nil, fmt.Errorf("no workflow %q is registered", s.workflow)
+	}
+	if e.runs[s.id] == nil && e.start(s.id, e.workflows[s.workflow], s.args...).ended {
+		return &update{}, nil
+	}
+	return e.UpdateWorkflow(ctx, o.UpdateOptions)
+}
+
+// SignalWorkflow implements client.Client.
+func (e *Engine) SignalWorkflow(_ context.Context, id, _, name string, payload any) error {
+	return e.send(signal{id, name, payload})
+}
+
+// DescribeWorkflowExecution implements client.Client.
+func (e *Engine) DescribeWorkflowExecution(_ context.Context, id, _ string) (*workflowservice.DescribeWorkflowExecutionResponse, error) {
+	r := e.runs[id]
+	if r == nil {
+		return nil, errGone
+	}
+	status := enumspb.WORKFLOW_EXECUTION_STATUS_RUNNING
+	if r.ended {
+		status = enumspb.WORKFLOW_EXECUTION_STATUS_COMPLETED
+	}
+	return &workflowservice.DescribeWorkflowExecutionResponse{WorkflowExecutionInfo: &workflowpb.WorkflowExecutionInfo{Status: status}}, nil
+}
+
+// CheckHealth implements client.Client.
+func (e *Engine) CheckHealth(context.Context, *client.CheckHealthRequest) (*client.CheckHealthResponse, error) {
+	return &client.CheckHealthResponse{}, nil
+}

@@ -1,0 +1,136 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/server"
+)
+
+// lastFilingDay ends a world: later cases would run beyond the calendars that are published.
+var lastFilingDay = calendar.Date{Year: 2027, Month: time.June, Day: 30}
+
+// play files the model's cases and plays them to their end.
+func (w *World) play() {
+	for range cmp.Or(w.model.Rounds, 3) {
+		if w.Today().After(lastFilingDay) {
+			return
+		}
+		w.Calm = false
+		w.model.File(w)
+		w.Observe()
+		w.playUntilClosed(Pick(w, []int{w.Rand.IntN(20), w.Rand.IntN(80), 150, 150}))
+	}
+}
+
+// PlayOut plays the open cases to their end with everybody cooperating.
+func (w *World) PlayOut() {
+	calm := w.Calm
+	w.playUntilClosed(0)
+	w.Calm = calm
+}
+
+// playUntilClosed plays until no case is open. The world becomes calm after so many steps.
+func (w *World) playUntilClosed(upsetSteps int) {
+	for n := 0; ; n++ {
+		open := slices.DeleteFunc(slices.Clone(w.Cases), func(c *Case) bool { return !c.Open() })
+		if len(open) == 0 {
+			return
+		}
+		w.Calm = n >= upsetSteps
+		w.step(open)
+	}
+}
+
+// step lets one thing happen.
+func (w *World) step(open []*Case) {
+	for _, c := range open {
+		if c.driver.Step != nil && c.Open() {
+			c.driver.Step()
+			w.Observe()
+		}
+	}
+	if open = slices.DeleteFunc(open, func(c *Case) bool { return !c.Open() }); len(open) == 0 {
+		return
+	}
+	switch {
+	case w.Upset(2):
+		w.changeStaff(Pick(w, open))
+	case w.Upset(10):
+		Pick(w, open).useAnyAction()
+	case w.Upset(4):
+		w.Advance(w.Now().Add(time.Duration(w.Between(1, Pick(w, []int{8, 72, 240}))) * time.Hour))
+	case !w.answerOne(open):
+		w.wait(open)
+	}
+	w.Observe()
+}
+
+// answerOne tries the open tasks in random order until an answer is accepted, or refused for a mistake.
+func (w *World) answerOne(open []*Case) bool {
+	for _, c := range Shuffled(w, open) {
+		for _, t := range Shuffled(w, c.OpenTasks()) {
+			if c.tryAnswer(t) {
+				c.idle = 0
+				c.countStep()
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// maxIdle is how often in a row a calm world waits, with tasks open or no timer running, before that is a dead end.
+const maxIdle = 40
+
+// wait lets time pass when no task can be answered. In a calm world people first do what the screens tell them to.
+func (w *World) wait(open []*Case) {
+	if w.Calm && slices.ContainsFunc(open, (*Case).remedy) {
+		return
+	}
+	next, timed := w.engine.NextTimer()
+	for _, c := range open {
+		due := slices.ContainsFunc(c.OpenTasks(), func(t server.TaskView) bool { return !c.stage(t.Stage).Optional })
+		if c.idle++; !w.Calm || timed && !due {
+			c.idle = 0
+		}
+		if c.idle > maxIdle {
+			c.deadEnd()
+		}
+	}
+	switch {
+	case !timed:
+		next = w.Today().AddDays(1).Start()
+	case w.Upset(25): // on the last day, or somewhere in between
+		short := Pick(w, []time.Duration{time.Hour, 12 * time.Hour, time.Duration(w.Rand.Int64N(int64(max(next.Sub(w.Now()), 1))))})
+		w.Advance(next.Add(-short))
+		return
+	}
+	if hour := next.In(calendar.Zone).Hour(); hour < 8 { // nobody works at night
+		next = calendar.DateOf(next).Start().Add(time.Duration(w.Between(8*60, 10*60)) * time.Minute)
+	}
+	w.Advance(next)
+	if w.Now().Year() > lastFilingDay.Year+10 {
+		open[0].deadEnd()
+	}
+}
+
+// countStep holds the bound on the answers that a case takes in a calm world.
+func (c *Case) countStep() {
+	if !c.W.Calm {
+		return
+	}
+	if c.calmSteps++; c.calmSteps > cmp.Or(c.model.MaxCalmSteps, 200) {
+		c.deadEnd()
+	}
+}
+
+func (c *Case) deadEnd() {
+	rule := "dead-end"
+	if tasks := c.OpenTasks(); len(tasks) > 0 {
+		rule += "." + string(c.Case.Kind) + "." + tasks[0].Stage
+	}
+	c.W.Fatalf(rule, c.Number, "everybody cooperates, and the case does not end: %s", c.Sentence.Text)
+}

@@ -1,0 +1,95 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure/catalog"
+)
+
+// Report sums up the results of many seeds.
+type Report struct {
+	Seeds    int
+	Cases    map[string]int
+	Coverage Coverage
+	Findings []*Finding
+}
+
+// Finding is a rule that was broken: the first time, and how often.
+type Finding struct {
+	Violation
+	After int // cases played up to and including the seed that found it
+	Count int
+}
+
+// NewReport expects the stages and answers of the built-in procedures that the models drive.
+func NewReport(models []Model) *Report {
+	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}}
+	for _, p := range catalog.All() {
+		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
+			r.Coverage.expect(string(p.Kind), p.Stages)
+		}
+	}
+	return r
+}
+
+// Add takes up the result of a seed.
+func (r *Report) Add(result Result) {
+	r.Seeds++
+	for kind, n := range result.Cases {
+		r.Cases[kind] += n
+	}
+	for key, n := range result.Coverage {
+		r.Coverage[key] += n
+	}
+	for _, v := range result.Violations {
+		i := slices.IndexFunc(r.Findings, func(f *Finding) bool { return f.Rule == v.Rule })
+		if i < 0 {
+			i, r.Findings = len(r.Findings), append(r.Findings, &Finding{Violation: v, After: r.total()})
+		}
+		r.Findings[i].Count++
+	}
+}
+
+func (r *Report) total() (n int) {
+	for _, cases := range r.Cases {
+		n += cases
+	}
+	return n
+}
+
+// String says how many cases were played, and what was never reached.
+func (r *Report) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%d seeds, %d cases:", r.Seeds, r.total())
+	for _, kind := range slices.Sorted(maps.Keys(r.Cases)) {
+		fmt.Fprintf(&b, " %s %d;", kind, r.Cases[kind])
+	}
+	missed := r.Coverage.Missed()
+	fmt.Fprintf(&b, "\nreached %d of %d stages and answers", len(r.Coverage)-len(missed), len(r.Coverage))
+	if len(missed) > 0 {
+		fmt.Fprintf(&b, "; not %s", strings.Join(missed, " "))
+	}
+	return b.String()
+}
+
+// A finding shows its last steps, each cut to a length.
+const (
+	shownSteps = 12
+	maxStepLen = 400
+)
+
+// String says what was found, how to repeat it, and the last steps before it.
+func (f *Finding) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s (%d times, first after %d cases): %s %s\nrepeat with -model=%s -seed=%d", f.Rule, f.Count, f.After, f.Case, f.Message, f.Model, f.Seed)
+	for _, step := range f.Steps[max(0, len(f.Steps)-shownSteps):] {
+		if r := []rune(step); len(r) > maxStepLen {
+			step = string(r[:maxStepLen/2]) + " … " + string(r[len(r)-maxStepLen/2:])
+		}
+		b.WriteString("\n  " + step)
+	}
+	return b.String()
+}

@@ -1,0 +1,55 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"runtime/debug"
+	"slices"
+)
+
+// Result is what one seed came to.
+type Result struct {
+	Seed       uint64
+	Model      string
+	Cases      map[string]int // by kind; definitions by the name of their model
+	Violations []Violation
+	Coverage   Coverage
+	Steps      []string
+}
+
+// Run plays one seed with one model, on a migrated and empty database. Files are kept in dir.
+func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
+	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, models: models, coverage: Coverage{}}
+	defer func() { err = errors.Join(err, w.close()) }()
+	if err := w.open(ctx, databaseURL, dir); err != nil {
+		return Result{}, fmt.Errorf("seed %d: %w", seed, err)
+	}
+	func() {
+		defer func() {
+			if p := recover(); p != nil && p != (abort{}) {
+				w.Failf("sim.panic", "", "%v\n%s", p, debug.Stack())
+			}
+		}()
+		w.play()
+	}()
+	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace}
+	for _, c := range w.Cases {
+		if c.model.Kinds == nil {
+			r.Cases[c.model.Name]++
+		} else {
+			r.Cases[string(c.Case.Kind)]++
+		}
+	}
+	return r, nil
+}
+
+// ModelFor is the model that a seed picks, by the weights.
+func ModelFor(seed uint64, models []Model) Model {
+	var weighted []Model
+	for _, m := range models {
+		weighted = append(weighted, slices.Repeat([]Model{m}, m.Weight)...)
+	}
+	return weighted[rand.New(rand.NewPCG(seed, 1)).IntN(len(weighted))]
+}

@@ -1,0 +1,174 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"gongzhi/app"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/test/sim/memengine"
+	"gongzhi/workflows"
+)
+
+// World is one district with its program, for one seed.
+type World struct {
+	Seed uint64
+	Rand *rand.Rand
+	District
+	// Calm: everybody cooperates. Upset is false then.
+	Calm bool
+	// Cases are all cases in the order in which they were first seen.
+	Cases []*Case
+	// Memory is for what a model keeps between its cases, by a name of its choosing.
+	Memory map[string]any
+
+	models     []Model
+	model      Model
+	program    *app.InProcess
+	engine     *memengine.Engine
+	engineNow  time.Time
+	requests   int
+	trace      []string
+	violations []Violation
+	coverage   Coverage
+	observing  bool
+}
+
+// Violation is a broken invariant.
+type Violation struct {
+	Rule    string // stable name of the invariant
+	Seed    uint64
+	Model   string
+	Case    string
+	Message string
+	Steps   []string // that led to it
+}
+
+// abort ends a seed that cannot go on.
+type abort struct{}
+
+// firstDay is the earliest day on which a world begins; it begins within startDays of it.
+var firstDay = calendar.Date{Year: 2026, Month: time.January, Day: 5}
+
+const startDays = 300
+
+// ballotKey is the secret of a simulated installation.
+var ballotKey = strings.Repeat("5a", 32)
+
+// open starts the program on a migrated, empty database, and generates the district.
+func (w *World) open(ctx context.Context, databaseURL, dir string) error {
+	carriers := map[string]any{string(procedure.Interpreter): workflows.Flow}
+	for kind, fn := range workflows.Catalog() {
+		carriers[string(kind)] = fn
+	}
+	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
+	w.engineNow = time.Now()
+	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim"}
+	var err error
+	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w})); err != nil {
+		return err
+	}
+	w.engine.Register(w.program.Activities...)
+	return w.generateDistrict(ctx)
+}
+
+func (w *World) close() error {
+	w.engine.Close()
+	if w.program == nil {
+		return nil
+	}
+	return w.program.Close()
+}
+
+// skipped is the world's clock as the program reads it.
+type skipped struct{ w *World }
+
+func (s skipped) CaseNow() time.Time   { return s.w.engine.Now() }
+func (s skipped) EngineNow() time.Time { return s.w.engineNow }
+
+// errorLog turns what the program logs as an error into a step of the trace, where it explains the violation that follows.
+type errorLog struct{ w *World }
+
+func (errorLog) Enabled(_ context.Context, l slog.Level) bool { return l >= slog.LevelWarn }
+func (l errorLog) WithAttrs([]slog.Attr) slog.Handler         { return l }
+func (l errorLog) WithGroup(string) slog.Handler              { return l }
+
+func (l errorLog) Handle(_ context.Context, r slog.Record) error {
+	line := "log: " + r.Message
+	r.Attrs(func(a slog.Attr) bool { line += " " + a.String(); return true })
+	l.w.Logf("%s", line)
+	return nil
+}
+
+// Now is the time of cases.
+func (w *World) Now() time.Time { return w.engine.Now().In(calendar.Zone) }
+
+// Today is the civil day of Now.
+func (w *World) Today() calendar.Date { return calendar.DateOf(w.Now()) }
+
+// cacheAge is how much engine time passes with a new day: enough for the server to read posts and delegations again, and so little that
+// sessions last.
+const cacheAge = 3 * time.Second
+
+// Advance lets time pass. Timers fire, and the invariants are checked.
+func (w *World) Advance(to time.Time) {
+	w.advance(to)
+	w.Observe()
+}
+
+func (w *World) advance(to time.Time) {
+	day := w.Today()
+	w.engine.Advance(to)
+	if w.Today() != day {
+		w.engineNow = w.engineNow.Add(cacheAge)
+	}
+}
+
+// Chance is true in so many of 100 cases.
+func (w *World) Chance(percent int) bool { return w.Rand.IntN(100) < percent }
+
+// Upset is Chance for lateness, mistakes and self-interest: it is never true in a calm world.
+func (w *World) Upset(percent int) bool { return !w.Calm && w.Chance(percent) }
+
+// Between is a number from lo to hi, both included.
+func (w *World) Between(lo, hi int) int { return lo + w.Rand.IntN(hi-lo+1) }
+
+// Pick is a random element of a list that is not empty.
+func Pick[T any](w *World, list []T) T { return list[w.Rand.IntN(len(list))] }
+
+// Shuffled is a list in random order.
+func Shuffled[T any](w *World, list []T) []T {
+	out := make([]T, len(list))
+	for i, n := range w.Rand.Perm(len(list)) {
+		out[i] = list[n]
+	}
+	return out
+}
+
+// Logf adds a step to the trace.
+func (w *World) Logf(format string, args ...any) {
+	w.trace = append(w.trace, w.Now().Format("2006-01-02 15:04")+"  "+fmt.Sprintf(format, args...))
+}
+
+// Failf reports a broken invariant, once for each rule and case. The seed goes on.
+func (w *World) Failf(rule, number, format string, args ...any) {
+	for _, v := range w.violations {
+		if v.Rule == rule && v.Case == number {
+			return
+		}
+	}
+	w.violations = append(w.violations, Violation{Rule: rule, Seed: w.Seed, Model: w.model.Name, Case: number,
+		Message: fmt.Sprintf(format, args...), Steps: w.trace[:len(w.trace):len(w.trace)]})
+}
+
+// Fatalf reports a violation after which the seed cannot go on.
+func (w *World) Fatalf(rule, number, format string, args ...any) {
+	w.Failf(rule, number, format, args...)
+	panic(abort{})
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 	"strings"
 
 	"gongzhi/internal/paper"
@@ -109,11 +110,15 @@ func (s *Server) previewNotices(ctx context.Context, in *previewInput) (*rest.Re
 	return rest.Answer(previews), nil
 }
 
-// wouldBeRecorded is what the record will hold of an answer when its notices are written: the opinion, and the last count with its names.
+// wouldBeRecorded is what the record will hold when the notices of an answer are written: the earlier answers, this one with its opinion, and
+// the last count with its names.
 func (s *Server) wouldBeRecorded(ctx context.Context, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
 	answered.Note = strings.TrimSpace(in.Opinion)
-	before = []procedure.Event{answered}
+	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
+		return nil, nil, err
+	}
+	before = append(slices.DeleteFunc(before, func(e procedure.Event) bool { return e.Type != procedure.TaskAnswered }), answered)
 	if s.Counting == nil {
 		return before, nil, nil
 	}

@@ -48,6 +48,18 @@ func partyScripts() []script {
 				Votes: []party.Vote{{Name: "甲", For: new(int64(35))}, {Name: "乙", For: new(int64(34))}, {Name: "丙", For: new(int64(33))}, {Name: "丁", For: new(int64(24))}, {Name: "戊", For: new(int64(22))}, {Name: "己", For: new(int64(15))}}}
 		}
 	}
+	voted := func(n ...int64) func(*party.Form) {
+		return func(f *party.Form) {
+			met(37)(f)
+			for i := range n {
+				f.Votes[i].For = &n[i]
+			}
+		}
+	}
+	runoff := func(f *party.Form) {
+		voted(35, 34, 33, 30, 20, 20)(f)
+		f.Again = []party.Vote{{Name: "戊", For: new(int64(15))}, {Name: "己", For: new(int64(22))}}
+	}
 	until := []scene{
 		brings("2026-09-08 10:00", "reply", office, procedure.Agree, vetted),
 		brings("2026-09-15 10:00", "recommend", partySecretary, procedure.Submit, named),
@@ -66,6 +78,19 @@ func partyScripts() []script {
 			brings("2026-10-20 10:00", "session", partySecretary, procedure.Submit, met(40)),
 			says("2026-10-21 10:00", "approval", procedure.Object, office),
 			brings("2026-10-22 10:00", "session", partySecretary, procedure.Submit, met(40)),
+			says("2026-10-23 10:00", "approval", procedure.Agree, office),
+			says("2026-10-26 10:00", "handover", procedure.Submit, partySecretary),
+		)},
+		{name: string(party.Kind) + "-runoff", start: monday, filing: filing, state: procedure.Completed, street: "XW-01", scenes: append(until[:3:3],
+			says("2026-09-18 11:00", "vetting", procedure.Agree, member("XW-JW")),
+			says("2026-09-23 10:00", "approve", procedure.Agree, office),
+			passes("2026-10-10 01:00"),
+			brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, voted(23, 22, 21, 20, 19, 10)),
+			says("2026-10-12 10:00", "base", procedure.Object, office), // nobody is elected
+			brings("2026-10-17 10:00", "meeting", partySecretary, procedure.Submit, voted(35, 34, 33, 30, 20, 20)),
+			says("2026-10-19 10:00", "base", procedure.Agree, office), // two for the last seat
+			brings("2026-10-20 09:00", "runoff", partySecretary, procedure.Submit, runoff),
+			brings("2026-10-20 10:00", "session", partySecretary, procedure.Submit, runoff),
 			says("2026-10-23 10:00", "approval", procedure.Agree, office),
 			says("2026-10-26 10:00", "handover", procedure.Submit, partySecretary),
 		)},

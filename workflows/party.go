@@ -40,14 +40,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	candidates.Until = c.lastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
 	c.LieOpen(party.PaperCandidates, "人选公示", span, party.Display)
-	for valid := false; !valid && !c.over(); valid = matter.Valid {
-		c.Decide(party.Assembly) // one to which too few have come is held again
-	}
-	c.Forbid()
-	elected := matter.Elected
-	if matter.Confirm > 0 && c.Decide(party.Base) == procedure.Agree {
-		elected += matter.Confirm
-	}
+	elected := c.electPartyCommittee(&matter)
 	for approved := false; !approved && !c.over(); {
 		c.Decide(party.Session)
 		approved = c.Decide(party.Approval) == procedure.Agree
@@ -55,6 +48,30 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	c.Post(matter.Paper(party.PaperResult))
 	c.Decide(party.Handover)
 	return c.Close(procedure.Completed, fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected))
+}
+
+// electPartyCommittee has the members meet until they have elected a committee, and tells how many sit on it.
+func (c Case) electPartyCommittee(matter *party.Facts) int64 {
+	for !c.over() {
+		if c.Decide(party.Assembly); !matter.Valid { // one to which too few have come is held again
+			continue
+		}
+		c.Forbid()
+		if matter.Confirm == 0 && !matter.Tied {
+			break
+		}
+		if c.Decide(party.Base) == procedure.Agree {
+			// The facts of a case of an earlier release count the tied among Confirm.
+			if (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.since("party runoff") {
+				c.Decide(party.Runoff)
+			}
+			return min(matter.Elected+matter.Confirm, matter.Seats)
+		}
+		if matter.Elected > 0 || !c.since("party meeting after a ruling that elects nobody") {
+			break
+		}
+	}
+	return matter.Elected
 }
 
 // vetted asks all departments at the same time; one objection is enough for other people.

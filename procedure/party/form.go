@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -52,6 +53,7 @@ type Facts struct {
 	Valid       bool     `json:"valid,omitempty"`   // the meeting has elected
 	Elected     int64    `json:"elected,omitempty"` // for certain
 	Confirm     int64    `json:"confirm,omitempty"` // by one reading of the regulation only
+	Tied        bool     `json:"tied,omitempty"`    // more people have equal votes by that reading than seats are left for them
 }
 
 // Parse reads a form strictly.
@@ -61,6 +63,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 type checker struct {
 	form     Form
 	figures  map[string]int64
+	history  History
 	findings []procedure.Finding
 }
 
@@ -73,8 +76,8 @@ func (k *checker) block(code, field, format string, args ...any) {
 }
 
 // Check says what stands against a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
-	k := checker{form: f, figures: figures}
+func Check(f Form, stage string, figures map[string]int64, today calendar.Date, h History) []procedure.Finding {
+	k := checker{form: f, figures: figures, history: h}
 	switch stage {
 	case "", Request.Name:
 		if f.Term < 1 || f.Term > 99 {
@@ -94,6 +97,8 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 		k.people()
 	case Assembly.Name:
 		k.meeting(today)
+	case Runoff.Name:
+		k.runoff()
 	case Session.Name:
 		k.leaders()
 	}
@@ -102,8 +107,8 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 
 func (k *checker) names(field, what string, names []string) {
 	for i, name := range names {
-		if strings.TrimSpace(name) == "" || slices.Contains(names[:i], name) {
-			k.block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次", what, i+1)
+		if strings.TrimSpace(name) == "" || find(names[:i], name) >= 0 {
+			k.block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
 		}
 	}
 }
@@ -131,10 +136,27 @@ func (k *checker) leaders() {
 	}
 	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
 	k.names("deputies", "书记、副书记", leaders)
-	r := k.form.count(k.figures)
-	for _, name := range leaders {
-		if !slices.Contains(append(r.elected, r.confirm...), name) {
-			k.block("party.leader", "secretary", "%s不在新当选的委员里：书记、副书记从委员中选举产生", name)
+	members := k.form.members(k.figures, k.history.Ruling)
+	for i, name := range leaders {
+		field := "deputies"
+		if i == 0 {
+			field = "secretary"
+		}
+		if find(members, name) < 0 {
+			k.block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
 		}
 	}
+}
+
+// find is the place of a name in a list, however it is spaced; -1: it is not there.
+func find(names []string, name string) int {
+	return slices.IndexFunc(names, func(n string) bool { return identity.SameName(n, name) })
+}
+
+// spelled is a name as a list has it, or as it was typed when the list has not.
+func spelled(names []string, name string) string {
+	if i := find(names, name); i >= 0 {
+		return names[i]
+	}
+	return name
 }

@@ -23,6 +23,8 @@ type reads interface {
 
 type intake struct{ reads }
 
+var _ procedure.PartyNamer = intake{}
+
 // Intake makes the judge of elections of a Party organisation.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
@@ -36,13 +38,16 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now))}
-	if who.Stage == Assembly.Name && len(form.Votes) == 0 && len(form.People) > 0 {
-		var votes []Vote
-		for _, name := range form.People {
-			votes = append(votes, Vote{Name: name})
-		}
-		check.Proposed = map[string]any{"votes": votes}
+	history, err := i.history(ctx, who.Case)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now), history)}
+	switch {
+	case who.Stage == Assembly.Name && len(form.Votes) == 0 && len(form.People) > 0:
+		check.Proposed = map[string]any{"votes": blankVotes(form.People)}
+	case who.Stage == Runoff.Name && len(form.Again) == 0:
+		check.Proposed = map[string]any{"again": blankVotes(form.count(pack.Values(), form.Due).tied)}
 	}
 	if who.Case != "" {
 		return check, nil
@@ -54,6 +59,30 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	check.Findings = append(check.Findings, against...)
 	check.Plan, err = i.plan(ctx, pack, who, form.home(who.Actor.Unit), now)
 	return check, err
+}
+
+// blankVotes is a sheet with names and no numbers.
+func blankVotes(names []string) (votes []Vote) {
+	for _, name := range names {
+		votes = append(votes, Vote{Name: name})
+	}
+	return votes
+}
+
+// Parties implements procedure.PartyNamer: whoever stands, or was named on a ballot.
+func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	names := slices.Clone(f.People)
+	for _, v := range slices.Concat(f.Votes, f.More) {
+		if find(names, v.Name) < 0 {
+			names = append(names, v.Name)
+		}
+	}
+	var parties []procedure.Party
+	for _, name := range names {
+		parties = append(parties, procedure.Party{Kind: Candidate, Name: name, Unit: f.Community, Why: "是本次选举的候选人"})
+	}
+	return parties, err
 }
 
 // home is the community whose organisation elects.
@@ -142,15 +171,15 @@ func (f Form) Facts(community, code string) (Facts, error) {
 	if err != nil {
 		return Facts{}, err
 	}
-	t := f.count(pack.Values())
+	t := f.count(pack.Values(), f.Due)
 	return Facts{
 		Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
-		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)),
+		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
 	}, nil
 }
 
 // Names implements procedure.Writer: who is to be elected, and who was.
-func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return "", err
@@ -163,14 +192,17 @@ func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string
 		if err != nil {
 			return "", err
 		}
-		text := "书记：" + f.Secretary
-		if t := f.count(pack.Values()); len(t.confirm) == 0 { // otherwise the superior committee has said who else is one
-			text = "委员：" + strings.Join(t.elected, "、") + "；" + text
+		history, err := historyOf(before)
+		members := f.members(pack.Values(), history.Ruling)
+		text := "委员：" + strings.Join(members, "、") + "；书记：" + spelled(members, f.Secretary)
+		var deputies []string
+		for _, name := range f.Deputies {
+			deputies = append(deputies, spelled(members, name))
 		}
-		if len(f.Deputies) > 0 {
-			text += "；副书记：" + strings.Join(f.Deputies, "、")
+		if len(deputies) > 0 {
+			text += "；副书记：" + strings.Join(deputies, "、")
 		}
-		return text, nil
+		return text, err
 	}
 	return "", nil
 }

@@ -6,104 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 )
-
-// tally is what a meeting has decided, all its votes together.
-type tally struct {
-	valid            bool
-	elected, confirm []string
-	asks             string // why the meeting is not over: what it still has to vote on
-	field            string // where that is filled in
-	why              string // in what way it failed
-	fault            *rules.Fault
-}
-
-func sheet(m Meeting, votes []Vote) rules.CountSheet {
-	o := rules.OfficeCount{Office: rules.PartyMember}
-	for _, v := range votes {
-		n := rules.Votes{Name: v.Name}
-		if v.For != nil {
-			n.For = *v.For
-		}
-		o.Votes = append(o.Votes, n)
-	}
-	return rules.CountSheet{SignedIn: m.Present, Issued: m.Issued, Returned: m.Returned, Offices: []rules.OfficeCount{o}}
-}
-
-// count judges the votes of a meeting in the order in which they were held: all, among equals, for the seats that were left open.
-func (f Form) count(figures map[string]int64) (t tally) {
-	rule, err := rules.NewPartyRule(figures)
-	if err != nil {
-		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
-	}
-	e := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}
-	main := sheet(f.Meeting, f.Votes)
-	for _, fault := range e.Check(main) {
-		if !fault.Voids {
-			return tally{fault: &fault}
-		}
-	}
-	var again []rules.CountSheet
-	if len(f.Again) > 0 {
-		again = append(again, sheet(f.Meeting, f.Again))
-	}
-	r, err := e.Count(main, again...)
-	if err != nil {
-		return tally{fault: &rules.Fault{Code: "party.votes", Text: err.Error()}}
-	}
-	t.elected, t.confirm = r.Elected, r.Confirm
-	switch r.State {
-	case rules.ElectionTooFew:
-		t.why = "到会人数不到应到会的五分之四，会议无效，须重新召开"
-		return t
-	case rules.ElectionVoid:
-		t.why = "收回的选票多于发出的，选举无效，须重新投票"
-		return t
-	}
-	if r.Revote != nil {
-		t.asks, t.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
-		return t
-	}
-	if open := r.Open - int64(len(r.Confirm)); open > 0 {
-		return f.fill(t, e, open)
-	}
-	t.valid = true
-	return t
-}
-
-// fill counts the vote for the seats that the first has left open, or the consent of the meeting to leave them so.
-func (f Form) fill(t tally, e rules.PartyElection, open int64) tally {
-	if len(f.More) == 0 {
-		if t.valid = rules.FewerSeats(f.Fewer, f.Present).Pass && f.Fewer > 0; !t.valid {
-			t.asks, t.field = "还有名额没有选出：当场对其余候选人再投一次，或者经到会的半数以上同意减少名额", "more"
-		}
-		return t
-	}
-	e.Seats = open
-	more := sheet(f.Meeting, f.More)
-	for _, v := range f.More {
-		if slices.Contains(t.elected, v.Name) || slices.Contains(t.confirm, v.Name) {
-			t.fault = &rules.Fault{Code: "party.votes", Text: v.Name + "已经有名额，不能再次投票"}
-			return t
-		}
-	}
-	for _, fault := range e.Check(more) {
-		t.fault = &fault
-		return t
-	}
-	r, err := e.Count(more)
-	if err != nil {
-		t.fault = &rules.Fault{Code: "party.votes", Text: err.Error()}
-		return t
-	}
-	t.elected, t.confirm = append(t.elected, r.Elected...), append(t.confirm, r.Confirm...)
-	left := r.Open - int64(len(r.Confirm))
-	if t.valid = left <= 0 || f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass; !t.valid {
-		t.asks, t.field = "再次投票以后仍有名额没有选出：经到会的半数以上同意减少名额，填写同意的人数", "fewer"
-	}
-	return t
-}
 
 // counted tells whether everybody's votes are filled in.
 func (k *checker) counted() bool {
@@ -122,12 +25,7 @@ func (k *checker) counted() bool {
 }
 
 func (k *checker) meeting(today calendar.Date) {
-	switch {
-	case k.form.Held.IsZero():
-		k.block("form.required", "held", "请填写开会日期")
-	case k.form.Held.After(today):
-		k.block("party.held", "held", "开会日期不能晚于今天")
-	}
+	k.held(today)
 	if k.form.Due < 1 {
 		k.block("form.required", "due", "请填写应到会人数")
 		return
@@ -135,18 +33,89 @@ func (k *checker) meeting(today calendar.Date) {
 	if !k.counted() {
 		return
 	}
-	t := k.form.count(k.figures)
+	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
+		k.block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", k.form.Fewer, k.form.Present)
+		return
+	}
+	t := k.form.count(k.figures, k.form.Present)
 	switch {
 	case t.fault != nil:
-		k.block(t.fault.Code, "votes", "%s", t.fault.Text)
+		k.block(t.fault.Code, t.field, "%s", t.fault.Text)
+		return
 	case t.why != "":
 		k.add(procedure.Warn, "party.invalid", "present", "%s。登记后重新开会", t.why)
+		return
+	case t.extra != "":
+		k.notDue(t.extra)
 	case t.asks != "":
 		k.block("party.open", t.field, "%s", t.asks)
-	case len(t.confirm) > 0:
+	case len(t.tied) > 0 && len(k.form.Again) > 0:
+		k.stillTied(t)
+	case len(t.tied) > 0:
+		k.add(procedure.Warn, "party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
+	}
+	if t.valid && len(t.confirm) > 0 {
 		k.add(procedure.Warn, "party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
 	}
-	if t.valid {
+	if t.valid && len(t.elected) > 0 {
 		k.add(procedure.Fine, "party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
+	k.sheetNames(t)
+}
+
+// held keeps the meeting after the display of the candidates, and after the meeting that it repeats.
+func (k *checker) held(today calendar.Date) {
+	switch held, h := k.form.Held, k.history; {
+	case held.IsZero():
+		k.block("form.required", "held", "请填写开会日期")
+	case held.After(today):
+		k.block("party.held", "held", "开会日期不能晚于今天")
+	case !h.DisplayEnd.IsZero() && !held.After(h.DisplayEnd):
+		k.block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", h.DisplayEnd.Long(), Display.Text)
+	case held.Before(h.LastMeeting):
+		k.block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", h.LastMeeting.Long())
+	}
+}
+
+// sheetNames compares the sheet with the approved candidates: none is left out, and anybody else was written in.
+func (k *checker) sheetNames(t tally) {
+	var named []string
+	for _, v := range k.form.Votes {
+		named = append(named, v.Name)
+	}
+	for _, name := range k.form.People {
+		if find(named, name) < 0 {
+			k.block("party.candidate", "votes", "%s是批准的候选人，得票里没有：每位候选人都要填写，没有人赞成的填 0；另选他人的，另加一行", name)
+		}
+	}
+	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
+		if find(k.form.People, name) < 0 {
+			k.add(procedure.Warn, "party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
+		}
+	}
+}
+
+// runoff checks the vote among those whom the street's ruling has left tied.
+func (k *checker) runoff() {
+	if !k.counted() {
+		return
+	}
+	switch t := k.form.count(k.figures, k.form.Due); {
+	case t.fault != nil:
+		k.block(t.fault.Code, "again", "%s", t.fault.Text)
+	case len(t.tied) > 0:
+		k.stillTied(t)
+	case t.extra == "again":
+		k.notDue(t.extra)
+	default:
+		k.add(procedure.Fine, "party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
+	}
+}
+
+func (k *checker) stillTied(t tally) {
+	k.block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
+}
+
+func (k *checker) notDue(field string) {
+	k.block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
 }

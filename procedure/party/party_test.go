@@ -13,9 +13,11 @@ import (
 
 var today = calendar.Date{Year: 2026, Month: 11, Day: 10}
 
+var six = []string{"甲", "乙", "丙", "丁", "戊", "己"}
+
 func votes(n ...int64) []Vote {
 	var all []Vote
-	for i, name := range []string{"甲", "乙", "丙", "丁", "戊", "己"}[:len(n)] {
+	for i, name := range six[:len(n)] {
 		all = append(all, Vote{name, new(n[i])})
 	}
 	return all
@@ -49,9 +51,9 @@ func TestMeeting(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f := Form{Term: 5, Seats: c.seats, People: []string{"甲", "乙", "丙", "丁", "戊", "己"}, Meeting: Meeting{Held: today, Due: c.due, Present: c.present,
+			f := Form{Term: 5, Seats: c.seats, People: six[:len(c.votes)], Meeting: Meeting{Held: today, Due: c.due, Present: c.present,
 				Issued: c.present, Returned: c.returned, Votes: c.votes, Again: c.again, More: c.more, Fewer: c.fewer}}
-			findings := Check(f, Assembly.Name, pack.Values(), today)
+			findings := Check(f, Assembly.Name, pack.Values(), today, History{})
 			require.NotEmpty(t, findings)
 			require.Equal(t, c.code, findings[0].Code, findings[0].Message)
 			if c.field != "" {
@@ -71,7 +73,6 @@ func TestCheck(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	six := []string{"甲", "乙", "丙", "丁", "戊", "己"}
 	for name, c := range map[string]struct {
 		stage string
 		form  Form
@@ -89,7 +90,7 @@ func TestCheck(t *testing.T) {
 		"a secretary of the elected": {Session.Name, Form{Seats: 3, Secretary: "甲", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, ""},
 	} {
 		var blocked []string
-		for _, f := range Check(c.form, c.stage, pack.Values(), today) {
+		for _, f := range Check(c.form, c.stage, pack.Values(), today, History{}) {
 			if f.Level == procedure.Block {
 				blocked = append(blocked, f.Code)
 			}
@@ -105,10 +106,10 @@ func TestCheck(t *testing.T) {
 // TestTheSheetNamesWhoStands: nobody types the candidates' names again.
 func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
-	check, err := Intake(nil).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	check, err := intake{recorded{}}.Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"votes": []Vote{{Name: "甲"}, {Name: "乙"}}}, check.Proposed)
-	check, err = Intake(nil).Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
+	check, err = intake{recorded{}}.Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
 	require.Empty(t, check.Proposed)
 }

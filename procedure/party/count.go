@@ -1,0 +1,177 @@
+package party
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// tally is what a meeting has decided, all its votes together.
+type tally struct {
+	valid   bool
+	elected []string // by both readings of the majority
+	confirm []string // elected if the street counts a majority of those present
+	tied    []string // with such a majority and equal votes, and more than the seats that are left
+	asks    string   // why the meeting is not over: what it still has to vote on
+	why     string   // in what way it failed
+	fault   *rules.Fault
+	extra   string // the field with a vote that was not due
+	field   string // where what it asks for, or the fault, is filled in
+}
+
+// members are those who sit on the new committee, by the votes and the street's ruling.
+func (f Form) members(figures map[string]int64, ruling procedure.Answer) []string {
+	t := f.count(figures, f.Due)
+	if ruling == procedure.Agree {
+		return slices.Concat(t.elected, t.confirm)
+	}
+	return t.elected
+}
+
+// sheet is one vote of the meeting. Names are spelled as they were first written, so that a space makes no second person.
+func (f Form) sheet(votes []Vote) rules.CountSheet {
+	known := slices.Clone(f.People)
+	for _, v := range slices.Concat(f.Votes, f.More) {
+		known = append(known, v.Name)
+	}
+	o := rules.OfficeCount{Office: rules.PartyMember}
+	for _, v := range votes {
+		n := rules.Votes{Name: spelled(known, v.Name)}
+		if v.For != nil {
+			n.For = *v.For
+		}
+		o.Votes = append(o.Votes, n)
+	}
+	return rules.CountSheet{SignedIn: f.Present, Issued: f.Issued, Returned: f.Returned, Offices: []rules.OfficeCount{o}}
+}
+
+// counter counts the votes of a meeting in the order in which they were held.
+type counter struct {
+	Form
+	tally
+	election rules.PartyElection
+	unused   []Vote // rows of Again that no tie has used yet
+	voters   int64  // the most who can have taken part in a vote among equals
+}
+
+// count judges the first vote, that for the seats it left open, and the votes among equals that either needs. voters is the most who can have
+// taken part in those: who was present, or at a later meeting everybody.
+func (f Form) count(figures map[string]int64, voters int64) tally {
+	rule, err := rules.NewPartyRule(figures)
+	if err != nil {
+		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
+	}
+	c := counter{Form: f, election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}, unused: f.Again, voters: voters}
+	if !c.vote("votes", f.Votes) {
+		return c.tally
+	}
+	switch {
+	case len(f.More) == 0:
+	case c.open() == 0:
+		c.extra = "more"
+	case !c.fill():
+		return c.tally
+	}
+	if len(c.unused) > 0 {
+		c.extra = "again"
+	}
+	c.finish()
+	return c.tally
+}
+
+// open is how many seats nobody has the votes for, by either reading.
+func (c *counter) open() int64 {
+	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
+}
+
+func (c *counter) refuse(field, text string) bool {
+	c.fault, c.field = &rules.Fault{Code: "party.votes", Text: text}, field
+	return false
+}
+
+// vote counts one vote for the open seats, and tells whether the count can go on.
+func (c *counter) vote(field string, votes []Vote) bool {
+	e, sheet := c.election, c.sheet(votes)
+	e.Seats = c.open()
+	for _, fault := range e.Check(sheet) {
+		if !fault.Voids {
+			c.fault, c.field = &fault, field
+			return false
+		}
+	}
+	r, ok := c.settle(e, sheet)
+	switch {
+	case !ok:
+		return false
+	case r.State == rules.ElectionTooFew:
+		c.why = "到会人数不到应到会的五分之四，会议无效，须重新召开"
+		return false
+	case r.State == rules.ElectionVoid:
+		c.why = "收回的选票多于发出的，选举无效，须重新投票"
+		return false
+	}
+	c.elected = append(c.elected, r.Elected...)
+	if r.Revote != nil {
+		c.asks, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
+		return false
+	}
+	if int64(len(r.Confirm)) <= r.Open {
+		c.confirm = append(c.confirm, r.Confirm...)
+		return true
+	}
+	e.Rule.Base = rules.MajorityPresent // the tie matters only by this reading
+	present, ok := c.settle(e, sheet)
+	if !ok {
+		return false
+	}
+	c.confirm = append(c.confirm, present.Elected[len(r.Elected):]...)
+	if present.Revote != nil {
+		c.tied = present.Revote.Names
+	}
+	return true
+}
+
+// settle counts a sheet with as many votes among equals as it needs and the form has. Each takes a row for everybody who is still tied.
+func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
+	var revotes []rules.CountSheet
+	for {
+		r, err := e.Count(sheet, revotes...)
+		if err != nil {
+			return r, c.refuse("again", err.Error())
+		}
+		if r.Revote == nil || len(c.unused) == 0 {
+			return r, true
+		}
+		n := min(len(r.Revote.Names), len(c.unused))
+		revote := c.sheet(c.unused[:n])
+		revote.SignedIn, revote.Issued, revote.Returned = c.voters, c.voters, c.voters
+		revotes, c.unused = append(revotes, revote), c.unused[n:]
+	}
+}
+
+// fill counts the vote for the seats that the first has left open.
+func (c *counter) fill() bool {
+	for _, v := range c.More {
+		if find(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {
+			return c.refuse("more", v.Name+"已经有名额，不能再次投票")
+		}
+	}
+	return c.vote("more", c.More)
+}
+
+// finish asks for what is missing when seats are still open: another vote, or the consent of the meeting to leave them so.
+func (c *counter) finish() {
+	fewer := c.Fewer > 0 && rules.FewerSeats(c.Fewer, c.Present).Pass
+	switch open := c.open(); {
+	case open == c.Seats && (fewer || len(c.More) > 0):
+		c.why = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"
+	case open == 0 || fewer:
+		c.valid = true
+	case len(c.More) == 0:
+		c.asks, c.field = "还有名额没有选出：当场对其余候选人再投一次，或者经到会的半数以上同意减少名额", "more"
+	default:
+		c.asks, c.field = "再次投票以后仍有名额没有选出：经到会的半数以上同意减少名额，填写同意的人数", "fewer"
+	}
+}

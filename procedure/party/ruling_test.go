@@ -1,0 +1,164 @@
+package party
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// recorded is a case's record.
+type recorded struct {
+	reads
+	events []procedure.Event
+}
+
+func (r recorded) Events(context.Context, string, int64, int) ([]procedure.Event, error) {
+	return r.events, nil
+}
+
+func event(kind procedure.EventType, payload any) procedure.Event {
+	return procedure.NewEvent(kind, today.Start(), procedure.SystemEngine, "", payload)
+}
+
+func ruled(a procedure.Answer) procedure.Event {
+	return event(procedure.TaskAnswered, procedure.Answered{Stage: Base.Name, Answer: a})
+}
+
+// met is a meeting for five seats to which 37 of 46 came: 24 votes elect, 19 to 23 only by the street's ruling.
+func met(n ...int64) Form {
+	return Form{Term: 5, Seats: 5, People: six, Meeting: Meeting{Held: today, Due: 46, Present: 37, Issued: 37, Returned: 37, Votes: votes(n...)}}
+}
+
+func vote(name string, n int64) Vote { return Vote{name, &n} }
+
+func encoded(t *testing.T, f Form) []byte {
+	t.Helper()
+	raw, err := json.Marshal(f)
+	require.NoError(t, err)
+	return raw
+}
+
+// blocked are the codes with which a form is refused at a stage, after some events.
+func blocked(t *testing.T, f Form, stage string, events ...procedure.Event) (codes []string) {
+	t.Helper()
+	check, err := intake{recorded{events: events}}.Check(t.Context(), encoded(t, f), procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}, today.Start().Add(10*time.Hour))
+	require.NoError(t, err)
+	for _, found := range check.Findings {
+		if found.Level == procedure.Block {
+			codes = append(codes, found.Code)
+		}
+	}
+	return codes
+}
+
+func result(t *testing.T, f Form, events ...procedure.Event) string {
+	t.Helper()
+	text, err := intake{}.Names(procedure.Posted{What: PaperResult}, encoded(t, f), events)
+	require.NoError(t, err)
+	return text
+}
+
+func TestTheRulingDecidesWhoSits(t *testing.T) {
+	t.Parallel()
+	f := met(35, 34, 33, 30, 22, 10)
+	f.Secretary = "戊 "
+	require.Empty(t, blocked(t, f, Session.Name, ruled(procedure.Agree)))
+	require.Equal(t, "委员：甲、乙、丙、丁、戊；书记：戊", result(t, f, ruled(procedure.Agree)))
+	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
+
+	f.Secretary, f.Deputies = "甲", []string{"戊"}
+	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
+	f.Deputies = []string{"甲　"}
+	require.Equal(t, []string{"party.name"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
+	f.Deputies = []string{"乙"}
+	require.Empty(t, blocked(t, f, Session.Name, ruled(procedure.Object)))
+	require.Equal(t, "委员：甲、乙、丙、丁；书记：甲；副书记：乙", result(t, f, ruled(procedure.Object)))
+}
+
+func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
+	t.Parallel()
+	f, agreed := met(35, 34, 33, 30, 20, 20), ruled(procedure.Agree)
+	require.Empty(t, blocked(t, f, Assembly.Name))
+	facts, err := f.Facts("槐荫社区", "0101")
+	require.NoError(t, err)
+	require.Equal(t, []any{int64(4), int64(0), true}, []any{facts.Elected, facts.Confirm, facts.Tied})
+
+	f.Secretary = "己"
+	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, agreed), "neither sits before the runoff")
+	require.Equal(t, []string{"party.open"}, blocked(t, f, Runoff.Name, agreed))
+	f.Again = []Vote{vote("戊", 18), vote("甲", 19)}
+	require.Equal(t, []string{"party.votes"}, blocked(t, f, Runoff.Name, agreed), "only the tied stand")
+	f.Again = []Vote{vote("戊", 18), vote("己", 18)}
+	require.Equal(t, []string{"party.open"}, blocked(t, f, Runoff.Name, agreed))
+	f.Again = append(f.Again, vote("戊", 15), vote("己 ", 22))
+	require.Empty(t, blocked(t, f, Runoff.Name, agreed))
+	require.Empty(t, blocked(t, f, Assembly.Name), "it can be held on the spot")
+	require.Equal(t, "委员：甲、乙、丙、丁、己；书记：己", result(t, f, agreed))
+	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
+}
+
+func TestTheMeetingFollowsTheDisplay(t *testing.T) {
+	t.Parallel()
+	f := met(35, 34, 33, 30, 25, 10)
+	display := event(procedure.NoticePosted, procedure.Posted{What: PaperCandidates, Until: today.AddDays(-5).String()})
+	failed := event(procedure.TaskAnswered, procedure.Answered{Stage: Assembly.Name, Amends: &procedure.Amends{}})
+	failed.Fields = encoded(t, Form{Meeting: Meeting{Held: today.AddDays(-2)}})
+
+	f.Held = today.AddDays(-5)
+	require.Equal(t, []string{"party.held"}, blocked(t, f, Assembly.Name, display))
+	f.Held = today.AddDays(-4)
+	require.Empty(t, blocked(t, f, Assembly.Name, display))
+	require.Equal(t, []string{"party.held"}, blocked(t, f, Assembly.Name, display, failed))
+	f.Held = today.AddDays(-2)
+	require.Empty(t, blocked(t, f, Assembly.Name, display, failed))
+}
+
+func TestTheSheetIsComparedWithTheCandidates(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(*Form)
+		code   string
+	}{
+		"a name with a space":        {func(f *Form) { f.Votes[0].Name = " 甲" }, ""},
+		"a write-in":                 {func(f *Form) { f.Votes = append(f.Votes, vote("庚", 3)) }, ""},
+		"a candidate is overtyped":   {func(f *Form) { f.Votes[0].Name = "庚" }, "party.candidate"},
+		"a candidate has two rows":   {func(f *Form) { f.Votes = append(f.Votes, vote("己 ", 3)) }, rules.CodeSheetNames},
+		"a vote for no open seat":    {func(f *Form) { f.More = []Vote{vote("己", 30)} }, "party.votes"},
+		"a runoff without a tie":     {func(f *Form) { f.Again = []Vote{vote("戊", 10), vote("己", 20)} }, "party.votes"},
+		"more agree than were there": {func(f *Form) { f.Fewer = 38 }, "party.fewer"},
+	} {
+		f := met(35, 34, 33, 30, 25, 10)
+		c.change(&f)
+		require.Equal(t, c.code, append(blocked(t, f, Assembly.Name), "")[0], name)
+	}
+}
+
+func TestAMeetingThatElectsNobodyIsHeldAgain(t *testing.T) {
+	t.Parallel()
+	f := met(18, 17, 16, 15, 14, 13)
+	f.Fewer = 30
+	require.Empty(t, blocked(t, f, Assembly.Name))
+	facts, err := f.Facts("槐荫社区", "0101")
+	require.NoError(t, err)
+	require.False(t, facts.Valid)
+}
+
+func TestCandidatesAreParties(t *testing.T) {
+	t.Parallel()
+	f := met(35, 34, 33, 30, 25, 10)
+	f.Votes = append(f.Votes, vote("庚", 3))
+	parties, err := intake{}.Parties(t.Context(), encoded(t, f))
+	require.NoError(t, err)
+	var names []string
+	for _, p := range parties {
+		names = append(names, p.Name)
+	}
+	require.Equal(t, slices.Concat(six, []string{"庚"}), names)
+}

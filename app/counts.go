@@ -19,7 +19,12 @@ func (a *App) counter(s *store.Store, k *clock) *count.Conductor {
 		}
 		return int64(roll.Voters), err
 	}
-	return &count.Conductor{Store: s, Filed: applying{Reader: s.Reader()}.Filed, Now: k.Now, Voters: voters, Elector: func(kind procedure.Kind) (procedure.Elector, error) {
+	judges := a.kinds.intakes(applying{Reader: s.Reader()})
+	vacater := func(kind procedure.Kind) procedure.Vacater {
+		v, _ := judges[kind].(procedure.Vacater)
+		return v
+	}
+	return &count.Conductor{Store: s, Vacater: vacater, Filed: applying{Reader: s.Reader()}.Filed, Now: k.Now, Voters: voters, Elector: func(kind procedure.Kind) (procedure.Elector, error) {
 		e, ok := intakes[kind].(procedure.Elector)
 		if !ok {
 			return nil, fmt.Errorf("%s elects nobody", kind)

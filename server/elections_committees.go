@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/count"
+	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -123,7 +124,7 @@ func (s *Server) committees(ctx context.Context, cases []record.Case, unit strin
 	}
 	for _, g := range gone {
 		if c := of[g.unit]; c != nil && g.at.After(c.elected.At) {
-			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated), func(m rules.Seated) bool { return m.Name == g.name })
+			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated), func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
 		}
 	}
 	for _, c := range now {

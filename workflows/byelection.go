@@ -43,6 +43,12 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // vacate publishes that a seat is vacant, and opens the by-election that must follow when too few members are left. It says what has come of
 // that, for the result of the case.
 func (c Case) vacate(community string, left int64, paper func(follows string) procedure.Posted) string {
+	if c.since("members left by the record") { // others may have left since the case was filed
+		var now procedure.Remaining
+		if c.lasting("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
+			left = now.Members
+		}
+	}
 	c.Post(paper(committee.Vacancy(left, c.filing.Figures)))
 	if !committee.Short(left, c.filing.Figures) {
 		return ""

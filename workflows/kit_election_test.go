@@ -25,6 +25,7 @@ type fakeCount struct {
 	judged  []count.Judged  // one count after the other; the last one stays
 	opened  []count.Opening // ballots
 	aside   int             // how often sheets were set aside
+	left    int64           // members of the committee, by the record
 	fakeElectorate
 }
 

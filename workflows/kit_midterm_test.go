@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"context"
 	"encoding/json"
 	"maps"
 
@@ -14,6 +15,11 @@ import (
 )
 
 // 潮声社区 between two elections: members go, and their seats are filled.
+
+// CountMembers answers as for a committee that was elected elsewhere, unless the story says who is left.
+func (f *fakeCount) CountMembers(context.Context, string) (procedure.Remaining, error) {
+	return procedure.Remaining{Known: f.left > 0, Members: f.left}, nil
+}
 
 func departureFacts(cause departure.Cause, serving int64, m rules.Meeting) json.RawMessage {
 	pack, err := rules.Load(election.PackID)
@@ -40,7 +46,12 @@ func departureScripts() []script {
 		f.Kind, f.Initiator, f.Facts = departure.Kind, chairman, departureFacts(cause, serving, rules.Meeting{})
 		return script{name: "departure" + name, start: "2027-03-03 09:00", filing: f, state: state, street: "XW-02", scenes: scenes}
 	}
+	// Six sat when it was filed, and another has left since.
+	second := play("-second", procedure.Completed, departure.Death, 6,
+		says("2027-03-05 10:00", "verify", procedure.Agree, office), says("2027-03-08 10:00", "change", procedure.Publish, office))
+	second.count.left = 4
 	return []script{
+		second,
 		play("", procedure.Completed, departure.Resignation, 7,
 			met("2027-03-15 20:00", 39, 39), // fewer than two thirds
 			met("2027-03-22 20:00", 40, 21), says("2027-03-24 10:00", "change", procedure.Publish, office)),

@@ -20,6 +20,8 @@ type Conductor struct {
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
 	// Elector finds what knows the ballots of a kind of case.
 	Elector func(procedure.Kind) (procedure.Elector, error)
+	// Vacater finds what knows who is left after a kind of case; nil: it ends nobody's office.
+	Vacater func(procedure.Kind) procedure.Vacater
 	// Voters is how many stand on the settled roll of an election; 0: it has none, and the application says it.
 	Voters func(ctx context.Context, number string) (int64, error)
 	Now    func() time.Time // case time

@@ -42,7 +42,11 @@ func TestExamine(t *testing.T) {
 		"more, and nobody knows who": {"scheme", func(f *Form, c *Context) { f.Members, c.Committee = 2, committee.Committee{} }, "by_election.seats"},
 		"a seat that is taken":       {"scheme", func(f *Form, _ *Context) { f.Chairs, f.Vices = 0, 1 }, "by_election.seats"},
 		"too few afterwards":         {"scheme", func(f *Form, _ *Context) { f.Members = 0 }, "by_election.seats"},
-		"another size":               {"scheme", func(f *Form, _ *Context) { f.Size = 7 }, "by_election.size"},
+		"a member in another office": {"scheme", func(f *Form, _ *Context) {
+			f.Stay = append([]election.Member{{Name: "甲 ", Office: rules.Member, Sex: "male"}}, f.Stay[1:]...)
+		}, "committee.office"},
+		"fewer than on the last roll": {"scheme", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} }, "election.voters"},
+		"another size":                {"scheme", func(f *Form, _ *Context) { f.Size = 7 }, "by_election.size"},
 		"somebody is forgotten": {"scheme", func(f *Form, _ *Context) {
 			f.Stay = append([]election.Member{{Name: "乙", Office: rules.Member, Sex: "female"}}, f.Stay[2], f.Stay[2])
 		}, ""},

@@ -105,6 +105,8 @@ func (k *checker) scheme() {
 	}
 	if !k.Enrolled && (k.Voters < 1 || k.Voters > 1_000_000) {
 		k.Block("election.voters", "voters", "请填写名单上的人数")
+	} else if roll := k.Rolls[k.Mode]; !k.Enrolled && roll.Voters > 0 && k.Voters != roll.Voters {
+		k.Block("election.voters", "voters", "补选沿用 %s 的选民名单，上面有 %d 人，这里填写的是 %d 人：请填写 %[2]d", roll.Case, roll.Voters, k.Voters)
 	}
 	k.members()
 	k.seats()
@@ -132,16 +134,21 @@ func (k *checker) members() {
 	names := make([]string, len(k.Stay))
 	for i, m := range k.Stay {
 		names[i] = m.Name
-		if strings.TrimSpace(m.Name) == "" || slices.Contains(names[:i], m.Name) {
+		if strings.TrimSpace(m.Name) == "" || committee.Named(names[:i], m.Name) {
 			k.Block("election.name", "sitting", "现任成员第 %d 位没有写姓名，或者写了两次", i+1)
 		}
 		if m.Sex != "female" && m.Sex != "male" || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
 			k.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
 		k.Member(k.Committee, "sitting", m.Name)
+		if known, sits := k.Committee.Find(m.Name); sits && known.Office != m.Office {
+			k.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
+		} else if sits && known.Sex != m.Sex {
+			k.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, lawCommittee)
+		}
 	}
 	for _, m := range k.Committee.Members {
-		if !slices.Contains(names, m.Name) {
+		if !committee.Named(names, m.Name) {
 			k.Block("by_election.sitting", "sitting", "%s是现任成员，没有写在名单里", m.Name)
 		}
 	}

@@ -47,7 +47,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {
-		check.Proposed = form.proposed(against.Committee)
+		check.Proposed = form.proposed(against.Committee, against.Rolls)
 	}
 	if who.Stage == "" {
 		return i.filing(ctx, check, form, against, who, now)
@@ -94,7 +94,7 @@ func (i intake) enrols(ctx context.Context, number string, figures map[string]in
 }
 
 // proposed is what is known of the committee, for fields that nobody has filled in.
-func (f Form) proposed(c committee.Committee) map[string]any {
+func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]any {
 	all := map[string]any{}
 	if len(f.Stay) == 0 {
 		all["sitting"] = c.Members
@@ -102,8 +102,8 @@ func (f Form) proposed(c committee.Committee) map[string]any {
 	if f.Size == 0 {
 		all["size"] = c.Size()
 	}
-	if f.Voters == 0 && !f.Enrolled {
-		all["voters"] = c.Voters
+	if voters := rolls[f.Mode].Voters; voters > 0 && f.Voters == 0 && !f.Enrolled {
+		all["voters"] = voters
 	}
 	if f.Chairs+f.Vices+f.Members == 0 {
 		all["chairs"], all["vices"], all["members"] = c.Open(rules.Chair), c.Open(rules.ViceChair), c.Open(rules.Member)

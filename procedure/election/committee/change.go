@@ -2,6 +2,7 @@ package committee
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -11,13 +12,22 @@ import (
 // PaperChange is the notice that a member has left the committee: from then on the seat is vacant.
 const PaperChange = "change"
 
+// Concerned is the stake of a member whose office a case would end.
+const Concerned procedure.PartyKind = "member"
+
+// Recused is the stage with the members concerned excluded from it (回避).
+func Recused(s procedure.Stage) procedure.Stage {
+	s.Excludes = append(slices.Clone(s.Excludes), Concerned)
+	return s
+}
+
 // Change is the stage with which the end of an office is published and put on file. segment is its part of the stage bar.
 func Change(segment string) procedure.Stage {
 	return procedure.Stage{Name: "change", Title: "公布和备案", Segment: segment, Does: "公布居民委员会成员变动，办理备案",
 		Basis:      election.Like("第四十四条：成员变动，5 日内公布并备案"),
 		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1,
+		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1, Excludes: []procedure.PartyKind{Concerned},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
 }
 

@@ -36,7 +36,7 @@ func (f *Findings) Strength(c Committee, serving int64) {
 
 // Member refuses somebody who is not on the committee, as far as that is known.
 func (f *Findings) Member(c Committee, field, name string) {
-	if c.Known() && name != "" && !c.Sits(name) {
+	if _, sits := c.Find(name); c.Known() && name != "" && !sits {
 		f.Block("committee.member", field, "%s不是现任居民委员会成员（现任：%s）", name, c.Names())
 	}
 }

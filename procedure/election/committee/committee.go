@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
@@ -27,7 +28,6 @@ const (
 type Committee struct {
 	Election string // number of the case in which it was elected; empty: elsewhere, so that nobody here knows who sits
 	Mode     rules.ElectionMode
-	Voters   int64 // on the last roll
 	Seats    map[rules.Office]int64
 	Members  []election.Member
 }
@@ -43,9 +43,28 @@ func (c Committee) Size() (n int64) {
 	return n
 }
 
-// Sits tells whether somebody is a member.
-func (c Committee) Sits(name string) bool {
-	return slices.ContainsFunc(c.Members, func(m election.Member) bool { return m.Name == name })
+// Find finds a member by name, however it is spaced.
+func (c Committee) Find(name string) (election.Member, bool) {
+	i := slices.IndexFunc(c.Members, func(m election.Member) bool { return identity.SameName(m.Name, name) })
+	if i < 0 {
+		return election.Member{}, false
+	}
+	return c.Members[i], true
+}
+
+// Without is how many members there are beside some people.
+func (c Committee) Without(names ...string) (n int64) {
+	for _, m := range c.Members {
+		if !Named(names, m.Name) {
+			n++
+		}
+	}
+	return n
+}
+
+// Named tells whether a list has a name, however it is spaced.
+func Named(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(n string) bool { return identity.SameName(n, name) })
 }
 
 // Names are those of the members: 甲、乙.
@@ -107,10 +126,6 @@ type form struct {
 }
 
 func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([]change, error) {
-	elects := f.Kind == election.Kind || f.Kind == ByElection
-	if elects && f.State != procedure.Completed {
-		return nil, nil // until its result is on file it may still be set aside
-	}
 	var asked form
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
@@ -119,6 +134,8 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 	if err != nil {
 		return nil, err
 	}
+	// The result of an election may be set aside until the street has put it on file.
+	final := f.Kind != election.Kind && f.Kind != ByElection || f.State == procedure.Completed
 	var last change
 	for _, e := range events {
 		switch {
@@ -131,6 +148,11 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 				continue
 			}
 			last = change{e.At, func(c *Committee) { c.take(f, asked, b) }}
+		case e.Type == procedure.StageLeft:
+			var left procedure.Left
+			if json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name {
+				final = left.Answer == procedure.Agree
+			}
 		case f.Kind == Departure && e.Type == procedure.NoticePosted:
 			var n procedure.Posted
 			if err := json.Unmarshal(e.Data, &n); err == nil && n.What == PaperChange {
@@ -138,7 +160,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 			}
 		}
 	}
-	if last.to == nil {
+	if last.to == nil || !final {
 		return nil, nil
 	}
 	return []change{last}, nil
@@ -167,11 +189,17 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 		return
 	}
 	if f.Kind == election.Kind {
-		*c = Committee{Election: f.Number, Mode: asked.Mode, Voters: asked.Voters,
+		*c = Committee{Election: f.Number, Mode: asked.Mode,
 			Seats: map[rules.Office]int64{rules.Chair: asked.Chairs, rules.ViceChair: asked.Vices, rules.Member: asked.Members}}
 	}
-	c.Members = nil
+	if !c.Known() { // the by-election's own list is all that is known
+		c.Members = nil
+	}
 	for _, s := range b.Result.Seated {
+		if s.Sitting && c.Known() { // he may have left since the by-election began
+			continue
+		}
+		c.leave(s.Name) // his former office
 		m := election.Member{Name: s.Name, Office: s.Office, Sex: "male"}
 		if s.Office == rules.WomanMember { // the seat was hers by law, and is one of the members'
 			m.Office = rules.Member
@@ -187,5 +215,5 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 func rank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o) }
 
 func (c *Committee) leave(names ...string) {
-	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return slices.Contains(names, m.Name) })
+	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return Named(names, m.Name) })
 }

@@ -78,3 +78,51 @@ func TestOf(t *testing.T) {
 	require.Equal(t, "己、乙、丁、戊", of().Names())
 	require.EqualValues(t, 5, of().Size(), "the seats are those of the election")
 }
+
+// then adds an event to the last case.
+func (p *past) then(what procedure.EventType, payload any) {
+	number := p.filed[len(p.filed)-1].Number
+	p.events[number] = append(p.events[number], procedure.NewEvent(what, time.Time{}, procedure.SystemEngine, "", payload))
+}
+
+// A committee sits from the day its result is on file, and a by-election brings nobody back who has left while it ran.
+func TestOfWhileCasesOverlap(t *testing.T) {
+	t.Parallel()
+	p := past{events: map[string][]procedure.Event{}}
+	names := func() string { c, err := Of(t.Context(), p, "0201"); require.NoError(t, err); return c.Names() }
+	result := func(seated ...rules.Seated) Counted {
+		return Counted{Result: rules.ElectionResult{State: rules.ElectionValid, Seated: seated}}
+	}
+	p.add(t, election.Kind, procedure.Running, `{}`, 3, procedure.BallotCounted, procedure.Counted{}, result(rules.Seated{Name: "甲"}, rules.Seated{Name: "乙"}))
+	p.then(procedure.StageLeft, procedure.Left{Stage: election.Review.Name, Answer: procedure.Object})
+	require.Empty(t, names())
+	p.then(procedure.StageLeft, procedure.Left{Stage: election.Review.Name, Answer: procedure.Agree})
+	require.Equal(t, "甲、乙", names())
+
+	p.add(t, Departure, procedure.Completed, `{"name":"甲 "}`, 11, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
+	p.add(t, ByElection, procedure.Completed, `{}`, 20, procedure.BallotCounted, procedure.Counted{},
+		result(rules.Seated{Name: "甲", Sitting: true}, rules.Seated{Name: "乙", Sitting: true}, rules.Seated{Name: "丙"}))
+	require.Equal(t, "乙、丙", names())
+}
+
+// imported are the sizes of the rolls that were imported, by case.
+type imported struct {
+	procedure.Electorates
+	voters map[string]int64
+}
+
+func (i imported) VotersOn(_ context.Context, number string) (int64, error) {
+	return i.voters[number], nil
+}
+
+func TestRollsOf(t *testing.T) {
+	t.Parallel()
+	p, published := past{events: map[string][]procedure.Event{}}, procedure.Left{Stage: election.Roll.Name, Answer: procedure.Submit}
+	p.add(t, election.Kind, procedure.Completed, `{"mode":"all_voters","voters":500}`, 1, procedure.StageLeft, published, nil)
+	p.add(t, ByElection, procedure.Completed, `{"mode":"resident_reps","voters":45}`, 2, procedure.StageLeft, published, nil)
+	p.add(t, election.Kind, procedure.Running, `{"mode":"all_voters","voters":601}`, 3, procedure.StageLeft, published, nil)
+	p.add(t, ByElection, procedure.Running, `{"mode":"all_voters","voters":7}`, 4, procedure.StageLeft, procedure.Left{Stage: "scheme"}, nil)
+	rolls, err := RollsOf(t.Context(), p, imported{voters: map[string]int64{p.filed[2].Number: 602, p.filed[3].Number: 7}}, "0201")
+	require.NoError(t, err)
+	require.Equal(t, Rolls{rules.AllVoters: {p.filed[2].Number, 602}, rules.ResidentReps: {p.filed[1].Number, 45}}, rolls, "with its correction, and no unpublished one")
+}

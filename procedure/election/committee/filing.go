@@ -17,6 +17,7 @@ type Reads interface {
 	procedure.Seats
 	procedure.Units
 	procedure.Cases
+	procedure.Electorates
 }
 
 // Context is what its form is compared with.
@@ -24,6 +25,7 @@ type Context struct {
 	Today     calendar.Date
 	Figures   map[string]int64
 	Committee Committee
+	Rolls     Rolls
 }
 
 // Judge reads the context of a form, as far as its community is chosen.
@@ -32,7 +34,10 @@ func Judge(ctx context.Context, r Reads, community string, now time.Time) (c Con
 	if c.Figures, err = figures(); err != nil || community == "" {
 		return c, err
 	}
-	c.Committee, err = Of(ctx, r, community)
+	if c.Committee, err = Of(ctx, r, community); err != nil {
+		return c, err
+	}
+	c.Rolls, err = RollsOf(ctx, r, r, community)
 	return c, err
 }
 

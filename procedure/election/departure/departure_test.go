@@ -21,14 +21,20 @@ func TestExamine(t *testing.T) {
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
 	}{
-		"a letter":                   {"", func(*Form, *Context) {}, ""},
-		"no cause":                   {"", func(f *Form, _ *Context) { f.Cause = "" }, "form.required"},
-		"somebody who does not sit":  {"", func(f *Form, _ *Context) { f.Name = "丁" }, "committee.member"},
-		"it is under way":            {"", func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} }, "departure.running"},
-		"tomorrow":                   {"", func(f *Form, _ *Context) { f.Day = today.AddDays(1) }, "departure.day"},
-		"no paper":                   {"", func(f *Form, _ *Context) { f.Proof = "" }, "departure.proof"},
-		"another number of members":  {"", func(f *Form, _ *Context) { f.Serving = 5 }, "committee.serving"},
-		"accepted":                   {"adopt", func(*Form, *Context) {}, "departure.adopted"},
+		"a letter":                      {"", func(*Form, *Context) {}, ""},
+		"no cause":                      {"", func(f *Form, _ *Context) { f.Cause = "" }, "form.required"},
+		"somebody who does not sit":     {"", func(f *Form, _ *Context) { f.Name = "丁" }, "committee.member"},
+		"it is under way":               {"", func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} }, "departure.running"},
+		"tomorrow":                      {"", func(f *Form, _ *Context) { f.Day = today.AddDays(1) }, "departure.day"},
+		"no paper":                      {"", func(f *Form, _ *Context) { f.Proof = "" }, "departure.proof"},
+		"another number of members":     {"", func(f *Form, _ *Context) { f.Serving = 5 }, "committee.serving"},
+		"accepted":                      {"adopt", func(*Form, *Context) {}, "departure.adopted"},
+		"a space hides no running case": {"", func(f *Form, c *Context) { f.Name, c.Running = "甲 ", map[string]string{"甲": "XW-ZZ-2027-001"} }, "departure.running"},
+		"as many as on the roll":        {"adopt", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 60}} }, "departure.adopted"},
+		"fewer than on the roll":        {"adopt", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 90}} }, "committee.electorate"},
+		"more residents than voters": {"adopt", func(f *Form, c *Context) {
+			f.Body, c.Rolls = rules.Residents, committee.Rolls{rules.AllVoters: {Voters: 50}}
+		}, "departure.adopted"},
 		"nobody has met":             {"adopt", func(f *Form, _ *Context) { f.Body = "" }, "form.required"},
 		"they met before the letter": {"adopt", func(f *Form, _ *Context) { f.Held = f.Day.AddDays(-1) }, "departure.held"},
 		"more came than could":       {"adopt", func(f *Form, _ *Context) { f.Present = 61 }, "departure.meeting"},

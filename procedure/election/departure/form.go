@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/rules"
@@ -20,7 +21,8 @@ type Form struct {
 	Proof     string        `json:"proof"`
 	Serving   int64         `json:"serving"` // members of the committee, this one included
 	rules.Meeting
-	Held calendar.Date `json:"held,omitzero"`
+	Held     calendar.Date `json:"held,omitzero"`
+	RollNote string        `json:"roll_note,omitempty"` // why Eligible differs from the last roll
 }
 
 // Cause is why an office ends.
@@ -69,7 +71,7 @@ func (f Facts) Paper(follows string) procedure.Posted {
 // Context is what a departure is judged by beside its form.
 type Context struct {
 	committee.Context
-	Running map[string]string // the case in which somebody's office is ending already, by his name
+	Running map[string]string // the case in which somebody's office is ending already, by his folded name
 }
 
 // Examine says what stands against a form at a stage; the empty stage is the filing.
@@ -98,7 +100,7 @@ func (k *checker) filing() {
 		k.Block("form.required", "name", "请填写是哪一位成员")
 	}
 	k.Member(k.Committee, "name", k.Name)
-	if number := k.Running[k.Name]; number != "" {
+	if number := k.Running[identity.FoldName(k.Name)]; number != "" {
 		k.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", k.Name, number)
 	}
 	if k.Day.IsZero() || k.Day.After(k.Today) {
@@ -110,12 +112,19 @@ func (k *checker) filing() {
 	k.Strength(k.Committee, k.Serving)
 }
 
+// modes are the rolls on which the members of each body stand.
+var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
+
 func (k *checker) meeting() {
 	if !k.Body.Known() {
 		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", lawCommittee)
 	}
 	if k.Held.IsZero() || k.Held.After(k.Today) || k.Held.Before(k.Day) {
 		k.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
+	}
+	// More residents may attend an assembly than have registered to vote.
+	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.Least(mode).Voters) {
+		k.Electorate(k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
 	}
 	switch {
 	case k.Eligible < 1 || k.Present < 0 || k.Present > k.Eligible || k.Yes < 0 || k.Yes > k.Present:
@@ -140,7 +149,7 @@ func running(cases []procedure.Filed, self string) (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		of[f.Name] = c.Number
+		of[identity.FoldName(f.Name)] = c.Number
 	}
 	return of, nil
 }

@@ -11,6 +11,11 @@ import (
 
 type intake struct{ committee.Reads }
 
+var (
+	_ procedure.PartyNamer = intake{}
+	_ procedure.Vacater    = intake{}
+)
+
 // Intake makes the judge of departures.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
@@ -82,6 +87,13 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	facts := form.Facts(h.Community, h.Office, h.Figures)
+	left, err := i.MembersLeft(ctx, raw)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if left.Known { // others may have left since it was filed
+		facts.Serving = left.Members + 1
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }
@@ -99,6 +111,22 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
 	f, err := Parse(raw)
 	return f.Name, err
+}
+
+// MembersLeft implements procedure.Vacater.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return procedure.Remaining{}, err
+	}
+	c, err := committee.Of(ctx, i, f.Community)
+	return procedure.Remaining{Known: c.Known(), Members: c.Without(f.Name)}, err
+}
+
+// Parties implements procedure.PartyNamer: the member who leaves.
+func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err
 }
 
 // Leaves implements procedure.Leaver.

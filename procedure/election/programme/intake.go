@@ -75,6 +75,10 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "communities",
 			Message: fmt.Sprintf("请选择 1 至 %d 个社区", most)}}}, nil
 	}
+	if len(slices.Compact(slices.Sorted(slices.Values(form.Communities)))) < len(form.Communities) {
+		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "communities",
+			Message: "有社区选了两次，请删去重复的"}}}, nil
+	}
 	names, err := i.UnitNames(ctx, form.Communities...)
 	if err != nil {
 		return procedure.Check{}, err

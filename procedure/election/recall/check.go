@@ -41,6 +41,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 		if utf8.RuneCountInString(f.Defence) > 2000 {
 			k.Block("form.required", "defence", "申辩意见最多 2000 字")
 		}
+		k.verified()
 	case Call.Name:
 		k.call()
 	case Again.Name:
@@ -64,6 +65,30 @@ func (k *checker) filing() {
 	k.petition()
 	k.people()
 	k.Strength(k.Committee, k.Serving)
+	k.verified()
+}
+
+// verified compares the street's figure of those who may vote with the last roll.
+func (k *checker) verified() {
+	switch {
+	case k.Verified < 0 || k.Verified > 1_000_000:
+		k.Block("election.voters", "verified", "请核对有权投票的人数")
+	case k.Verified > 0:
+		k.Electorate(k.Rolls, k.Committee.Mode, "verified", k.Verified, k.RollNote)
+	}
+}
+
+// voters compares the number of those who may vote with the record. Whoever calls the vote cannot choose it.
+func (k *checker) voters() {
+	voters, source := k.electorate(k.Mode, k.Rolls)
+	switch {
+	case k.Voters < 1 || k.Voters > 1_000_000:
+		k.Block("election.voters", "voters", "请填写有权投票的人数")
+	case voters > 0 && k.Voters != voters:
+		k.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, k.Voters, lawCommittee, voters)
+	case voters == 0 && k.By == k.Mode && k.Voters != k.All:
+		k.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", k.All, k.Voters)
+	}
 }
 
 // petition measures the signatures against those who could have signed (art. 20).
@@ -71,6 +96,9 @@ func (k *checker) petition() {
 	if k.By.Label() == "" {
 		k.Block("form.required", "by", "请选择由谁联名")
 		return
+	}
+	if k.All > 0 {
+		k.Electorate(k.Rolls, k.By, "all", k.All, k.RollNote)
 	}
 	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
 	switch {
@@ -88,17 +116,15 @@ func (k *checker) people() {
 	names := k.names()
 	for i, p := range k.People {
 		switch {
-		case strings.TrimSpace(p.Name) == "" || slices.Contains(names[:i], p.Name):
+		case strings.TrimSpace(p.Name) == "" || committee.Named(names[:i], p.Name):
 			k.Block("election.name", "people", "第 %d 位没有写姓名，或者写了两次", i+1)
 			continue
 		case !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, p.Office):
 			k.Block("form.required", "people", "请选择%s的职务", p.Name)
 		}
 		k.Member(k.Committee, "people", p.Name)
-		for _, m := range k.Committee.Members {
-			if m.Name == p.Name && m.Office != p.Office {
-				k.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
-			}
+		if m, sits := k.Committee.Find(p.Name); sits && m.Office != p.Office {
+			k.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
 		}
 		k.once(p.Name)
 	}
@@ -107,7 +133,7 @@ func (k *checker) people() {
 // once keeps the same facts from being voted on again too early.
 func (k *checker) once(name string) {
 	for _, e := range k.Earlier {
-		if !slices.Contains(e.People, name) {
+		if !committee.Named(e.People, name) {
 			continue
 		}
 		switch {
@@ -129,9 +155,7 @@ func (k *checker) call() {
 	case known.Known() && known.Mode != k.Mode:
 		k.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), lawCommittee)
 	}
-	if k.Voters < 1 || k.Voters > 1_000_000 {
-		k.Block("election.voters", "voters", "请填写有权投票的人数")
-	}
+	k.voters()
 	notice, latest := int(k.Figures["meeting_notice"]), k.latest(k.Figures)
 	switch {
 	case !k.Day.After(k.Today):

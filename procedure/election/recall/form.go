@@ -1,6 +1,7 @@
 package recall
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
 	"gongzhi/rules"
 )
 
@@ -17,13 +19,15 @@ type Form struct {
 	Received  calendar.Date      `json:"received,omitzero"` // when the committee or the street got it in writing
 	By        rules.ElectionMode `json:"by"`                // who asks for it together
 	Signed    int64              `json:"signed"`
-	All       int64              `json:"all"` // of them
+	All       int64              `json:"all"`                 // of them
+	RollNote  string             `json:"roll_note,omitempty"` // why All or Verified differs from the last roll
 	People    []Person           `json:"people"`
 	Reasons   string             `json:"reasons"`
 	Fresh     string             `json:"fresh,omitempty"` // what has come to light since a recall that failed
 	Serving   int64              `json:"serving"`         // members of the committee
 
-	Defence string `json:"defence,omitempty"` // empty: he has said nothing
+	Defence  string `json:"defence,omitempty"`  // empty: he has said nothing
+	Verified int64  `json:"verified,omitempty"` // who may vote, as the street has established it; 0: as on the last roll
 
 	Mode     rules.ElectionMode `json:"mode,omitempty"`
 	Voters   int64              `json:"voters,omitempty"`
@@ -48,6 +52,27 @@ func (f Form) names() []string {
 		names[i] = p.Name
 	}
 	return names
+}
+
+// Parties implements procedure.PartyNamer: the members who are to be recalled.
+func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	var parties []procedure.Party
+	for _, name := range f.names() {
+		parties = append(parties, procedure.Party{Kind: committee.Concerned, Name: name, Unit: f.Community, Why: "是被提出罢免的成员"})
+	}
+	return parties, err
+}
+
+// electorate is how many may vote in a mode, and what says so: the street's own figure goes before the last roll. 0: nothing does.
+func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
+	switch {
+	case f.Verified > 0:
+		return f.Verified, "街道核定"
+	case f.By == mode && rolls[mode].Voters > 0 && strings.TrimSpace(f.RollNote) != "":
+		return f.All, "街道核实联名时核定"
+	}
+	return rolls[mode].Voters, rolls[mode].Case + " 的选民名单上"
 }
 
 // listed are the members with their offices: 委员张三、副主任李四.

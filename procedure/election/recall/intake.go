@@ -1,8 +1,10 @@
 package recall
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +17,11 @@ import (
 )
 
 type intake struct{ committee.Reads }
+
+var (
+	_ procedure.PartyNamer = intake{}
+	_ procedure.Vacater    = intake{}
+)
 
 // Intake makes the judge of recalls.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
@@ -34,19 +41,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			return procedure.Check{}, err
 		}
 	}
-	check := procedure.Check{Findings: Examine(form, who.Stage, against), Proposed: map[string]any{}}
-	known := against.Committee
-	switch {
-	case who.Stage == Call.Name && known.Known():
-		if form.Mode == "" {
-			check.Proposed["mode"] = known.Mode
-		}
-		if form.Voters == 0 {
-			check.Proposed["voters"] = known.Voters
-		}
-	case who.Stage == "" && known.Known() && form.Serving == 0:
-		check.Proposed["serving"] = len(known.Members)
-	}
+	check := procedure.Check{Findings: Examine(form, who.Stage, against), Proposed: form.proposed(who.Stage, against.Context)}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
@@ -55,6 +50,38 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	check.Plan, err = i.plan(ctx, form, who, against.Figures, now)
 	return check, err
+}
+
+// proposed is what the record knows, for the fields of a stage that nobody has filled in.
+func (f Form) proposed(stage string, c committee.Context) map[string]any {
+	all := map[string]any{}
+	switch stage {
+	case "":
+		if c.Committee.Known() && f.Serving == 0 {
+			all["serving"] = len(c.Committee.Members)
+		}
+		if voters := c.Rolls[f.By].Voters; voters > 0 && f.All == 0 {
+			all["all"] = voters
+		}
+	case Call.Name:
+		if c.Committee.Known() && f.Mode == "" {
+			all["mode"] = c.Committee.Mode
+		}
+		if voters, _ := f.electorate(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
+			all["voters"] = voters
+		}
+	}
+	return all
+}
+
+// MembersLeft implements procedure.Vacater. Those who are recalled have left with the count.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return procedure.Remaining{}, err
+	}
+	c, err := committee.Of(ctx, i, f.Community)
+	return procedure.Remaining{Known: c.Known(), Members: c.Without()}, err
 }
 
 // earlier are the other recalls of a community that stand against a new one.
@@ -151,6 +178,13 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	facts := form.Facts(h.Community, h.Office, h.Figures)
+	c, err := committee.Of(ctx, i, form.Community)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if c.Known() { // others may have left since it was filed
+		facts.Serving = c.Without(form.names()...) + int64(len(form.People))
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }
@@ -188,7 +222,11 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		if strings.TrimSpace(said) == "" {
 			said = "没有提出"
 		}
-		return strings.Join([]string{"被提出罢免的成员：" + f.listed(), "事实和理由：" + f.Reasons, "本人申辩：" + said, election.Places(f.Hours, f.Stations)}, "\n"), nil
+		voters := fmt.Sprintf("有权投票：%d 人", f.Voters)
+		if note := strings.TrimSpace(f.RollNote); note != "" {
+			voters += "（" + note + "）"
+		}
+		return strings.Join([]string{"被提出罢免的成员：" + f.listed(), "事实和理由：" + f.Reasons, "本人申辩：" + said, voters, election.Places(f.Hours, f.Stations)}, "\n"), nil
 	case procedure.PaperResult:
 		return election.Result(before)
 	case committee.PaperChange:

@@ -32,35 +32,33 @@ var (
 	organisers = procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities}
 )
 
-var (
-	asked  = []string{"community", "received", "by", "signed", "all", "people", "reasons", "fresh", "serving"}
-	called = append(append([]string{}, asked...), "defence", "mode", "voters", "day", "hours", "stations")
-)
+var concerned = []procedure.PartyKind{committee.Concerned}
 
 // The stages, in the order in which people go through them.
 var (
 	Check = procedure.Stage{Name: "check", Title: "核实", Segment: "提出", Does: "核实联名的人数和罢免的理由", Seat: street, EscalateTo: district,
 		Basis:  procedure.Basis{Text: lawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "recall_check", Unit: calendar.Workday}, RemindDays: 2,
+		Within: &procedure.Span{Figure: "recall_check", Unit: calendar.Workday}, RemindDays: 2, Excludes: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "联名属实，请本人申辩", Said: "联名属实", Effect: procedure.Forward, Then: []string{"defence"}},
 			{Answer: procedure.Refuse, Label: "联名不足，或者没有写明理由，不予受理", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Defence = procedure.Stage{Name: "defence", Title: "申辩", Segment: "提出", Does: "听取被提出罢免的成员申辩，登记下来", Seat: street, EscalateTo: district,
 		Basis:  procedure.Basis{Text: lawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "recall_defence", Unit: calendar.Day}, RemindDays: 2, Corrects: true, Asks: []string{"defence"}, Settled: asked,
+		Within: &procedure.Span{Figure: "recall_defence", Unit: calendar.Day}, RemindDays: 2, Excludes: concerned,
+		Corrects: true, Asks: []string{"defence", "verified"}, Writes: []string{"roll_note"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记完毕，召集投票", Said: "已登记", Effect: procedure.Forward, Then: []string{"call"}}}}
 	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the street's: see ByStreet.
 	Call = procedure.Stage{Name: "call", Title: "召集投票", Segment: "投票", Does: "定下并公布投票的日期、时间和地点", Seat: director, EscalateTo: street,
 		Basis:   procedure.Basis{Text: lawCommittee + "第二十条；期限为" + lawSichuan + "第三十九条", Tag: "D"},
 		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知", Silence: procedure.Noted, Corrects: true,
-		Asks: []string{"mode", "voters", "day", "hours", "stations"}, Settled: append(append([]string{}, asked...), "defence"),
+		Asks: []string{"mode", "voters", "day", "hours", "stations"}, Excludes: concerned,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Count     = onRecall(election.Count)
 	Witnesses = onRecall(election.Witnessing)
 	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
 		Basis: election.Like("第三十条：收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限", Corrects: true,
-		Asks: []string{"next"}, Settled: called,
+		Asks: []string{"next"}, Excludes: concerned,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Change = committee.Change("结果")
 )
@@ -68,7 +66,7 @@ var (
 // onRecall is a stage of the count as it is at a recall: the same people do the same, by another article.
 func onRecall(s procedure.Stage) procedure.Stage {
 	s.Basis = procedure.Basis{Text: lawCommittee + "第二十条", Tag: "T"}
-	return s
+	return committee.Recused(s)
 }
 
 // ByStreet is the stage Call where the committee cannot be left to it, or has done nothing. No law says who calls the vote then.

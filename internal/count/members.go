@@ -1,0 +1,20 @@
+package count
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/procedure"
+)
+
+// CountMembers tells how many members a recall or a departure leaves on its committee.
+func (c *Conductor) CountMembers(ctx context.Context, number string) (procedure.Remaining, error) {
+	filed, err := c.Filed(ctx, number)
+	if err != nil {
+		return procedure.Remaining{}, err
+	}
+	if filed == nil || c.Vacater(filed.Kind) == nil {
+		return procedure.Remaining{}, fmt.Errorf("there is no case %s that ends an office", number)
+	}
+	return c.Vacater(filed.Kind).MembersLeft(ctx, filed.Form)
+}

@@ -1,0 +1,87 @@
+package committee
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+)
+
+// Roll is a published voters' roll (选民名单), by its size.
+type Roll struct {
+	Case   string // number of the election or by-election
+	Voters int64
+}
+
+// Rolls are the latest rolls of a community, one for each mode in which it has voted here.
+type Rolls map[rules.ElectionMode]Roll
+
+// RollsOf reads the latest rolls of a community, with their corrections.
+func RollsOf(ctx context.Context, cases procedure.Cases, electorates procedure.Electorates, community string) (Rolls, error) {
+	filed, err := cases.Concerning(ctx, community, election.Kind, ByElection)
+	if err != nil {
+		return nil, err
+	}
+	rolls := Rolls{}
+	for _, f := range slices.Backward(filed) {
+		var asked form
+		if err := json.Unmarshal(f.Form, &asked); err != nil {
+			return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
+		}
+		if _, later := rolls[asked.Mode]; later {
+			continue
+		}
+		events, err := cases.Events(ctx, f.Number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(events, publishesRoll) {
+			continue
+		}
+		imported, err := electorates.VotersOn(ctx, f.Number)
+		if err != nil {
+			return nil, err
+		}
+		rolls[asked.Mode] = Roll{f.Number, cmp.Or(imported, asked.Voters)}
+	}
+	return rolls, nil
+}
+
+func publishesRoll(e procedure.Event) bool {
+	var left procedure.Left
+	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Roll.Name && left.Answer == procedure.Submit
+}
+
+// Least is the roll of a mode or, for want of one, the largest roll of a narrower mode: there are no fewer voters than households, and no
+// fewer households than representatives.
+func (r Rolls) Least(mode rules.ElectionMode) Roll {
+	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
+	if from := slices.Index(widest, mode); from >= 0 {
+		for _, m := range widest[from:] {
+			if roll, ok := r[m]; ok {
+				return roll
+			}
+		}
+	}
+	return Roll{}
+}
+
+// Electorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes, but only
+// with a reason in the field roll_note, which those who decide will see.
+func (f *Findings) Electorate(rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
+	_, exact := rolls[mode]
+	switch roll := rolls.Least(mode); {
+	case typed == roll.Voters, !exact && typed > roll.Voters:
+	case strings.TrimSpace(note) == "":
+		f.Block("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条）。请按名单填写；确有变动的，在「人数变动的原因」里写明",
+			roll.Case, roll.Voters, typed)
+	default:
+		f.Warn("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：请街道核实变动的原因", roll.Case, roll.Voters, typed)
+	}
+}

@@ -165,6 +165,12 @@ bin/former/$(FORMER):
 browser: need-chromium build ## the console in Chromium
 	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
+SIMTIME ?= 1h
+
+.PHONY: sim
+sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election and SEED=17 choose
+	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0)
+
 FUZZTIME ?= 1m
 
 .PHONY: fuzz
@@ -196,7 +202,7 @@ clean: ## remove what was built; ./data and node_modules stay
 # The go command begins in this order. What takes longest comes first, so that the others run beside it.
 .PHONY: test-go
 test-go: need-postgres $(PGSTART) $(TOOLS)/kubernetes.json
-	$(PGSTART) -- $(GO_TEST) ./test/system ./test/bench $(PACKAGES)
+	$(PGSTART) -- $(GO_TEST) ./test/system ./test/sim ./test/bench $(PACKAGES)
 
 .PHONY: test-web
 test-web: web

@@ -92,13 +92,15 @@ const eventsPerPage = 500
 
 // refresh reads the case again, and tells whether its record has grown.
 func (c *Case) refresh() (grown bool) {
+	known := len(c.Events)
 	for more := true; more; {
 		var events []server.EventView
 		c.W.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", c.Number, eventsPerPage, len(c.Events))).Into(&events)
 		c.Events = append(c.Events, events...)
 		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
 	}
-	if grown {
+	// Reminders are most of the events, and change nothing that a driver reads.
+	if slices.ContainsFunc(c.Events[known:], func(e server.EventView) bool { return e.Type != procedure.TaskReminded }) {
 		c.CaseDetail = server.CaseDetail{}
 		c.W.Auditor.Get("/cases/" + c.Number).Into(&c.CaseDetail)
 	}

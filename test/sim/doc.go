@@ -10,6 +10,6 @@
 //
 // A procedure adds one file with its Model, and one line in models.go. admission.go is a short example.
 //
-//	go test ./test/sim -run Explore -args -for=1m -model=election   # fresh seeds; prints violations and coverage
-//	go test ./test/sim -run Explore -args -seed=17 -model=election  # one seed, with all its steps
+//	make sim SIMTIME=1m MODEL=election  # fresh seeds; prints violations and coverage
+//	make sim SEED=17 MODEL=election     # one seed, with all its steps
 package sim

@@ -1,121 +1,85 @@
 package sim
 
 import (
-	"context"
-	"errors"
-	"flag"
-	"math/rand/v2"
-	"os"
-	"path/filepath"
-	"runtime"
-	"slices"
+	"fmt"
+	"regexp"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/store"
+	"gongzhi/test/pgtest"
 )
 
-var (
-	forFlag   = flag.Duration("for", 0, "explore fresh seeds for so long")
-	seedsFlag = flag.Int("seeds", 0, "explore so many seeds")
-	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
-	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
-	modelFlag = flag.String("model", "", "play only these models, separated by commas")
-)
-
-// emptyDatabase is the file of a migrated SQLite database.
-var emptyDatabase = sync.OnceValues(func() ([]byte, error) {
-	dir, err := os.MkdirTemp("", "sim")
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	file := filepath.Join(dir, "gongzhi.db")
-	if err := store.Migrate(context.Background(), "sqlite:"+file); err != nil {
-		return nil, err
-	}
-	return os.ReadFile(file)
-})
-
-// onSQLite plays a seed on a database that is removed at once: a long run has thousands.
-func onSQLite(ctx context.Context, seed uint64, model Model) (Result, error) {
-	empty, err := emptyDatabase()
-	if err != nil {
-		return Result{}, err
-	}
-	dir, err := os.MkdirTemp("", "sim")
-	if err != nil {
-		return Result{}, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	file := filepath.Join(dir, "gongzhi.db")
-	if err := os.WriteFile(file, empty, 0o600); err != nil {
-		return Result{}, err
-	}
-	return Run(ctx, seed, model, Models(), "sqlite:"+file, dir)
-}
-
-func chosenModels(t *testing.T) []Model {
+func requireSound(t *testing.T, r Result, err error) {
 	t.Helper()
-	if *modelFlag == "" {
-		return Models()
+	require.NoError(t, err)
+	require.NotEmpty(t, r.Cases, "no case was filed")
+	for _, v := range r.Violations {
+		t.Error(&Finding{Violation: v, Count: 1})
 	}
-	models := slices.DeleteFunc(Models(), func(m Model) bool { return !slices.Contains(strings.Split(*modelFlag, ","), m.Name) })
-	require.NotEmpty(t, models, "no model is named %s", *modelFlag)
-	return models
 }
 
-// TestExplore is make sim. Without a flag it plays one seed.
-func TestExplore(t *testing.T) {
-	models := chosenModels(t)
-	first, count, end := *fromFlag, *seedsFlag, time.Now().Add(*forFlag)
-	switch {
-	case *seedFlag != 0:
-		first, count = *seedFlag, 1
-	case *forFlag == 0 && count == 0:
-		first, count = 1, 1
-	case first == 0:
-		first = rand.Uint64N(1 << 40)
-	}
-	t.Logf("seeds from %d", first)
-	report := NewReport(models)
-	for batch := uint64(0); count == 0 && time.Now().Before(end) || batch < uint64(count); {
-		// Results are added in the order of their seeds, so that «first after n cases» does not depend on the machine.
-		n := 4 * runtime.GOMAXPROCS(0)
-		if count > 0 {
-			n = min(n, count-int(batch))
-		}
-		results, errs := make([]Result, n), make([]error, n)
-		var wg sync.WaitGroup
-		slots := make(chan struct{}, runtime.GOMAXPROCS(0))
-		for i := range n {
-			seed := first + batch + uint64(i)
-			slots <- struct{}{}
-			wg.Go(func() {
-				results[i], errs[i] = onSQLite(t.Context(), seed, ModelFor(seed, models))
-				<-slots
+// TestFixedSeeds plays the same seeds of every model each time: as many as its weight on SQLite, and one on PostgreSQL.
+func TestFixedSeeds(t *testing.T) {
+	t.Parallel()
+	postgres := pgtest.Copies(t, store.Migrate)
+	for _, m := range Models() {
+		for seed := range uint64(m.Weight) {
+			t.Run(fmt.Sprintf("%s/%d", m.Name, seed+1), func(t *testing.T) {
+				t.Parallel()
+				r, err := onSQLite(t.Context(), seed+1, m)
+				requireSound(t, r, err)
 			})
 		}
-		wg.Wait()
-		require.NoError(t, errors.Join(errs...))
-		for _, r := range results {
-			known := len(report.Findings)
-			report.Add(r)
-			for _, f := range report.Findings[known:] {
-				t.Logf("found %s: -model=%s -seed=%d", f.Rule, f.Model, f.Seed)
-			}
-			if *seedFlag != 0 {
-				t.Log("\n" + strings.Join(r.Steps, "\n"))
-			}
+		if m.Weight == 0 {
+			continue
 		}
-		batch += uint64(n)
+		t.Run(m.Name+"/PostgreSQL", func(t *testing.T) {
+			t.Parallel()
+			m.Rounds = 1
+			r, err := Run(t.Context(), 1000, m, Models(), postgres(t), t.TempDir())
+			requireSound(t, r, err)
+		})
 	}
-	for _, f := range report.Findings {
-		t.Error(f)
+}
+
+// generatedID matches the random ids that the program gives to files and posts.
+var generatedID = regexp.MustCompile(`[A-Z2-7]{26}`)
+
+func TestASeedDecidesEveryStep(t *testing.T) {
+	t.Parallel()
+	steps := func(seed uint64) string {
+		m := admissionModel()
+		m.Rounds = 1
+		r, err := onSQLite(t.Context(), seed, m)
+		require.NoError(t, err)
+		return generatedID.ReplaceAllString(strings.Join(r.Steps, "\n"), "id")
 	}
-	t.Log(report)
+	first := steps(1)
+	require.Equal(t, first, steps(1))
+	require.NotEqual(t, first, steps(2))
+}
+
+// TestPlantedFaultsAreReported is the control of the loop: what a driver finds, input that is refused, and a case that cannot end.
+func TestPlantedFaultsAreReported(t *testing.T) {
+	t.Parallel()
+	for rule, plant := range map[string]func(c *Case, d *Driver){
+		"planted":                          func(c *Case, d *Driver) { d.Check = func() { c.Failf("planted", "by the test") } },
+		"dead-end.admission.formal-review": func(_ *Case, d *Driver) { d.Answer = func(t *Turn) { t.Skip = true } },
+		"refused.admission.formal-review":  func(_ *Case, d *Driver) { d.Answer = func(t *Turn) { t.Body["days"] = 3 } },
+	} {
+		t.Run(rule, func(t *testing.T) {
+			t.Parallel()
+			m := admissionModel()
+			m.Rounds = 1
+			m.File = func(w *World) { fileAdmission(w); w.PlayOut() }
+			m.Drive = func(c *Case) (d Driver) { plant(c, &d); return d }
+			r, err := onSQLite(t.Context(), 1, m)
+			require.NoError(t, err)
+			require.NotEmpty(t, r.Violations)
+			require.Equal(t, rule, r.Violations[0].Rule)
+		})
+	}
 }

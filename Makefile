@@ -148,7 +148,7 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 	done
 
 # The last release, whose programs the drill of an upgrade begins with.
-FORMER := 2805cae
+FORMER := b10c125
 DRILL ?= .
 KILLS ?= 40
 

@@ -54,7 +54,7 @@ func TestDrillUpgrade(t *testing.T) {
 	temporalOn(t, pgtest.Schema(t), listen)
 	seeded := clusterOn(t, pgtest.Schema(t), listen)
 	c := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
-	old := c.with(c.dsn + "&default_query_exec_mode=exec")
+	old := c.with("", "GONGZHI_WORKER_VERSIONS=") // both builds are called dev: the old workers carry no version
 	require.Zero(t, launch(t, old.env, former+"/gongzhi-server", "migrate").ends(t))
 	copyPeople(t, seeded, c)
 	oldWorker, oldServer := launch(t, old.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动"), launch(t, old.env, former+"/gongzhi-server").ready(t, "共治接口")

@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
@@ -38,6 +39,10 @@ type kept struct {
 	Cases map[string]string `json:"cases"` // numbers of the running cases, by what is to be done next
 	Codes []string          `json:"codes"` // of voters who have not voted yet in the vote under way
 	Key   string            `json:"key"`   // that the export and the receipt are signed with
+
+	// Empty in the oldest release, which has no archive and no backup either.
+	Stories    map[string]string `json:"stories,omitempty"`     // numbers of the cases of releasedStories
+	ArchiveKey string            `json:"archive_key,omitempty"` // that archive.zip is signed with
 }
 
 // The people of the votes of 听雨花园.
@@ -61,7 +66,14 @@ func keep(t *testing.T, name, release string) {
 	data := filepath.Join(dir, "data")
 	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
+	w.script = releasedStories()
 	k := w.live(t, dir)
+	morning := keptOn.Start().Add(9 * time.Hour)
+	w.script.play(t, w, morning)
+	require.False(t, t.Failed())
+	w.jump(t, morning)
+	k.Stories = w.script.numbers
+	k.ArchiveKey = w.archive(t, k.Stories["election ended"], filepath.Join(dir, "archive.zip"))
 	lists := map[string][]string{offeredMeasures: measures(t, p), offeredPackages: exported(t, release), offeredCommands: commandsOf(t),
 		offeredSettings: settingsOf(t), offeredAPI: {strings.TrimSpace(apiOf(t, release).String())}}
 	for file, lines := range lists {
@@ -69,19 +81,28 @@ func keep(t *testing.T, name, release string) {
 	}
 	k.At = w.now(t)
 	lengths := map[string]int64{}
-	for _, number := range k.Cases {
-		lengths[number] = w.inside(t, number).Events
+	running := map[procedure.Kind]bool{}
+	for _, c := range w.allCases(t) {
+		if c.State.Open() {
+			lengths[c.Number], running[c.Kind] = w.inside(t, c.Number).Events, true
+		}
 	}
-	w.as(t, "admin.shui").post(t, "/posts", map[string]any{"user": "ops.bai", "unit": "XW-SJJ", "role": procedure.Operator, "from": "2010-01-01"}, nil)
+	for _, p := range catalog.All() {
+		require.True(t, running[p.Kind], "no case of %s is running: add one to releasedStories", p.Kind)
+	}
 	p.stop(t)
 
 	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told that it is ten years ago,
 	// and sleep until they are told otherwise. Somebody must have been in office then, to see that they do.
+	posts := openFile(t, filepath.Join(data, "gongzhi.db"))
+	_, err := posts.ExecContext(t.Context(), "UPDATE posts SET from_day = '2010-01-01' WHERE user_id = 'ops.bai'")
+	require.NoError(t, err)
+	require.NoError(t, posts.Close())
 	setTime(t, data, k.At.AddDate(-10, 0, 0))
 	p = up(t, nil, data, "--demo")
 	w = newTown(p.url, demo.Password) // the sessions of the others begin in the future
-	for next, number := range k.Cases {
-		eventually(t, "the case for "+next+" sleeps", settleLimit, func() bool { return w.inside(t, number).Events >= lengths[number]+4 })
+	for number, length := range lengths {
+		eventually(t, number+" sleeps", settleLimit, func() bool { return w.inside(t, number).Events >= length+4 })
 	}
 	p.stop(t)
 	for _, file := range []string{"gongzhi.db", "temporal.db"} {
@@ -92,13 +113,31 @@ func keep(t *testing.T, name, release string) {
 		}
 		require.NoError(t, db.Close())
 	}
+	must(t, "backup", filepath.Join(dir, "backup.zip"), "--data", data)
 	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
 	pack(t, dir, filepath.Join(into, "data.tar.gz"))
 }
 
-// live lets half a year go by in 星梧区. In the end a case of each procedure is under way, and so is a vote; the export and a receipt of
-// another vote lie in a folder.
+// archive exports a case, and returns the key of its signature.
+func (w *town) archive(t *testing.T, number, file string) string {
+	t.Helper()
+	r := w.as(t, "audit.dou").post(t, "/cases/"+number+"/archive.zip", fields{}, nil)
+	require.NoError(t, os.WriteFile(file, r.body, 0o644))
+	var public struct{ Key string }
+	stranger(w.base).get(t, "/public/archive-keys/"+number, &public)
+	return public.Key
+}
+
+func (w *town) allCases(t *testing.T) []record.Case {
+	t.Helper()
+	var all record.Page[record.Case]
+	w.as(t, "audit.dou").get(t, "/cases?limit=200", &all)
+	return all.Items
+}
+
+// live lets some months go by in 星梧区. In the end two admissions, a refusal, a revision and a vote are under way; the export and a
+// receipt of another vote lie in a folder.
 func (w *town) live(t *testing.T, dir string) (k kept) {
 	t.Helper()
 	long := application("长期协助网点登记", "0101", "0201")
@@ -213,7 +252,11 @@ func (w *town) pass(t *testing.T, number, clock string) {
 		})
 		return due
 	}
-	w.jump(t, period("running").Add(time.Minute))
+	end := period("running").Add(time.Minute)
+	if w.script != nil {
+		w.script.play(t, w, end)
+	}
+	w.jump(t, end)
 	period("stopped")
 }
 

@@ -49,6 +49,10 @@ func goesOn(t *testing.T, release string) {
 	require.NoError(t, json.Unmarshal(raw, &k))
 	require.Contains(t, must(t, "verify", "vote", filepath.Join(dir, "export.ndjson"), "--key", k.Key), "重新计票的结论：通过")
 	require.Contains(t, must(t, "verify", "receipt", filepath.Join(dir, "receipt.json"), "--key", k.Key), "回执有效")
+	if k.ArchiveKey != "" {
+		must(t, "verify", "archive", filepath.Join(dir, "archive.zip"), "--key", k.ArchiveKey)
+		require.Contains(t, must(t, "restore", filepath.Join(dir, "backup.zip"), "--data", filepath.Join(dir, "restored")), "记录完整")
+	}
 
 	data := filepath.Join(dir, "data")
 	setTime(t, data, k.At)
@@ -57,13 +61,13 @@ func goesOn(t *testing.T, release string) {
 		require.NoError(t, err)
 		return bytes.Count(file, []byte(demo.TingyuRoll()[0].Owners[0].Name))
 	}
-	require.Positive(t, named(), "the control")
+	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0, "the control: that release alone stored rolls unencrypted")
 	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
-	var all record.Page[record.Case]
-	w.as(t, "audit.dou").get(t, "/cases?limit=200", &all)
+	w.script = releasedStories()
+	w.script.resume(k.Stories, k.At)
 	var numbers []string
-	for _, c := range all.Items {
+	for _, c := range w.allCases(t) {
 		numbers = append(numbers, c.Number)
 		var v record.Verification
 		w.as(t, "audit.dou").get(t, "/cases/"+c.Number+"/verify", &v)
@@ -100,6 +104,7 @@ func goesOn(t *testing.T, release string) {
 	require.EqualValues(t, len(k.Codes), w.poll(t, vote).Leaves-earlier)
 	w.pass(t, vote, "voting")
 	w.settle(t, vote)
+	w.script.play(t, w, k.At.AddDate(1, 0, 0))
 	export := stranger(w.base).do(t, request{method: "GET", path: "/public/polls/" + vote + "/export"})
 	require.Equal(t, http.StatusOK, export.status)
 	file := filepath.Join(dir, "today.ndjson")
@@ -115,9 +120,8 @@ func goesOn(t *testing.T, release string) {
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
 	require.Zero(t, named())
-	for _, number := range numbers {
-		require.Contains(t, must(t, "verify", "case", number, "--data", data), "记录完整")
-	}
+	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
+	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
 	// Rows from before are searched as they were written, and do not say in which post a case was filed; otherwise they are what the
 	// record makes of them today.
 	rows := func() string {

@@ -21,6 +21,7 @@ import (
 // town is 星梧区 as its people see it through one program. Sessions are opened when somebody is needed first.
 type town struct {
 	base, password string
+	script         *script // is played while a period passes; may be nil
 
 	mu     sync.Mutex
 	people map[string]*person

@@ -1,0 +1,312 @@
+package system
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"maps"
+	"mime/multipart"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// fields is JSON as a client of a release sends it. It uses none of today's form types, so it does not change with them.
+type fields = map[string]any
+
+// script is a list of dated requests for several cases. A release plays those up to the moment at which its data is kept, and
+// today's programs play the rest on that data.
+type script struct {
+	numbers map[string]string // of the cases, by the name of their story
+	steps   []scriptStep
+	failed  map[string]bool // stories that are not continued
+}
+
+type scriptStep struct {
+	at    time.Time
+	story string
+	acts  []scriptAct
+}
+
+// scriptAct is one thing that somebody does in a case.
+type scriptAct func(t *testing.T, c scriptCase)
+
+// scriptCase is the case of a story in a running program.
+type scriptCase struct {
+	*town
+	numbers map[string]string
+	story   string
+}
+
+func (c scriptCase) number() string { return c.numbers[c.story] }
+
+func newScript() *script { return &script{numbers: map[string]string{}, failed: map[string]bool{}} }
+
+// on adds acts at 10:00 of a day.
+func (s *script) on(story string, day calendar.Date, acts ...scriptAct) {
+	s.at(story, day.Start().Add(10*time.Hour), acts...)
+}
+
+func (s *script) at(story string, at time.Time, acts ...scriptAct) {
+	s.steps = append(s.steps, scriptStep{at, story, acts})
+	slices.SortStableFunc(s.steps, func(a, b scriptStep) int { return a.at.Compare(b.at) })
+}
+
+// resume drops the steps that a release has played, and the stories that it does not have.
+func (s *script) resume(numbers map[string]string, at time.Time) {
+	s.numbers = numbers
+	s.steps = slices.DeleteFunc(s.steps, func(x scriptStep) bool { return x.at.Before(at) || numbers[x.story] == "" })
+}
+
+// play plays the steps before a moment, each as a subtest.
+func (s *script) play(t *testing.T, w *town, before time.Time) {
+	t.Helper()
+	for ; len(s.steps) > 0 && s.steps[0].at.Before(before); s.steps = s.steps[1:] {
+		step := s.steps[0]
+		if s.failed[step.story] {
+			continue
+		}
+		if w.now(t).Before(step.at) {
+			w.jump(t, step.at)
+		}
+		s.failed[step.story] = !t.Run(step.story+" "+calendar.DateOf(step.at).String(), func(t *testing.T) {
+			for _, act := range step.acts {
+				act(t, scriptCase{w, s.numbers, step.story})
+			}
+		})
+	}
+}
+
+func files(login string, kind procedure.Kind, form fields) scriptAct {
+	return func(t *testing.T, c scriptCase) { c.numbers[c.story] = c.file(t, login, kind, form) }
+}
+
+// filesAbout files a case whose form names other cases: refs maps a field to a story.
+func filesAbout(login string, kind procedure.Kind, form fields, refs map[string]string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		for field, story := range refs {
+			form[field] = c.numbers[story]
+		}
+		files(login, kind, form)(t, c)
+	}
+}
+
+// openedBy waits for the case that another one opens.
+func openedBy(parent string, kind procedure.Kind) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		eventually(t, parent+" opens a case of "+string(kind), settleLimit, func() bool {
+			var d struct {
+				Family struct{ Children []record.Case }
+			}
+			c.as(t, "ops.bai").get(t, "/cases/"+c.numbers[parent], &d)
+			for _, child := range d.Family.Children {
+				if child.Kind == kind {
+					c.numbers[c.story] = child.Number
+				}
+			}
+			return c.number() != ""
+		})
+	}
+}
+
+func says(login, stage string, a procedure.Answer) scriptAct { return fills(login, stage, a, nil) }
+
+// fills answers a task with an opinion and a file. With changes it sends the whole form: as it is stored, with these changes.
+func fills(login, stage string, a procedure.Answer, changes fields) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		task, who := c.task(t, c.number(), stage, login), c.as(t, login)
+		body := decision(a, "见附件。", c.attach(t, login))
+		if changes != nil {
+			var d struct{ Filing struct{ Form fields } }
+			who.get(t, "/cases/"+c.number(), &d)
+			maps.Copy(d.Filing.Form, changes)
+			body["form"] = d.Filing.Form
+		}
+		got := who.do(t, request{method: "POST", path: actions(task.ID), body: body})
+		require.Less(t, got.status, 300, "%s: %s", stage, got)
+		eventually(t, stage+" of "+c.number()+" is answered", settleLimit, func() bool {
+			return got.status == http.StatusOK ||
+				!slices.ContainsFunc(c.look(t, c.number()).Tasks, func(x record.Task) bool { return x.ID == task.ID && x.State == record.TaskOpen })
+		})
+	}
+}
+
+func withdraws(login string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		c.as(t, login).post(t, "/cases/"+c.number()+"/actions", fields{"action": procedure.ActWithdraw, "opinion": "另行安排。"}, nil)
+		c.ends(t, c.number(), procedure.Withdrawn)
+	}
+}
+
+// reaches waits for a task.
+func reaches(login, stage string) scriptAct {
+	return func(t *testing.T, c scriptCase) { c.task(t, c.number(), stage, login) }
+}
+
+// endsWith waits for the end of the case, and compares its result.
+func endsWith(state procedure.CaseState, result string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		c.ends(t, c.number(), state)
+		require.Contains(t, c.look(t, c.number()).Case.Result, result)
+	}
+}
+
+// publishes waits for a notice of the case that contains a text.
+func publishes(text string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		eventually(t, "a notice of "+c.number()+" says "+text, settleLimit, func() bool {
+			return slices.ContainsFunc(c.events(t, c.number()), func(e procedure.Event) bool {
+				return e.Type == procedure.NoticePosted && strings.Contains(string(e.Data)+e.Note, text)
+			})
+		})
+	}
+}
+
+// voterName is the n-th voter of a community; those with an even n are women.
+func voterName(community string, n int) string {
+	surnames, given := []rune("陈林周吴郑王冯褚卫蒋沈韩杨朱秦尤许何吕施"), []rune("安平原桦兰宁成亮和文")
+	return "示例-" + string(surnames[n%20]) + string(given[n/20]) + string(given[3*(community[1]-'1')+community[3]-'0'])
+}
+
+// enrols imports a roll of voters.
+func enrols(login, community string, voters int) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		roll := "姓名,身份证号,居民小组,楼栋,单元,房号,类别,是否登记\n"
+		for n := range voters {
+			id := demo.PersonNumber(fmt.Sprintf("%d%s", 1950+n%40, community), n)
+			roll += fmt.Sprintf("%s,%s,1组,1,1,%d,本地户籍,是\n", voterName(community, n), id, 101+n)
+		}
+		who, err := demo.SignIn(t.Context(), c.base, login, c.password)
+		require.NoError(t, err)
+		require.NoError(t, who.Upload(t.Context(), "/elections/"+c.number()+"/roll", "选民名单.csv", []byte(roll), map[string]string{"accept": "true"}, nil))
+	}
+}
+
+// enters enters the count sheet of the n-th ballot.
+func enters(login string, n int, sheet fields) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		eventually(t, "the ballot of "+c.number()+" is open", settleLimit, func() bool {
+			var board struct{ Ballots []struct{} }
+			c.as(t, login).get(t, "/elections/"+c.number(), &board)
+			return len(board.Ballots) == n
+		})
+		c.as(t, login).post(t, fmt.Sprintf("/elections/%s/ballots/%d/sheets", c.number(), n), fields{"station": pollingStation, "count": sheet}, nil)
+	}
+}
+
+// supplier has an account on the suppliers' pages.
+type supplier struct{ name, code string }
+
+var noticeVersion = regexp.MustCompile(`name="notice" value="(\d+)"`)
+
+// submit sends a form of the suppliers' pages, with a file if it names a field for one, and returns the page that follows.
+func submit(t *testing.T, p *person, path string, values url.Values, file string) string {
+	t.Helper()
+	body, kind := bytes.NewBufferString(values.Encode()), "application/x-www-form-urlencoded"
+	if file != "" {
+		body.Reset()
+		form := multipart.NewWriter(body)
+		for name := range values {
+			require.NoError(t, form.WriteField(name, values.Get(name)))
+		}
+		part, err := form.CreateFormFile(file, "文件.txt")
+		require.NoError(t, err)
+		_, err = io.WriteString(part, "示例文件 "+values.Encode())
+		require.NoError(t, err)
+		require.NoError(t, form.Close())
+		kind = form.FormDataContentType()
+	}
+	method := http.MethodPost
+	if values == nil {
+		method = http.MethodGet
+	}
+	q, err := http.NewRequestWithContext(t.Context(), method, p.base+"/gys"+path, body)
+	require.NoError(t, err)
+	q.Header.Set("Content-Type", kind)
+	r, err := p.http.Do(q)
+	require.NoError(t, err)
+	defer func() { _ = r.Body.Close() }() // it was only read
+	page, err := io.ReadAll(r.Body)
+	require.NoError(t, err)
+	require.Equal(t, http.StatusOK, r.StatusCode, "%s: %s", path, page)
+	return string(page)
+}
+
+func (s supplier) registers(t *testing.T, c scriptCase) {
+	p, password := stranger(c.base), "Gys-"+c.password
+	notice := noticeVersion.FindStringSubmatch(submit(t, p, "/register", nil, ""))
+	submit(t, p, "/register", url.Values{"code": {s.code}, "name": {s.name}, "contact": {"示例-岑联"}, "phone": {"010-5550100"},
+		"password": {password}, "again": {password}, "notice": notice[1:]}, "")
+	submit(t, p, "/unit", url.Values{"cg": {""}}, "mandate")
+}
+
+// bids hands in a sealed offer.
+func (s supplier) bids(fen int64) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		p := stranger(c.base)
+		submit(t, p, "/login", url.Values{"code": {s.code}, "password": {"Gys-" + c.password}}, "")
+		page := submit(t, p, "/cg/"+c.number()+"/offer", url.Values{"price": {fmt.Sprint(fen / 100)}, "statement": {"每日送餐，每周助浴一次。"}}, "files")
+		require.Contains(t, page, "已经收到")
+	}
+}
+
+// unseals compares the prices of the opened offers.
+func unseals(login string, want map[string]int64) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		var opened struct {
+			Offers []struct {
+				Supplier string
+				Fen      int64
+			}
+		}
+		c.as(t, login).get(t, "/cases/"+c.number()+"/offers", &opened)
+		got := map[string]int64{}
+		for _, o := range opened.Offers {
+			got[o.Supplier] = o.Fen
+		}
+		require.Equal(t, want, got)
+	}
+}
+
+// registersContract completes the terms that the purchase proposes, with one item for each part.
+func registersContract(login string, winner supplier, years []fields, parts ...int64) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		var awaited []struct {
+			Case  string
+			Terms fields
+		}
+		c.as(t, login).get(t, "/contracts/awaited", &awaited)
+		for _, a := range awaited {
+			if a.Case != c.number() {
+				continue
+			}
+			maps.Copy(a.Terms, fields{"number": "HT-" + c.number(), "provider": fields{"name": winner.name, "code": winner.code}, "pay_within": 30, "funds": years})
+			for i, m := range a.Terms["milestones"].([]any) {
+				m.(fields)["items"] = []fields{{"name": "送餐", "standard": "每周五次", "fen": parts[i]}}
+			}
+			var contract struct{ ID string }
+			c.as(t, login).post(t, "/contracts", a.Terms, &contract)
+			c.numbers[c.story+" contract"] = contract.ID
+			return
+		}
+		t.Fatalf("no contract of %s waits to be registered", c.number())
+	}
+}
+
+// books adds an entry to the book of the contract.
+func books(login string, entry fields) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		c.as(t, login).post(t, "/contracts/"+c.numbers[c.story+" contract"]+"/entries", entry, nil)
+	}
+}

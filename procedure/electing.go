@@ -118,6 +118,9 @@ func (c Counted) Text() string {
 		if c.Recall {
 			return text + "，参加投票的人数没有达到规定，罢免没有通过"
 		}
+		if c.Sitting > 0 {
+			return text + fmt.Sprintf("，参加投票的人数没有达到规定，这次另行选举不成立；已有的 %d 名成员不受影响", c.Sitting)
+		}
 		return text + "，参加投票的人数没有达到规定，选举不成立"
 	}
 	if c.Recall {

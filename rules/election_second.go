@@ -45,12 +45,8 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 func (e Election) stand(r OfficeResult) []Votes {
 	var stand []Votes
 	for _, t := range r.Tests {
-		seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
-			// Of relatives the one in the higher office stays: who stands for a lower one cannot win.
-			return s.Name == t.About || e.related(s.Name, t.About) && (s.Sitting || rank(s.Office) <= rank(r.Office))
-		})
-		if v := (Votes{Name: t.About, For: t.Part}); !seated && !slices.Contains(e.Barred, v.Name) && (r.Office != WomanMember || e.isWoman(v)) {
-			stand = append(stand, v)
+		if e.eligible(t.About, r.Office) {
+			stand = append(stand, Votes{Name: t.About, For: t.Part})
 		}
 	}
 	byVotes(stand)

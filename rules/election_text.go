@@ -49,8 +49,11 @@ func (r ElectionResult) String() string {
 	}
 	switch r.State {
 	case ElectionVoid:
-		return voidText
+		return voidText + r.stays()
 	case ElectionTooFew:
+		if stays := r.stays(); stays != "" {
+			return "参加投票的人数没有达到规定，这次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" + stays
+		}
 		return "参加投票的人数没有达到规定，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
 	}
 	var b strings.Builder
@@ -66,6 +69,20 @@ func (r ElectionResult) String() string {
 		b.WriteString("当选人数已够组成居民委员会，缺额可以暂缺。" + r.presides())
 	}
 	return b.String()
+}
+
+// stays names those who were elected before a second ballot that has failed.
+func (r ElectionResult) stays() string {
+	var elected []string
+	for _, s := range r.Seated {
+		if !s.Sitting {
+			elected = append(elected, s.Name)
+		}
+	}
+	if len(elected) == 0 {
+		return ""
+	}
+	return "已经当选的" + list(elected) + "不受影响。"
 }
 
 // presides says who leads a committee without a chair (四川 art. 36).

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"gongzhi/internal/count"
 	"gongzhi/internal/electorate"
@@ -184,7 +185,7 @@ func (s *Server) addAttendance(ctx context.Context, number string, b *ElectionBa
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
 		if t.Came > 0 && sheet.Agreed {
-			sheet.Mismatch = mismatch(int64(sheet.Came), sheet.Issued)
+			sheet.Mismatch = strings.Trim(mismatch(int64(sheet.Came), sheet.Issued)+"；"+sheet.Mismatch, "；")
 		}
 	}
 	return nil

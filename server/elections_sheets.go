@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"fmt"
 	"net/url"
 	"time"
 
@@ -89,7 +90,9 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		}
 	}
 	if v.Agreed {
-		v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned
+		if v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned; v.Returned > v.Issued {
+			v.Mismatch = fmt.Sprintf("收回选票比发出的多 %d 张", v.Returned-v.Issued)
+		}
 	}
 	if enters {
 		v.Differences = s.Differences()

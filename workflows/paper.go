@@ -43,7 +43,7 @@ func (c onPaper) count(n int, kind count.Kind, day calendar.Date) procedure.Coun
 		if why = j.Why; why != "" {
 			continue
 		}
-		if c.Decide(c.witnesses, DueOn(day), About(j.Text())) != procedure.Agree {
+		if c.Decide(c.witnesses, DueOn(day), About(j.ForWitness())) != procedure.Agree {
 			c.lasting("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
 			continue
 		}

@@ -40,6 +40,16 @@ type Opening struct {
 type Judged struct {
 	procedure.Counted
 	Why string `json:"why,omitempty"` // what people have to mend before it can be counted
+	// Excess is how many stations returned more ballots than they issued.
+	Excess int `json:"excess,omitempty"`
+}
+
+// ForWitness is what the witness is asked to confirm.
+func (j Judged) ForWitness() string {
+	if j.Excess == 0 || j.State == rules.ElectionVoid {
+		return j.Text()
+	}
+	return j.Text() + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
 }
 
 // OpenBallot prepares a ballot, so that its sheets can be entered.
@@ -51,19 +61,29 @@ func (c *Conductor) OpenBallot(ctx context.Context, o Opening) error {
 	if len(ballots) >= o.N {
 		return nil // told twice
 	}
-	b := Ballot{N: o.N}
-	if o.Kind == First || o.Kind == Recall {
-		e, stations, err := c.elect(ctx, o.Number, o.Figures)
-		if err != nil {
-			return err
-		}
-		b.Election, b.Stations = e, stations
-	} else if len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
-		return fmt.Errorf("ballot %d of %s follows none that was counted", o.N, o.Number)
-	} else {
-		b = ballots[len(ballots)-1].Next(o.Kind)
+	e, stations, err := c.elect(ctx, o.Number, o.Figures)
+	if err != nil {
+		return err
 	}
-	b.Kind, b.Day = o.Kind, o.Day
+	var last Ballot
+	if len(ballots) > 0 {
+		last = ballots[len(ballots)-1]
+	}
+	b := Ballot{N: o.N, Kind: o.Kind, Election: e, Stations: stations}
+	switch {
+	case o.Kind == Recall, o.Kind == First && !last.Election.Second:
+	case last.Result == nil:
+		return fmt.Errorf("ballot %d of %s follows none that was counted", o.N, o.Number)
+	case o.Kind == First: // a new day for a second ballot that too few attended: those who were elected keep their seats
+		b.Kind, b.Election = Second, last.Election
+		b.Election.Voters = e.Voters
+	default:
+		b = last.Next(o.Kind)
+	}
+	if b.Election.Second && b.Tie == nil {
+		b.Election = b.Election.Refill(e)
+	}
+	b.Day = o.Day
 	return c.Store.OpenBallot(ctx, o.Number, b)
 }
 
@@ -132,6 +152,9 @@ func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err e
 	}
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.Mendable(err)
+	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
+		err = c.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
+	}
 	if j.Why = h.Why; err != nil || j.Why != "" {
 		return j, err
 	}
@@ -139,7 +162,7 @@ func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err e
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
-	j.Counted = r.summary(ballots[at])
+	j.Counted, j.Excess = r.summary(ballots[at]), len(r.Excess)
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 

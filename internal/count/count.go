@@ -4,7 +4,6 @@ package count
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -65,13 +64,17 @@ func (b Ballot) Contests() []rules.Contest {
 
 // Result is what a ballot came to.
 type Result struct {
-	Sheet  rules.CountSheet     `json:"sheet"`          // all stations together
-	Void   []string             `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
+	Sheet rules.CountSheet `json:"sheet"`          // all stations together
+	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
+	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
+	Excess []string             `json:"excess,omitempty"`
 	Result rules.ElectionResult `json:"result"`
-	Women  []string             `json:"women,omitempty"`
-	Barred []string             `json:"barred,omitempty"`
-	Signed []string             `json:"signed"` // who entered the sheets
-	At     time.Time            `json:"at"`
+	// Open is what the next ballot is about, before any further nomination; empty: none follows.
+	Open   []rules.Contest `json:"open,omitempty"`
+	Women  []string        `json:"women,omitempty"`
+	Barred []string        `json:"barred,omitempty"`
+	Signed []string        `json:"signed"` // who entered the sheets
+	At     time.Time       `json:"at"`
 }
 
 // Held is how far the voting of a case has come: its last ballot with its sheets, and the last result, which may be of an earlier one.
@@ -143,7 +146,8 @@ func (s Sheet) Differences() []Difference {
 	if s.First == nil || s.Second == nil {
 		return nil
 	}
-	a, b := figures(*s.First), figures(*s.Second)
+	known := spellings{}
+	a, b := figures(*s.First, known), figures(*s.Second, known)
 	var out []Difference
 	for _, f := range a {
 		if n := value(b, f.what); n != f.n {
@@ -172,8 +176,8 @@ func value(list []figure, what string) int64 {
 }
 
 // figures are all numbers of a sheet with what they say.
-func figures(e Entry) []figure {
-	s := e.Count
+func figures(e Entry, known spellings) []figure {
+	s := known.sheet(e.Count)
 	all := []figure{{"签到人数", s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
 	for _, o := range s.Offices {
 		all = append(all, figure{o.Office.Label() + " 无效票", o.Void}, figure{o.Office.Label() + " 弃权票", o.Blank})
@@ -182,7 +186,7 @@ func figures(e Entry) []figure {
 			all = append(all, figure{who + " 赞成", v.For}, figure{who + " 反对", v.Against}, figure{who + " 弃权", v.Abstain})
 		}
 	}
-	for _, name := range e.Women {
+	for _, name := range known.all(e.Women) {
 		all = append(all, figure{name + " 是妇女", 1})
 	}
 	return all
@@ -214,81 +218,21 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 	}
 	e := b.Election
 	e.Contests = b.Contests()
-	for _, f := range e.Check(s) {
+	// As written, and with the lines about one person added up.
+	for _, f := range slices.Concat(e.Check(s), e.Check(b.spellings().sheet(s))) {
 		if !f.Voids {
 			return procedure.Errorf(procedure.Invalid, f.Code, "%s。", f.Text)
 		}
 	}
 	if b.Tie == nil {
-		return nil
+		return b.checkWriteIns(s)
 	}
 	for _, v := range s.Offices[0].Votes {
-		if !slices.Contains(b.Tie.Names, v.Name) {
+		if !b.isCandidate(v.Name) {
 			return procedure.Errorf(procedure.Invalid, CodeOthers, "这次只在得票相同的%s之间投票，不能选“%.30s”。", strings.Join(b.Tie.Names, "、"), v.Name)
 		}
 	}
 	return nil
-}
-
-// Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a vote among equals settles the ballot
-// on which they were equal.
-func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
-	if err := b.Ready(sheets); err != nil {
-		return Result{}, err
-	}
-	r := Result{}
-	women := b.Election.Women
-	for _, s := range sheets {
-		i := slices.IndexFunc(b.Stations, func(o procedure.Station) bool { return o.Name == s.Station })
-		if i < 0 {
-			continue
-		}
-		if mobile := b.Stations[i].Mobile; mobile > 0 && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
-			r.Void = append(r.Void, s.Station)
-			continue
-		}
-		r.Sheet = r.Sheet.Plus(s.First.Count)
-		for _, name := range []string{s.First.Name, s.Second.Name} {
-			if !slices.Contains(r.Signed, name) {
-				r.Signed = append(r.Signed, name)
-			}
-		}
-		women = slices.Concat(women, s.First.Women)
-	}
-	if len(r.Sheet.Offices) == 0 { // every box is void
-		for _, c := range b.Contests() {
-			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})
-		}
-	}
-	r.Women, r.Barred = women, barred
-	if b.Tie != nil && r.Sheet.Returned > r.Sheet.Issued {
-		r.Result = rules.ElectionResult{State: rules.ElectionVoid, Next: rules.NextAnew}
-		return r, nil
-	}
-	main, revotes := r.Sheet, []rules.CountSheet(nil)
-	if b.Tie != nil {
-		revotes = append(revotes, r.Sheet)
-		for _, earlier := range slices.Backward(former) {
-			if earlier.Result == nil {
-				return r, fmt.Errorf("ballot %d of an election was never counted", earlier.N)
-			}
-			if earlier.Result.Result.State != rules.ElectionValid {
-				continue
-			}
-			if main = earlier.Result.Sheet; earlier.Tie == nil {
-				break
-			}
-			revotes = slices.Insert(revotes, 0, main)
-		}
-	}
-	e := b.Election
-	e.Women, e.Barred = women, barred
-	result, err := e.Count(main, revotes...)
-	if err != nil {
-		return r, procedure.Errorf(procedure.Conflict, CodeResult, "各站的计票单合在一起不可能：%v。请核对。", err)
-	}
-	r.Result = result
-	return r, nil
 }
 
 // Ready refuses a count for which a sheet is missing, or on which two people disagree.
@@ -340,4 +284,6 @@ type Store interface {
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
 	// SettleBallot keeps the result of a ballot; nil sets its sheets aside, to count again.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
+	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. The same again changes nothing.
+	ReopenSheets(ctx context.Context, number string, n, round int) error
 }

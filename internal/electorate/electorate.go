@@ -10,7 +10,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -248,11 +247,8 @@ func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, e
 	return all, nil
 }
 
-// remark is what people write behind a name to tell two of one name apart: 王芳（3-1-201）.
-var remark = regexp.MustCompile(`[（(][^（()）]*[）)]\s*$`)
-
 // Called is a name as it is compared with others.
-func Called(name string) string { return identity.FoldName(remark.ReplaceAllString(name, "")) }
+func Called(name string) string { return identity.BareName(name) }
 
 // Number gives the voters of a new roll their numbers, in the order of groups and homes: whoever goes from door to door finds them so.
 func Number(voters []Elector) {

@@ -172,8 +172,9 @@ func Result(before []procedure.Event) (string, error) {
 		return "", nil
 	}
 	var r struct {
-		Sheet  rules.CountSheet     `json:"sheet"`
-		Result rules.ElectionResult `json:"result"`
+		Sheet        rules.CountSheet     `json:"sheet"`
+		Result       rules.ElectionResult `json:"result"`
+		Void, Excess []string
 	}
 	if err := json.Unmarshal(last.Fields, &r); err != nil {
 		return "", err
@@ -191,6 +192,12 @@ func Result(before []procedure.Event) (string, error) {
 		if len(votes) > 0 {
 			lines = append(lines, o.Office.Label()+"得票："+strings.Join(votes, "、"))
 		}
+	}
+	if len(r.Void) > 0 {
+		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
+	}
+	if len(r.Excess) > 0 && r.Result.State != rules.ElectionVoid {
+		lines = append(lines, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
 	}
 	return strings.Join(lines, "\n"), nil
 }

@@ -209,6 +209,16 @@ func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *coun
 	})
 }
 
+// ReopenSheets implements count.Store.
+func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
+	return w.change(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
+		if b.Result == nil && b.Round == round {
+			b.Round++
+		}
+		return nil
+	})
+}
+
 // change runs f while a ballot is locked, and saves what f changed of it.
 func (w *Writer) change(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {

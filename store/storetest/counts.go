@@ -66,6 +66,14 @@ func testCounts(t *testing.T, b Bundle) {
 	sheets, err = b.CountSheets(ctx, number, 1)
 	require.NoError(t, err)
 	require.Empty(t, sheets)
+	_, err = b.EnterCount(ctx, number, 1, "一站", reading("li", 40))
+	require.NoError(t, err)
+	for round, left := range []int{1, 0} { // only the sheets of the round that is named
+		require.NoError(t, b.ReopenSheets(ctx, number, 1, round))
+		sheets, err = b.CountSheets(ctx, number, 1)
+		require.NoError(t, err)
+		require.Len(t, sheets, left)
+	}
 	require.NoError(t, b.OpenBallot(ctx, number, aBallot(2)))
 	all, err := b.ElectionBallots(ctx, number)
 	require.NoError(t, err)

@@ -1,0 +1,89 @@
+package count
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// spellings maps folded names to the spelling under which an election counts a person. The first spelling seen is kept.
+type spellings map[string]string
+
+// spellings starts from everybody whom the ballot already knows.
+func (b Ballot) spellings() spellings {
+	known := spellings{}
+	for _, c := range slices.Concat(b.Contests(), b.Election.Contests) {
+		known.all(c.Candidates)
+	}
+	for _, s := range b.Election.Seated {
+		known.of(s.Name)
+	}
+	known.all(b.Election.Women)
+	for _, pair := range b.Election.Relatives {
+		known.all(pair[:])
+	}
+	return known
+}
+
+func (known spellings) of(name string) string {
+	key := identity.FoldName(name)
+	if _, seen := known[key]; !seen {
+		known[key] = name
+	}
+	return known[key]
+}
+
+// all respells a list and removes duplicates.
+func (known spellings) all(names []string) (out []string) {
+	for _, name := range names {
+		if name = known.of(name); !slices.Contains(out, name) {
+			out = append(out, name)
+		}
+	}
+	return out
+}
+
+// sheet respells a count sheet and adds up the lines that are about one person.
+func (known spellings) sheet(s rules.CountSheet) rules.CountSheet {
+	s.Offices = slices.Clone(s.Offices)
+	for i, o := range s.Offices {
+		s.Offices[i].Votes = slices.Clone(o.Votes)
+		for j, v := range o.Votes {
+			s.Offices[i].Votes[j].Name = known.of(v.Name)
+		}
+	}
+	return rules.CountSheet{}.Plus(s)
+}
+
+// checkWriteIns refuses a write-in whose bare name is that of a candidate who stands under a remark: it may or may not be the candidate.
+func (b Ballot) checkWriteIns(s rules.CountSheet) error {
+	var candidates []string
+	for _, c := range b.Contests() {
+		candidates = append(candidates, c.Candidates...)
+	}
+	for _, o := range s.Offices {
+		for _, v := range o.Votes {
+			if _, note := identity.SplitRemark(v.Name); note != "" || containsName(candidates, v.Name) {
+				continue
+			}
+			namesakes := slices.DeleteFunc(slices.Clone(candidates), func(c string) bool { return identity.BareName(c) != identity.FoldName(v.Name) })
+			if len(namesakes) > 0 {
+				return procedure.Errorf(procedure.Invalid, CodeOthers, "“%.30s”是不是候选人%s？是的，请计入这位候选人的得票；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址。",
+					v.Name, strings.Join(namesakes, "或者"))
+			}
+		}
+	}
+	return nil
+}
+
+// isCandidate tells whether a name is on the ballot paper.
+func (b Ballot) isCandidate(name string) bool {
+	return slices.ContainsFunc(b.Contests(), func(c rules.Contest) bool { return containsName(c.Candidates, name) })
+}
+
+func containsName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+}

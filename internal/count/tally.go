@@ -1,0 +1,152 @@
+package count
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a vote among equals settles the ballot
+// on which they were equal. Sheets that are impossible together are refused with CodeResult.
+func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
+	if err := b.Ready(sheets); err != nil {
+		return Result{}, err
+	}
+	known := b.spellings()
+	r := b.sum(sheets, known)
+	main, revotes := r.Sheet, []Ballot(nil)
+	if b.Tie != nil {
+		tied, earlier, err := tiedBallot(former)
+		if err != nil {
+			return r, err
+		}
+		main, r.Women = tied.Result.Sheet, tied.Result.Women
+		b.Result = &r
+		revotes = append(earlier, b)
+	}
+	for _, o := range main.Offices {
+		for _, v := range o.Votes {
+			known.of(v.Name)
+		}
+	}
+	e := b.Election
+	r.Barred = known.all(barred)
+	e.Women, e.Barred = r.Women, r.Barred
+	var err error
+	switch {
+	case b.Tie == nil:
+		r.Result, err = e.Count(main)
+	case r.Sheet.Returned > r.Sheet.Issued:
+		r.Result = rules.ElectionResult{State: rules.ElectionVoid, Next: rules.NextAnew}
+	default:
+		r.Result, err = countWithRevotes(e, main, revotes)
+	}
+	if err != nil {
+		return r, procedure.Errorf(procedure.Conflict, CodeResult, "各站的计票单合在一起不可能：%v。计票单已经退回，请对照领票登记和纸质计票单核对，两人重新录入。", err)
+	}
+	if e.Second && r.Result.State != rules.ElectionValid { // what the earlier ballots have decided stands
+		r.Result.Seated = e.Seated
+	}
+	b.Result = &r
+	r.Open = b.following()
+	return r, nil
+}
+
+// sum adds up the sheets of the stations that count.
+func (b Ballot) sum(sheets []Sheet, known spellings) Result {
+	r := Result{Women: b.Election.Women}
+	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
+	for _, s := range sheets {
+		i := slices.IndexFunc(b.Stations, func(o procedure.Station) bool { return o.Name == s.Station })
+		if i < 0 {
+			continue
+		}
+		counted := known.sheet(s.First.Count)
+		if mobile := b.Stations[i].Mobile; mobile > 0 && len(rules.CheckMobileBox(counted, mobile)) > 0 {
+			r.Void = append(r.Void, s.Station)
+			continue
+		}
+		if counted.Returned > counted.Issued {
+			r.Excess = append(r.Excess, s.Station)
+		}
+		if signs && counted.SignedIn == 0 { // this station did not count signatures: each ballot was signed for
+			counted.SignedIn = counted.Issued
+		}
+		r.Sheet = r.Sheet.Plus(counted)
+		for _, name := range []string{s.First.Name, s.Second.Name} {
+			if !slices.Contains(r.Signed, name) {
+				r.Signed = append(r.Signed, name)
+			}
+		}
+		// The sex of a candidate was entered at the nomination.
+		r.Women = known.all(slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)))
+	}
+	if len(r.Sheet.Offices) == 0 { // every box is void
+		for _, c := range b.Contests() {
+			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})
+		}
+	}
+	if b.Tie != nil { // a name that is on no sheet has no votes
+		zero := rules.OfficeCount{Office: b.Tie.Office}
+		for _, name := range b.Tie.Names {
+			zero.Votes = append(zero.Votes, rules.Votes{Name: name})
+		}
+		r.Sheet = r.Sheet.Plus(rules.CountSheet{Offices: []rules.OfficeCount{zero}})
+	}
+	return r
+}
+
+// tiedBallot finds the ballot on which votes were equal, and the valid re-votes that have been held on it.
+func tiedBallot(former []Ballot) (tied Ballot, revotes []Ballot, err error) {
+	for _, earlier := range slices.Backward(former) {
+		switch {
+		case earlier.Result == nil:
+			return tied, nil, fmt.Errorf("ballot %d of an election was never counted", earlier.N)
+		case earlier.Result.Result.State != rules.ElectionValid:
+		case earlier.Tie == nil:
+			return earlier, revotes, nil
+		default:
+			revotes = slices.Insert(revotes, 0, earlier)
+		}
+	}
+	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(former))
+}
+
+// countWithRevotes applies each re-vote that the result asks for. After a ruling has voided somebody's election, one that was held may no
+// longer be needed, and another may be due.
+func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (rules.ElectionResult, error) {
+	var applied []rules.CountSheet
+	for {
+		r, err := e.Count(main, applied...)
+		if err != nil || r.Revote == nil {
+			return r, err
+		}
+		i := slices.IndexFunc(held, func(b Ballot) bool {
+			return b.Tie.Office == r.Revote.Office && b.Tie.Seats == r.Revote.Seats &&
+				slices.Equal(slices.Sorted(slices.Values(b.Tie.Names)), slices.Sorted(slices.Values(r.Revote.Names)))
+		})
+		if i < 0 {
+			return r, nil
+		}
+		applied = append(applied, held[i].Result.Sheet)
+		held = slices.Concat(held[:i], held[i+1:])
+	}
+}
+
+// following is what the ballot after a counted one is about; nil: none follows.
+func (b Ballot) following() []rules.Contest {
+	if b.Election.Contests[0].Office == rules.Recalled {
+		return nil
+	}
+	switch b.Result.Result.Next {
+	case rules.NextAnew:
+		return b.Contests()
+	case rules.NextRevote:
+		return b.Next(Tied).Contests()
+	case rules.NextSecond:
+		return b.Next(Second).Contests()
+	}
+	return nil
+}

@@ -1,0 +1,24 @@
+package identity
+
+import (
+	"regexp"
+	"strings"
+)
+
+// remark matches what people write after a name to tell namesakes apart: 王芳（3-1-201）.
+var remark = regexp.MustCompile(`[（(]([^（()）]*)[）)]\s*$`)
+
+// SplitRemark separates a name from the remark in brackets at its end. note is empty when there is none.
+func SplitRemark(written string) (name, note string) {
+	m := remark.FindStringSubmatchIndex(written)
+	if m == nil {
+		return written, ""
+	}
+	return written[:m[0]], strings.TrimSpace(written[m[2]:m[3]])
+}
+
+// BareName is the folded name without its remark: namesakes have the same.
+func BareName(written string) string {
+	name, _ := SplitRemark(written)
+	return FoldName(name)
+}

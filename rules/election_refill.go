@@ -1,0 +1,51 @@
+package rules
+
+import (
+	"slices"
+
+	"gongzhi/internal/identity"
+)
+
+// Short tells whether a contest has too few candidates: there must be more than seats (art. 18).
+func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
+
+// Refill brings a second ballot up to date with the list of candidates as it stands now. Those who have withdrawn leave it. A contest with
+// too few candidates gets everybody on the list who stands for its office and can still be elected.
+func (e Election) Refill(list Election) Election {
+	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
+	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.related(p[0], p[1]) }))
+	e.Contests = slices.Clone(e.Contests)
+	for i, c := range e.Contests {
+		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return hasName(list.Withdrawn, name) })
+	}
+	for i, c := range e.Contests {
+		if !c.Short() {
+			continue
+		}
+		office := c.Office
+		if office == WomanMember {
+			office = Member
+		}
+		listed, _ := list.contest(office)
+		for _, name := range listed.Candidates {
+			stands := slices.ContainsFunc(e.Contests, func(o Contest) bool { return hasName(o.Candidates, name) })
+			if !stands && e.eligible(name, c.Office) {
+				e.Contests[i].Candidates = append(e.Contests[i].Candidates, name)
+			}
+		}
+	}
+	return e
+}
+
+// eligible tells whether somebody can still be elected to an office on a second ballot.
+func (e Election) eligible(name string, o Office) bool {
+	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
+		// Of relatives the one in the higher office stays: who stands for a lower one cannot win.
+		return identity.SameName(s.Name, name) || e.related(s.Name, name) && (s.Sitting || rank(s.Office) <= rank(o))
+	})
+	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))
+}
+
+func hasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+}

@@ -19,5 +19,5 @@ type Family struct {
 
 // OpenCase opens a child of a case. It is idempotent: the engine may repeat it.
 func (f *Family) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
-	return f.Opener.OpenCase(ctx, o)
+	return f.Opener.OpenCase(o.AsOf.Context(ctx), o)
 }

@@ -28,6 +28,7 @@ type PlanRequest struct {
 	Reckon     *Reckoning
 	// Running is the deadline of a clock that already runs: only its alarms are wanted.
 	Running *calendar.Deadline
+	AsOf    procedure.AsOf
 	People  bool // false: only dates are wanted
 }
 
@@ -51,6 +52,7 @@ type Plan struct {
 
 // Plan resolves a seat to holders and reckons the dates.
 func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
+	ctx = r.AsOf.Context(ctx)
 	var p Plan
 	if r.People {
 		if err := a.people(ctx, r, &p); err != nil {

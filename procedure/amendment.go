@@ -1,12 +1,108 @@
 package procedure
 
-// Amendment says when a stage that changes an established fact can be opened, and by whom. The stage's Writes are the facts it changes.
+import "slices"
+
+// Amendment says when a stage that changes an established fact can be opened, and by whom. The stage's Writes and Asks are the facts it
+// changes. Such a stage Corrects, is Optional and Binding, and has AmendmentOptions.
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open.
 	During []string
 	// Closed is the refusal at any other time. It names what to do instead.
 	Closed string
-	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one the stage's Seat decides.
+	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one, and in a case that was filed
+	// before the pack had it, the stage's Seat decides.
 	Figure   string
 	Deciders map[int64]Seat
+}
+
+// AmendmentOptions are the answers of an amendment: to make the change, with a reason, or to leave everything as it is.
+func AmendmentOptions(label string) []Option {
+	return []Option{
+		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true},
+		{Answer: Abandon, Label: "不再变更", Said: "不再变更", Effect: Stop, After: "办件照原样继续办理"},
+	}
+}
+
+// Amending is the payload of AmendmentOpened.
+type Amending struct {
+	Stage string `json:"stage"`
+	Title string `json:"title"`
+}
+
+// Amendments are the stages that are opened on demand.
+func (p Procedure) Amendments() []Stage {
+	return slices.DeleteFunc(slices.Clone(p.Stages), func(s Stage) bool { return s.Amends == nil })
+}
+
+// Decider is who holds an amendment in a case with these figures.
+func (s Stage) Decider(figures map[string]int64) Seat {
+	if value, pinned := figures[s.Amends.Figure]; pinned {
+		if seat, known := s.Amends.Deciders[value]; known {
+			return seat
+		}
+	}
+	return s.Seat
+}
+
+// Possible tells whether the amendment can be made while these stages and waits are open.
+func (a Amendment) Possible(open []string) bool {
+	return slices.ContainsFunc(a.During, func(name string) bool { return slices.Contains(open, name) })
+}
+
+func (a Amendment) closed() *Error {
+	return Errorf(Conflict, "amend.closed", "%s", FullStop(a.Closed))
+}
+
+// NoAmendment refuses an amendment that the procedure does not have.
+func NoAmendment(p Procedure) *Error {
+	return Errorf(Invalid, "amend.unknown", "「%s」没有这项变更。", p.Name)
+}
+
+// NotDecider refuses an amendment to somebody who does not decide on it.
+func NotDecider(s Stage, seat Seat) *Error {
+	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, seat.Role.Title())
+}
+
+// mayAmend says why somebody cannot open an amendment now.
+func (d Docket) mayAmend(c Command) *Error {
+	s, _ := d.Of.Stage(c.Stage)
+	if s.Amends == nil {
+		return NoAmendment(d.Of)
+	}
+	seat := s.Decider(d.Figures)
+	switch {
+	case !d.seated(c.Actor, seat):
+		return NotDecider(s, seat)
+	case slices.Contains(d.Open, s.Name):
+		return Errorf(Conflict, "amend.open", "「%s」已经提出，请在它的待办里办理。", s.Title)
+	case !s.Amends.Possible(d.Open):
+		return s.Amends.closed()
+	}
+	return nil
+}
+
+// seated tells whether an actor holds a seat, as far as the docket knows the units of the case.
+func (d Docket) seated(by Actor, seat Seat) bool {
+	switch {
+	case by.Role != seat.Role:
+		return false
+	case seat.Where == AtInitiator:
+		return by.Unit == d.Initiator.Unit
+	}
+	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
+}
+
+// onAmendment judges what is particular to the task of an amendment.
+func (d Docket) onAmendment(c Command) *Error {
+	t := d.turn(c.Task)
+	if t == nil || t.Stage.Amends == nil {
+		return nil
+	}
+	if c.Action == ActAddAfter {
+		return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", t.Stage.Title)
+	}
+	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.Possible(d.Open) {
+		return t.Stage.Amends.closed()
+	}
+	return nil
 }

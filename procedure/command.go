@@ -38,6 +38,7 @@ const (
 	ActContinue  Action = "continue"  // 解除挂起
 	ActRepublish Action = "republish" // 补公示
 	ActRedate    Action = "redate"    // 重算期限: by the working calendar in force
+	ActAmend     Action = "amend"     // 提出变更: opens the task of a named amendment
 )
 
 // ReturnMode says how a returned matter comes back.
@@ -56,6 +57,7 @@ type Command struct {
 	Case     string     `json:"case"`
 	Action   Action     `json:"action"`
 	Task     string     `json:"task,omitempty"`
+	Stage    string     `json:"stage,omitempty"` // of an amendment
 	Actor    Actor      `json:"actor"`
 	Answer   Answer     `json:"answer,omitempty"`
 	ReturnTo string     `json:"return_to,omitempty"` // stage name
@@ -77,6 +79,8 @@ type Command struct {
 type Amended struct {
 	Title string          `json:"title"`
 	Facts json.RawMessage `json:"facts"` // the kind's own, as in Filing
+	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a change made since.
+	Base int64 `json:"base,omitempty"`
 }
 
 // Receipt is what a command's sender gets back.

@@ -21,6 +21,11 @@ type Docket struct {
 	Dials     []Dial     // its clocks
 	Bearers   []string   // units that carry the matter out
 	Displayed bool       // a notice was on display, and can be again
+	Amended   int64      // the event that last changed the form
+	// What amendments depend on: the stages and waits that are open, the figures of the case, and the units that have a part in it.
+	Open    []string
+	Figures map[string]int64
+	Units   []string
 	// Passed tells whether the case has gone past the step that followed the round of a task.
 	Passed func(Turn) bool
 }

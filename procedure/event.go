@@ -52,6 +52,7 @@ const (
 	BallotCounted  EventType = "ballot.counted" // 计票
 
 	RegisterEntered EventType = "register.entered" // 记入台账
+	AmendmentOpened EventType = "amendment.opened" // 提出变更
 )
 
 // Event is one line of a case's append-only, hash-chained record.

@@ -37,7 +37,7 @@ var actionTitles = map[Action]string{
 	ActRemoveSigner: "减签", ActTakeBack: "撤回", ActUrge: "催办", ActRead: "已阅", ActEscalate: "上报上级", ActExtend: "延期", ActSendBack: "退回到环节",
 	ActStart: "发起", ActWithdraw: "撤销",
 	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停时钟", ActResume: "恢复时钟", ActComplain: "反映加码",
-	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限",
+	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更",
 }
 
 // Title is the action as a screen names it.
@@ -232,6 +232,7 @@ var tellings = map[EventType]telling{
 	ReceiptIssued: told("receipt", func(_ Event, p Issued) string {
 		return "出具回执 " + p.Receipt + "：" + strings.TrimSuffix(p.Text, "。") + "。"
 	}),
+	AmendmentOpened: told("task", func(e Event, p Amending) string { return by(e) + " 提出「" + p.Title + "」。" }),
 	RegisterEntered: told("list", toldRegistered),
 	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + " 发起子办件" + p.Title() + "。" }),
 	ChildRefused: told("alert", func(e Event, p Child) string {

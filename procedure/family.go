@@ -21,6 +21,7 @@ type Opening struct {
 	// parent's form, by name: what people wrote does not pass through the engine.
 	Form json.RawMessage   `json:"form"`
 	Take map[string]string `json:"take,omitempty"`
+	AsOf AsOf              `json:"as_of,omitzero"`
 }
 
 // Child is a case that another has opened. It is also the payload of ChildOpened, ChildRefused and ChildEnded.

@@ -13,6 +13,9 @@ func (d Docket) Fits(c Command) *Error {
 		if c.Amended != nil && !t.Corrects {
 			return Errorf(Invalid, "form.unexpected", "只有申请单位在补正时才能更改申请表。")
 		}
+		if c.Amended != nil && 0 < c.Amended.Base && c.Amended.Base < d.Amended {
+			return Errorf(Conflict, "form.stale", "表格刚刚由别的环节更改过，请核对后再提交一次。")
+		}
 		if t.Owner == nil && t.Parent == "" { // advice sends the matter nowhere
 			return t.fitsAnswer(c)
 		}

@@ -3,44 +3,110 @@ package procedure
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 )
+
+// Application stands in Stage.Writes for all fields of the filing: those that no stage asks for, without the procedure's Fixed ones.
+const Application = "*"
+
+// formField is a field of a form as its schema describes it.
+type formField struct {
+	Title   string
+	Default any
+}
+
+// formSchema is what the shared rules read of a form's JSON Schema.
+type formSchema struct {
+	Required   []string
+	Properties map[string]formField
+}
+
+func (p Procedure) schema() (s formSchema) {
+	_ = json.Unmarshal(p.Schema, &s) // one that cannot be read has no fields
+	return s
+}
+
+// fieldAccess says what a stage may do with each field of the form. Each field is in one of the lists.
+type fieldAccess struct {
+	writable []string
+	later    []string // only stages after it ask for them
+	settled  []string
+}
+
+// access sorts the fields for a stage; the empty stage is the filing. An amendment has no place in the order: what it asks for is later
+// at the filing alone, and no field is later at an amendment.
+func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
+	here := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage })
+	var at Stage
+	if here >= 0 {
+		at = p.Stages[here]
+	}
+	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
+		first := p.askedAt(field)
+		filed := first < 0 && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
+		undeclared := at.Corrects && at.Amends == nil && at.Writes == nil && (at.Settled != nil || len(at.Asks) == 0 || p.Definition != "" && !at.Anew) &&
+			first <= here && !slices.Contains(at.Settled, field) && !slices.Contains(p.Fixed, field)
+		switch {
+		case filed, undeclared, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
+			a.writable = append(a.writable, field)
+		case here < 0, first > here && at.Amends == nil && p.Stages[first].Amends == nil && !slices.Contains(at.Settled, field):
+			a.later = append(a.later, field)
+		default:
+			a.settled = append(a.settled, field)
+		}
+	}
+	return a
+}
+
+// askedAt is the index of the first stage that asks for a field, an amendment if no other does; -1 for a field of the filing.
+func (p Procedure) askedAt(field string) int {
+	if i := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Amends == nil && slices.Contains(s.Asks, field) }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(p.Stages, func(s Stage) bool { return slices.Contains(s.Asks, field) })
+}
+
+// Writable are the fields that an answer to a stage may change; the empty stage is the filing.
+func (p Procedure) Writable(stage string) []string { return p.access(p.schema(), stage).writable }
+
+// Described is the procedure as the API shows it: each stage that takes the form lists the fields that it writes, and those that are
+// settled there.
+func (p Procedure) Described() Procedure {
+	schema, stages := p.schema(), slices.Clone(p.Stages)
+	for i, s := range stages {
+		if s.Corrects {
+			a := p.access(schema, s.Name)
+			stages[i].Writes, stages[i].Settled = a.writable, a.settled
+		}
+	}
+	p.Stages = stages
+	return p
+}
 
 // Layout is how the application form is laid out at a stage; the empty stage is the filing. To the hints of the procedure it adds which
 // fields only later stages ask for, and which are settled here.
 func (p Procedure) Layout(stage string) (json.RawMessage, error) {
-	here := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage })
-	var later, settled []string
-	for _, s := range p.Stages[here+1:] {
-		later = append(later, s.Asks...)
-	}
-	if here >= 0 {
-		settled = p.Stages[here].Settled
-		later = slices.DeleteFunc(later, func(field string) bool { return slices.Contains(p.Stages[here].Asks, field) })
-	}
-	if len(later)+len(settled) == 0 {
+	a := p.access(p.schema(), stage)
+	if len(a.later)+len(a.settled) == 0 {
 		return p.UI, nil
 	}
 	hints := map[string]any{}
-	if err := json.Unmarshal(p.UI, &hints); err != nil {
-		return nil, fmt.Errorf("the layout of %s: %w", p.Kind, err)
+	if len(p.UI) > 0 {
+		if err := json.Unmarshal(p.UI, &hints); err != nil {
+			return nil, fmt.Errorf("the layout of %s: %w", p.Kind, err)
+		}
 	}
-	hints["later"], hints["settled"] = later, settled
+	hints["later"], hints["settled"] = a.later, a.settled
 	return json.Marshal(hints)
 }
 
 // Fields are the titles of the form's fields by their names, and those that a filing must have.
 func (p Procedure) Fields() (titles map[string]string, required []string) {
-	var schema struct {
-		Required   []string
-		Properties map[string]struct{ Title string }
-	}
-	_ = json.Unmarshal(p.Schema, &schema) // one that cannot be read has no fields
+	schema := p.schema()
 	titles = map[string]string{}
 	for name, field := range schema.Properties {
 		titles[name] = field.Title
 	}
-	return titles, slices.DeleteFunc(schema.Required, func(field string) bool {
-		return slices.ContainsFunc(p.Stages, func(s Stage) bool { return slices.Contains(s.Asks, field) })
-	})
+	return titles, slices.DeleteFunc(schema.Required, func(field string) bool { return p.askedAt(field) >= 0 })
 }

@@ -6,20 +6,39 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What a stage asks for is not shown before, and what is settled there cannot be typed anew.
+// meetingProcedure has a stage of each kind: one that corrects the application, two that ask, and an amendment.
+func meetingProcedure() Procedure {
+	return Procedure{UI: []byte(`{"widgets":{"held":"date"}}`), Fixed: []string{"urgent"},
+		Schema: []byte(`{"properties":{"text":{"title":"全文"},"day":{"title":"日期"},"urgent":{"title":"紧急"},"mode":{"title":"方式","default":"paper"},
+			"who":{"title":"名单"},"held":{"title":"会议日期"},"ground":{"title":"事由"}}}`),
+		Stages: []Stage{
+			{Name: "move", Title: "改期", Corrects: true, Writes: []string{"day"}, Asks: []string{"ground"}, Amends: &Amendment{}},
+			{Name: "correction", Corrects: true, Writes: []string{Application}},
+			{Name: "list", Title: "提名", Corrects: true, Asks: []string{"who"}},
+			{Name: "assembly", Title: "会议", Corrects: true, Asks: []string{"held"}, Anew: true},
+		}}
+}
+
 func TestLayout(t *testing.T) {
 	t.Parallel()
-	p := Procedure{UI: []byte(`{"widgets":{"held":"date"}}`), Stages: []Stage{
-		{Name: "study"}, {Name: "draft", Corrects: true, Asks: []string{"who", "size"}},
-		{Name: "assembly", Corrects: true, Asks: []string{"held", "size"}, Settled: []string{"text", "who"}}, {Name: "filing"}}}
 	for stage, want := range map[string]string{
-		"":         `{"widgets":{"held":"date"},"later":["who","size","held","size"],"settled":null}`,
-		"draft":    `{"widgets":{"held":"date"},"later":["held"],"settled":null}`,
-		"assembly": `{"widgets":{"held":"date"},"later":null,"settled":["text","who"]}`,
-		"filing":   string(p.UI),
+		"":           `"later":["ground","held","who"],"settled":null`,
+		"correction": `"later":["held","who"],"settled":["ground","urgent"]`,
+		"list":       `"later":["held"],"settled":["day","ground","mode","text","urgent"]`,
+		"assembly":   `"later":null,"settled":["day","ground","mode","text","urgent","who"]`,
+		"move":       `"later":null,"settled":["held","mode","text","urgent","who"]`,
 	} {
-		got, err := p.Layout(stage)
+		got, err := meetingProcedure().Layout(stage)
 		require.NoError(t, err)
-		require.JSONEq(t, want, string(got), stage)
+		require.JSONEq(t, `{"widgets":{"held":"date"},`+want+`}`, string(got), stage)
 	}
+}
+
+func TestDescribed(t *testing.T) {
+	t.Parallel()
+	p := meetingProcedure()
+	s, _ := p.Described().Stage("correction")
+	require.Equal(t, []string{"day", "mode", "text"}, s.Writes)
+	require.Equal(t, []string{"ground", "urgent"}, s.Settled)
+	require.Equal(t, meetingProcedure(), p)
 }

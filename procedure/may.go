@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"slices"
 )
 
@@ -17,7 +18,7 @@ func (d Docket) May(c Command) *Error {
 		return err
 	}
 	if c.Task != "" {
-		return d.onTask(c)
+		return cmp.Or(d.onTask(c), d.onAmendment(c))
 	}
 	return d.onCase(c)
 }
@@ -87,6 +88,8 @@ func (d Docket) onCase(c Command) *Error {
 	case ActTerminate, ActCopy, ActSuspend, ActRepublish, ActRedate:
 	case ActWithdraw:
 		return d.mayWithdraw(c.Actor)
+	case ActAmend:
+		return d.mayAmend(c)
 	case ActPause:
 		return d.mayPause()
 	case ActResume:

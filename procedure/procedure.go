@@ -87,7 +87,9 @@ type Procedure struct {
 	Organisers []Role `json:"organisers,omitempty"`
 	Witnesses  []Role `json:"witnesses,omitempty"`
 	// Fixed are fields of the form that no correction can change: what followed from them has happened.
-	Fixed    []string `json:"fixed,omitempty"`
+	Fixed []string `json:"fixed,omitempty"`
+	// Early are fields that a stage asks for and a filing may propose already.
+	Early    []string `json:"-"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
@@ -229,11 +231,11 @@ type Stage struct {
 	// Asks are fields of the application that are asked for here and not before: what the stage itself has brought to light. Such a
 	// stage Corrects.
 	Asks []string `json:"asks,omitempty"`
-	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage.
-	Writes []string `json:"-"`
+	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
+	Writes []string `json:"writes,omitempty"`
 	// Anew tells that what a stage asks for is filled in from nothing each time: another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
-	// Settled are fields that a stage which Corrects takes over as they are: the text on which a meeting has voted.
+	// Settled are the fields that a stage which Corrects takes over as they are. Procedure.Described computes them.
 	Settled []string `json:"settled,omitempty"`
 	// Many: an answer that leads on and asks for nothing may be given to several matters at once. It says so where a matter is checked or
 	// asked about, not where it is weighed.

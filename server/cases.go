@@ -53,6 +53,9 @@ func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) 
 		return matter{}, err
 	}
 	m := matter{who: who, now: s.now(), kind: kind, kase: desk.Case, tasks: desk.Tasks, stages: desk.Stages}
+	if m, err = s.withWindows(ctx, m); err != nil {
+		return m, err
+	}
 	m.missing, err = s.lacks(ctx, kind, number, desk.Tasks)
 	return m, err
 }
@@ -114,7 +117,11 @@ func (s *Server) getCase(ctx context.Context, in *CasePath) (*rest.Reply[CaseDet
 		Stages: m.stages, Actions: views(shown(m.all(), m.who.Active.Role)), Tasks: []TaskView{},
 	}
 	for _, t := range m.tasks {
-		d.Tasks = append(d.Tasks, s.taskView(m, t, cal))
+		v := s.taskView(m, t, cal)
+		if v.UI, err = m.layout(t); err != nil {
+			return nil, err
+		}
+		d.Tasks = append(d.Tasks, v)
 	}
 	for _, deadline := range m.deadlines {
 		deadline.Deadline.Ledger = nil
@@ -170,32 +177,8 @@ func (s *Server) procedureHead(m matter) ProcedureHead {
 	_, compares := s.Intakes[m.kase.Kind].(procedure.Comparer)
 	_, planned := s.Intakes[m.kase.Kind].(procedure.DayPlanner)
 	_, tenders := s.Intakes[m.kase.Kind].(procedure.Tenderer)
-	return ProcedureHead{Kind: m.kase.Kind, Name: m.kase.KindName, Stages: m.kind.Stages, Board: m.kind.Board, Lists: lists, Compares: compares,
+	return ProcedureHead{Kind: m.kase.Kind, Name: m.kase.KindName, Stages: m.kind.Described().Stages, Board: m.kind.Board, Lists: lists, Compares: compares,
 		Refuses: m.kind.Refuses, Planned: planned && m.kind.Board == "", Tenders: tenders}
-}
-
-func (s *Server) filingOf(ctx context.Context, m matter) (FilingView, error) {
-	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
-	if err != nil {
-		return FilingView{}, err
-	}
-	layout, err := m.kind.Layout(m.at())
-	if err != nil {
-		return FilingView{}, err
-	}
-	attached, err := s.attachments(ctx, filing.Attachments)
-	return FilingView{
-		Form: filing.Form, Schema: m.kind.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
-	}, err
-}
-
-// at is the stage at which the person may correct the application; empty: none.
-func (m matter) at() string {
-	i := slices.IndexFunc(m.tasks, func(t record.Task) bool { return unfinished(t) && m.corrects(t) && m.mine(t) })
-	if i < 0 {
-		return ""
-	}
-	return m.tasks[i].Stage
 }
 
 func (s *Server) attachments(ctx context.Context, ids []string) ([]record.Attachment, error) {

@@ -80,11 +80,12 @@ func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error
 	if no := m.docket.Fits(c); no != nil {
 		return a, no
 	}
-	if c.Amended, err = s.amending(ctx, m, t, a.offer, b.Form); err != nil {
+	corrected, err := s.amending(ctx, m, t, a.offer, b.Form)
+	if err != nil {
 		return a, err
 	}
-	if c.Amended != nil {
-		a.words.fields = b.Form // the record carries the application as it is from now on
+	if c.Amended = corrected.amended; c.Amended != nil {
+		a.words.fields = corrected.form // the record carries the application as it is from now on
 	}
 	if len(b.Disputed) > 0 {
 		if a.words.fields, err = disputing(m, a.offer, b.Disputed); err != nil {
@@ -129,7 +130,14 @@ func (s *Server) onCase(ctx context.Context, in *caseActionInput) (acting, error
 		return acting{}, err
 	}
 	a := acting{kase: m.kase, words: w, place: m.place()}
-	a.offer, err = find(m.onCase(), b.Action, "")
+	switch {
+	case b.Action == procedure.ActAmend:
+		a.offer, err = m.amendment(b.Stage)
+	case b.Stage != "":
+		err = rest.Invalid("stage.unexpected", "只有提出变更才需要选择变更事项。")
+	default:
+		a.offer, err = find(m.onCase(), b.Action, "")
+	}
 	if err == nil && a.offer.no != nil {
 		err = a.offer.no
 	}
@@ -138,8 +146,11 @@ func (s *Server) onCase(ctx context.Context, in *caseActionInput) (acting, error
 	}
 	m = m.judged()
 	c := procedure.Command{Case: m.kase.Number, Action: b.Action, Actor: m.who.actor(), Ground: b.Ground}
-	if b.Action == procedure.ActWithdraw {
+	switch b.Action {
+	case procedure.ActWithdraw:
 		c.Actor, _ = m.initiator()
+	case procedure.ActAmend:
+		c.Actor, c.Stage = m.decider(b.Stage), b.Stage
 	}
 	if b.Ground != "" && len(a.offer.Needs.Ground) == 0 {
 		return a, rest.Invalid("ground.unexpected", "只有暂停时钟才需要选择事由。")

@@ -95,7 +95,7 @@ func whoDecides(p procedure.Procedure) []string {
 	var titles []string
 	for _, stage := range p.Stages {
 		stops := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Stop })
-		if title := stage.Seat.Role.Title(); stops && stage.Seat.Where != procedure.AtInitiator && !slices.Contains(titles, title) {
+		if title := stage.Seat.Role.Title(); stops && stage.Amends == nil && stage.Seat.Where != procedure.AtInitiator && !slices.Contains(titles, title) {
 			titles = append(titles, title)
 		}
 	}
@@ -128,7 +128,7 @@ func (s *Server) getProcedure(ctx context.Context, in *KindPath) (*rest.Reply[pr
 	if p.UI, err = p.Layout(""); err != nil {
 		return nil, err
 	}
-	return rest.Answer(p), nil
+	return rest.Answer(p.Described()), nil
 }
 
 var errNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
@@ -160,7 +160,7 @@ func (s *Server) intake(ctx context.Context, kind procedure.Kind, may func(proce
 	if err := mayStartKind(who, p, func(r procedure.Role) bool { return may(p, r) }); err != nil {
 		return nil, procedure.Filer{}, err
 	}
-	return intake, procedure.Filer{Actor: who.actor(), District: who.District}, nil
+	return filingIntake{intake, p}, procedure.Filer{Actor: who.actor(), District: who.District}, nil
 }
 
 func blocks(f procedure.Finding) bool { return f.Level == procedure.Block }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"fmt"
-	"reflect"
 	"slices"
 
 	"gongzhi/internal/record"
@@ -31,8 +29,8 @@ func (s *Server) checkCorrection(ctx context.Context, in *correctionInput) (*res
 	if !m.corrects(t) {
 		return nil, errNoCorrection
 	}
-	_, check, err := s.corrected(ctx, m, t, in.Body.Form)
-	return rest.Answer(check), err
+	c, err := s.corrected(ctx, m, t, in.Body.Form)
+	return rest.Answer(c.check), err
 }
 
 var errNoCorrection = rest.Invalid("form.unexpected", "只有申请单位在补正时才能更改申请表。")
@@ -52,34 +50,79 @@ func (m matter) disputes(t record.Task, o procedure.Option) bool {
 	})
 }
 
-// corrected judges a corrected application as a new one is judged, and says what its case must know of it: nil when nothing was
-// changed. The applicant is the unit that filed it, whoever holds the task.
-func (s *Server) corrected(ctx context.Context, m matter, t record.Task, form json.RawMessage) (*procedure.Amended, procedure.Check, error) {
-	intake, err := s.intakeOf(ctx, m.kind)
-	if err != nil {
-		return nil, procedure.Check{}, err
-	}
+func (s *Server) filingOf(ctx context.Context, m matter) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
 	if err != nil {
-		return nil, procedure.Check{}, err
+		return FilingView{}, err
 	}
+	stage := ""
+	if i := slices.IndexFunc(m.tasks, m.fills); i >= 0 {
+		stage = m.tasks[i].Stage
+	}
+	layout, err := m.kind.Layout(stage)
+	if err != nil {
+		return FilingView{}, err
+	}
+	attached, err := s.attachments(ctx, filing.Attachments)
+	return FilingView{
+		Form: filing.Form, Schema: m.kind.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
+	}, err
+}
+
+// fills tells whether the person can answer a task with the form now.
+func (m matter) fills(t record.Task) bool { return unfinished(t) && m.corrects(t) && m.mine(t) }
+
+// layout is that of the form with which the person answers a task; nil: there is none.
+func (m matter) layout(t record.Task) (json.RawMessage, error) {
+	if !m.fills(t) {
+		return nil, nil
+	}
+	return m.kind.Layout(t.Stage)
+}
+
+// correction is the form of a case as an answer would leave it.
+type correction struct {
+	form    json.RawMessage
+	check   procedure.Check
+	amended *procedure.Amended // what the case must know of it; nil: nothing was changed, or the check blocks
+}
+
+// written applies the form of an answer to the one in force.
+func (s *Server) written(ctx context.Context, m matter, t record.Task, sent json.RawMessage) (procedure.Written, error) {
+	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
+	if err != nil {
+		return procedure.Written{}, err
+	}
+	return m.kind.Write(t.Stage, filing.Form, sent)
+}
+
+// corrected judges a corrected application as a new one is judged. The applicant is the unit that filed it, whoever holds the task.
+func (s *Server) corrected(ctx context.Context, m matter, t record.Task, sent json.RawMessage) (correction, error) {
+	intake, err := s.intakeOf(ctx, m.kind)
+	if err != nil {
+		return correction{}, err
+	}
+	w, err := s.written(ctx, m, t, sent)
+	if err != nil {
+		return correction{}, err
+	}
+	c, who := correction{form: w.Form}, m.applicant(t)
+	if c.check, err = intake.Check(ctx, c.form, who, s.now()); err != nil {
+		return correction{}, err
+	}
+	c.check.Findings = slices.Insert(c.check.Findings, 0, w.Refused...)
 	stage, _ := m.kind.Stage(t.Stage)
-	who := m.applicant(t)
-	check, err := intake.Check(ctx, form, who, s.now())
-	if err != nil {
-		return nil, procedure.Check{}, err
+	unchanged := !w.Changed && len(stage.Asks) == 0
+	if unchanged && stage.Amends != nil && len(stage.Writes) > 0 {
+		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.kind.Writable(stage.Name)[0],
+			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
 	}
-	changed, fixed, err := m.changes(filing.Form, form, stage.Settled)
-	if err != nil {
-		return nil, procedure.Check{}, err
+	if c.check.OK = !slices.ContainsFunc(c.check.Findings, blocks); unchanged || !c.check.OK {
+		return c, nil
 	}
-	check.Findings = append(check.Findings, fixed...)
-	check.OK = !slices.ContainsFunc(check.Findings, blocks)
-	if !changed && len(stage.Asks) == 0 || !check.OK {
-		return nil, check, nil
-	}
-	renewed, title, err := intake.File(ctx, form, who, s.now())
-	return &procedure.Amended{Title: title, Facts: renewed.Facts}, check, err
+	renewed, title, err := intake.File(ctx, c.form, who, s.now())
+	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.kase.Seq}
+	return c, err
 }
 
 // applicant is in whose name an application is corrected: the unit that filed it, whoever holds the task.
@@ -90,58 +133,20 @@ func (m matter) applicant(t record.Task) procedure.Filer {
 	return procedure.Filer{Actor: by, District: m.kase.District, Case: m.kase.Number, Filed: m.kase.StartedAt, Stage: t.Stage}
 }
 
-// changes tells whether two wordings of a form differ, and finds what no correction may change.
-func (m matter) changes(old, form json.RawMessage, settled []string) (changed bool, fixed []procedure.Finding, err error) {
-	var was, is map[string]any
-	if err := json.Unmarshal(old, &was); err != nil {
-		return false, nil, fmt.Errorf("the form of %s: %w", m.kase.Number, err)
-	}
-	if err := json.Unmarshal(form, &is); err != nil {
-		return false, nil, rest.Invalid("form.malformed", "申请表格式不对。")
-	}
-	var schema struct {
-		Properties map[string]struct {
-			Title string `json:"title"`
-		} `json:"properties"`
-	}
-	if err := json.Unmarshal(m.kind.Schema, &schema); err != nil {
-		return false, nil, fmt.Errorf("the schema of %s: %w", m.kase.Kind, err)
-	}
-	stands := func(fields []string, why string) {
-		for _, field := range fields {
-			if !reflect.DeepEqual(worth(was[field]), worth(is[field])) {
-				fixed = append(fixed, procedure.Finding{Level: procedure.Block, Code: "form.fixed", Field: field,
-					Message: fmt.Sprintf(why, schema.Properties[field].Title)})
-			}
-		}
-	}
-	stands(m.kind.Fixed, "「%s」从申请时起已经生效，补正不能更改。需要更改的，请撤销后重新申请。")
-	stands(settled, "「%s」在前面的环节已经确定，这里不能更改。")
-	return !reflect.DeepEqual(was, is), fixed, nil
-}
-
-// worth is a value of a form; one that is left out says the same as an empty one.
-func worth(v any) any {
-	if v == false || v == "" {
-		return nil
-	}
-	return v
-}
-
 // amending reads the application that comes with an answer. An answer without one leaves it as it is.
-func (s *Server) amending(ctx context.Context, m matter, t record.Task, o offer, form json.RawMessage) (*procedure.Amended, error) {
+func (s *Server) amending(ctx context.Context, m matter, t record.Task, o offer, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
-		if stage, _ := m.kind.Stage(t.Stage); len(stage.Asks) > 0 && o.Needs.Form {
-			return nil, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
+		if stage, _ := m.kind.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 || stage.Amends != nil && len(stage.Writes) > 0) {
+			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
 		}
-		return nil, nil
+		return correction{}, nil
 	}
 	if !o.Needs.Form {
-		return nil, errNoCorrection
+		return correction{}, errNoCorrection
 	}
-	amended, check, err := s.corrected(ctx, m, t, form)
-	if err == nil && !check.OK {
-		err = refused(check)
+	c, err := s.corrected(ctx, m, t, form)
+	if err == nil && !c.check.OK {
+		err = refused(c.check)
 	}
-	return amended, err
+	return c, err
 }

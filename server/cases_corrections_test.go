@@ -18,7 +18,7 @@ func correcting(t *testing.T) *world {
 	review := &w.kind.Stages[0]
 	review.Options = append(options(), procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}})
 	submit := []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}}
-	w.kind.Stages = append(w.kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Options: submit,
+	w.kind.Stages = append(w.kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Writes: []string{procedure.Application}, Options: submit,
 		Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
 	w.tasks[1].Options = review.Options
 	before := w.now.Add(-w.now.Sub(w.tasks[1].OpenedAt) / 2)
@@ -78,8 +78,8 @@ func TestCorrection_OfTheApplicationItself(t *testing.T) {
 	require.Empty(t, w.sent)
 
 	require.Equal(t, 200, c.do(http.MethodPost, path+"/actions", submit(`{"title":"网点登记","urgent":false}`)).Code)
-	require.Equal(t, &procedure.Amended{Title: "摸底登记", Facts: []byte(`{}`)}, w.sent[0].Amended)
-	require.JSONEq(t, `{"title":"网点登记","urgent":false}`, string(w.sent[0].Fields))
+	require.Equal(t, &procedure.Amended{Title: "摸底登记", Facts: []byte(`{}`), Base: w.sent[0].Head}, w.sent[0].Amended)
+	require.JSONEq(t, `{"title":"网点登记"}`, string(w.sent[0].Fields))
 	for _, same := range []string{"", `{"title":"x"}`} { // who changes nothing sends words and files, as ever
 		require.Equal(t, 200, c.do(http.MethodPost, path+"/actions", submit(same)).Code)
 		require.Nil(t, w.sent[len(w.sent)-1].Amended)

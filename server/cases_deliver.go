@@ -108,6 +108,11 @@ func (s *Server) deliver(ctx context.Context, c record.Command, t *record.Task) 
 	switch {
 	case err == nil:
 		out.Case = &kase
+		if c.Action == procedure.ActAmend {
+			if out.Task, err = s.openTask(ctx, c.Case, c.Stage); err != nil {
+				return nil, err
+			}
+		}
 	case errors.As(err, &gone) && gone.Kind == procedure.NotFound: // one has handed it on, and no longer sees it
 	default:
 		return nil, err

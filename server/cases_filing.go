@@ -4,11 +4,30 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
+
+// filingIntake adds the rules of all procedures to the check of a filing.
+type filingIntake struct {
+	procedure.Intake
+	of procedure.Procedure
+}
+
+// Check implements procedure.Intake.
+func (i filingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	check, err := i.Intake.Check(ctx, form, who, now)
+	for _, f := range i.of.Premature(form) {
+		if !slices.ContainsFunc(check.Findings, func(own procedure.Finding) bool { return blocks(own) && own.Field == f.Field }) {
+			check.Findings = append(check.Findings, f)
+		}
+	}
+	return check, err
+}
 
 // startCase files a case: the check that the form showed all along is run once more, and blocks.
 func (s *Server) startCase(ctx context.Context, in *rest.Body[CaseInput]) (*rest.StatusReply[FilingResult], error) {

@@ -22,13 +22,15 @@ type matter struct {
 	deadlines []record.Deadline
 	notices   []record.Notice
 	missing   map[string]map[procedure.Answer]polls.Lack // of the tasks of a vote
-	docket    *procedure.Docket                          // the same for the rules of who may do what; nil until somebody asks them
+	windows   windows
+	docket    *procedure.Docket // the same for the rules of who may do what; nil until somebody asks them
 }
 
 // judged is the matter with its docket made up. It is made once for all offers of a page.
 func (m matter) judged() matter {
 	if m.docket == nil {
-		d := record.Desk{Case: m.kase, Tasks: m.tasks, Stages: m.stages}.Docket(m.kind, m.deadlines, m.now)
+		d := record.Desk{Case: m.kase, Tasks: m.tasks, Stages: m.stages, Waits: m.windows.waits}.Docket(m.kind, m.deadlines, m.now)
+		d.Figures, d.Units = m.windows.figures, m.windows.units
 		d.Displayed = slices.ContainsFunc(m.notices, displayed)
 		m.docket = &d
 	}

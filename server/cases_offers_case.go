@@ -12,7 +12,8 @@ func displayed(n record.Notice) bool { return n.Until != "" }
 // onCase are the offers of the case itself.
 func (m matter) onCase() []offer {
 	m = m.judged()
-	return []offer{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
+	offers := []offer{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
+	return append(offers, m.amendments()...)
 }
 
 // offer is one action on the case.

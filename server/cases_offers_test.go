@@ -186,6 +186,7 @@ func TestOffersAreComplete(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.stock()
+	w.kind.Stages = append(w.kind.Stages, procedure.Stage{Name: "move", Title: "改期", Amends: &procedure.Amendment{}})
 	m, err := w.s.matter(asPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
 	offers := m.all()

@@ -125,9 +125,9 @@ func (s *Server) getTask(ctx context.Context, in *TaskPath) (*rest.Reply[TaskDet
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(TaskDetail{
-		Task: s.taskView(m, t, cal), Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.task(t), m.who.Active.Role)),
-	}), nil
+	v := s.taskView(m, t, cal)
+	v.UI, err = m.layout(t)
+	return rest.Answer(TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.task(t), m.who.Active.Role))}), err
 }
 
 // taskMatter reads a task and its case, without its deadlines, within the scope of the session. The id of a task names its

@@ -123,7 +123,8 @@ type Target struct {
 
 // CaseAction is an action on a case.
 type CaseAction struct {
-	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish"`
+	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,amend"`
+	Stage   string           `json:"stage,omitempty" maxLength:"64" doc:"the amendment to open; the result names its task"`
 	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
 	Target  *Target          `json:"target,omitempty"`
 	Ground  string           `json:"ground,omitempty" maxLength:"32"`

@@ -50,13 +50,17 @@ func (s *Server) previewNotices(ctx context.Context, in *previewInput) (*rest.Re
 	if !ok || t.Added != "" || t.Owner != nil {
 		return rest.Answer(previews), nil
 	}
-	form := in.Body.Form
-	if len(form) == 0 || string(form) == "null" || !m.corrects(t) {
-		filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
+	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := filing.Form
+	if sent := in.Body.Form; len(sent) > 0 && string(sent) != "null" && m.corrects(t) {
+		written, err := m.kind.Write(t.Stage, form, sent)
 		if err != nil {
 			return nil, err
 		}
-		form = filing.Form
+		form = written.Form
 	}
 	filed, _, err := s.Intakes[m.kase.Kind].File(ctx, form, m.applicant(t), s.now())
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) { // it is not filled in far enough: the check says where

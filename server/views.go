@@ -139,6 +139,7 @@ type TaskView struct {
 	For   string              `json:"for,omitempty" doc:"whom the session represents on it (代理): 示例-魏街（望潮街道办事处）"`
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
 	Asked *Asked              `json:"asked,omitempty"`
+	UI    json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
 }
 
 // Asked is who brought a task to its holder, and what he said: the question of a 加签, the reason of a return.
@@ -189,6 +190,7 @@ type CaseDetail struct {
 type ActionOffer struct {
 	Action  procedure.Action `json:"action"`
 	Task    string           `json:"task,omitempty"`
+	Stage   string           `json:"stage,omitempty" doc:"the amendment that it opens"`
 	Answer  procedure.Answer `json:"answer,omitempty"`
 	Label   string           `json:"label"`
 	Main    bool             `json:"main"`
@@ -296,6 +298,7 @@ type ActionResult struct {
 	Command string              `json:"command"`
 	State   record.CommandState `json:"state" enum:"pending,done,refused"`
 	Seq     int64               `json:"seq,omitempty"`
+	Task    string              `json:"task,omitempty" doc:"of the amendment that was opened"`
 	Case    *record.Case        `json:"case,omitempty"`
 	Where   string              `json:"where,omitempty"`
 }

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -44,7 +45,30 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 	filing := record.Filing{
 		Case: row.CaseNumber, Form: json.RawMessage(row.Form), FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At),
 	}
-	return filing, r.corrections(ctx, &filing)
+	if err := r.corrections(ctx, &filing); err != nil {
+		return filing, err
+	}
+	return filing, r.asOf(ctx, &filing)
+}
+
+// asOf puts in force the form of the command that the context names (procedure.AsOf), which need not be on record yet. The commands that
+// a forecast makes up are not stored: it reads the record.
+func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
+	id := procedure.FormCommand(ctx, f.Case)
+	if id == "" {
+		return nil
+	}
+	c, err := r.Command(ctx, id)
+	if absent(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if f.Form, err = compact(c.Fields); err == nil {
+		f.FormHash = hash(f.Form)
+	}
+	return err
 }
 
 // corrections adds what corrected an application, in order.

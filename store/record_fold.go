@@ -104,6 +104,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.BallotCounted:  on(ballotCounted),
 
 	procedure.RegisterEntered: on(registerEntered),
+	procedure.AmendmentOpened: on(amendmentOpened),
 }
 
 // apply folds events in order.

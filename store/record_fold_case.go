@@ -59,6 +59,9 @@ func caseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 // caseComplained changes nothing but the case's last event: a report of 加码 is read from the record itself.
 func caseComplained(*fold, procedure.Event, procedure.Complained) error { return nil }
 
+// amendmentOpened neither: the stage and its task follow.
+func amendmentOpened(*fold, procedure.Event, procedure.Amending) error { return nil }
+
 func caseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
 	return f.suspend(&procedure.Stillness{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
 }

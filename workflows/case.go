@@ -30,7 +30,7 @@ func (c Case) over() bool { return !c.aborting && c.file.over() }
 
 // openCase registers the messages a case accepts and records its beginning.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
-	f := &file{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running,
+	f := &file{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
 		rounds: map[string]int{}, tickets: map[string]*ticket{}, copies: map[string]*copied{}, seen: map[string]procedure.Receipt{}}
 	if f.clock.Speed == 0 {
 		f.clock = procedure.RealClock()
@@ -228,7 +228,8 @@ func (c Case) OnAbort(undo func(Case)) {
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.file.renew = renew }
 
 // amend takes up a corrected application: from here on the case decides by its facts.
-func (f *file) amend(a procedure.Amended, at procedure.Stage) *procedure.Amends {
+func (f *file) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+	a := cmd.Amended
 	facts, err := f.renew(a.Facts)
 	if err != nil {
 		f.err = fmt.Errorf("facts of the corrected %s: %w", f.filing.Case, err)
@@ -236,6 +237,7 @@ func (f *file) amend(a procedure.Amended, at procedure.Stage) *procedure.Amends 
 	}
 	f.facts, f.filing.Facts = facts, a.Facts
 	f.amends++
+	f.asOf, f.amended = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}, f.seq+1
 	filled := at.Anew && f.filing.Definition != "" // only of a definition it is known that all other fields are settled
 	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled}
 }
@@ -255,6 +257,7 @@ func (f *file) end(o procedure.Outcome, by procedure.Actor, command string) {
 
 // Close records how the case ended and finishes the workflow. What ended the case early takes precedence over the argument.
 func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome, error) {
+	c.finishAmendments()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
@@ -318,6 +321,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		}
 		jumps := c.jumps
 		wake := func() bool { return enough() || c.over() || c.jumps != jumps }
+		c.parked[c.lane] = wake
 		c.rest(c.lane)
 		c.index(c.ctx)
 		if until == nil {
@@ -329,6 +333,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 			}, wake)
 			c.fail(err)
 		}
+		delete(c.parked, c.lane)
 		c.move(c.lane)
 	}
 }
@@ -342,6 +347,7 @@ func (c Case) plan(r activities.PlanRequest, summary string) (activities.Plan, b
 
 func (f *file) planOn(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
 	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
+	r.AsOf = f.asOf
 	return p, effect(ctx, summary, do.Plan, &p, r)
 }
 

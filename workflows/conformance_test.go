@@ -193,7 +193,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 			fault("退回 and its effect belong together")
 		case !slices.Contains([]procedure.Effect{procedure.Forward, procedure.Stop, procedure.Back}, o.Effect):
 			fault("effect %q", o.Effect)
-		case (o.Danger || o.Effect == procedure.Stop) && !o.Opinion && bare[s.Name+"/"+string(o.Answer)] == "":
+		case (o.Danger || o.Effect == procedure.Stop) && !o.Opinion && s.Amends == nil && bare[s.Name+"/"+string(o.Answer)] == "":
 			fault("the red answer %s asks for no opinion", o.Answer)
 		case o.To != nil && (!slices.Contains(procedure.Roles(), o.To.Role) || !strings.HasSuffix(o.Label, "…")):
 			fault("the answer %s names somebody without a post, or its label leaves no room for the name", o.Answer)

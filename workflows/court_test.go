@@ -436,7 +436,7 @@ func diaryLine(e procedure.Event) string {
 		return "阶段 " + payload[procedure.Phased](e).Text
 	case procedure.CaseClosed:
 		return "办结 " + payload[procedure.Closed](e).Outcome.Result
-	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded:
+	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened:
 		text, _ := e.Text()
 		return text
 	case procedure.StageEntered, procedure.ClockStopped, procedure.NoticePosted, procedure.WaitOpened, procedure.WaitClosed:

@@ -12,10 +12,14 @@ import (
 func (c Case) docket(cmd procedure.Command) procedure.Docket {
 	d := procedure.Docket{
 		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.sealed, Bearers: c.executing,
+		Amended: c.amended, Figures: c.filing.Figures,
 		Passed: func(t procedure.Turn) bool {
 			r := c.tickets[t.Task].round
 			return !c.asking(r) && r.lane.led != r
 		},
+	}
+	if cmd.Action == procedure.ActAmend || c.used {
+		d.Open = c.openNames()
 	}
 	if c.over() {
 		d.State = procedure.Terminated

@@ -69,7 +69,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	defer cancel()
 	child := &procedure.Child{}
 	err = lasting(ctx, openBudget, "发起子办件", kin.OpenCase, child, procedure.Opening{
-		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take})
+		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf})
 	if c.fail(err); err != nil {
 		return nil
 	}

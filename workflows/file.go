@@ -22,6 +22,9 @@ type file struct {
 	facts  Facts
 	renew  func(json.RawMessage) (Facts, error) // takes up the facts of a corrected application
 	amends int                                  // how often it was corrected
+	// The last correction: its command, as of which activities read the form, and its event.
+	asOf    procedure.AsOf
+	amended int64
 
 	clock   procedure.Clock         // the demo's time mapping; the identity in production
 	jumps   int                     // how often the mapping changed: waits compare it
@@ -64,6 +67,7 @@ type file struct {
 	indexed  whereabouts
 
 	family
+	amendments
 
 	complaints []string // commands by which a community reported 加码, not yet examined
 	executing  []string // units that carry the matter out: they may complain
@@ -84,6 +88,7 @@ func (f *file) over() bool { return f.err != nil || f.outcome != nil }
 // emit gives an event its place in the record. It is durable only after flush.
 func (f *file) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
 	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
+	f.observe(kind, payload)
 	f.seq++
 	e.Case, e.Seq = f.filing.Case, f.seq
 	f.pending = append(f.pending, e)

@@ -74,7 +74,7 @@ func (f *file) settledDown() bool {
 	if f.outcome != nil || f.err != nil {
 		return f.finished || f.err != nil
 	}
-	return f.moving == 0
+	return f.moving == 0 && !(f.used && f.waking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
 // check says why a command is not possible now; nil when it is. The rules are those of the buttons: procedure.Docket.
@@ -132,6 +132,8 @@ func (c Case) act(cmd procedure.Command) error {
 		c.suspend(cmd)
 	case procedure.ActRepublish:
 		c.republish(cmd)
+	case procedure.ActAmend:
+		return c.openAmendment(cmd)
 	case procedure.ActRedate:
 		return c.redateAll(cmd)
 	default:

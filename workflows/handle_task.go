@@ -174,7 +174,7 @@ func (c Case) answer(t *ticket, cmd procedure.Command) {
 	}
 	var amends *procedure.Amends
 	if cmd.Amended != nil {
-		amends = c.amend(*cmd.Amended, t.round.stage)
+		amends = c.amend(cmd, t.round.stage)
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,

@@ -68,7 +68,7 @@ type asked struct {
 }
 
 // everything that somebody could do to a case now. Of tasks that are over only what can still be done about an answer, and answering.
-func (c *court) everything(p procedure.Procedure) (list []procedure.Command) {
+func (c *court) everything(p procedure.Procedure, f procedure.Filing) (list []procedure.Command) {
 	stages := []string{""}
 	for _, s := range p.Stages {
 		stages = append(stages, s.Name)
@@ -112,6 +112,14 @@ func (c *court) everything(p procedure.Procedure) (list []procedure.Command) {
 		procedure.ActComplain, procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish, procedure.ActRedate, "dance"} {
 		add(procedure.Command{Action: a, Target: &procedure.Holder{Unit: "XW-DC"}, Ground: "hearing", Notice: &procedure.Posted{Title: "公告"}, Days: 1}, people...)
 	}
+	for _, s := range p.Amendments() { // of other units the rows know too little: the case has the last word
+		seat := s.Decider(f.Figures)
+		unit := f.Initiator.Unit
+		if seat.Where != procedure.AtInitiator {
+			unit = "any"
+		}
+		add(procedure.Command{Action: procedure.ActAmend, Stage: s.Name}, append(people, person("某人", unit, seat.Role))...)
+	}
 	return list
 }
 
@@ -128,7 +136,7 @@ func questioned(t *testing.T, s script) (c *court, said []asked) {
 		for i, moment := range moments {
 			moment = moment.Add(time.Minute + time.Second)
 			c.RegisterDelayedCallback(func() {
-				a.questions, a.answers = c.everything(def), nil
+				a.questions, a.answers = c.everything(def, s.filing), nil
 				events := int(c.head())
 				c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprint("inquiry-", i), &reply{then: func(*reply) {
 					if len(a.answers) > 0 { // otherwise the case is over
@@ -196,7 +204,10 @@ func TestButtonsAndCasesAgree(t *testing.T) {
 				require.NoError(t, err)
 				clocks, err := db.CaseDeadlines(t.Context(), s.filing.Case)
 				require.NoError(t, err)
+				desk.Waits, err = db.CaseWaits(t.Context(), s.filing.Case)
+				require.NoError(t, err)
 				page := desk.Docket(def, clocks, then.at)
+				page.Figures = s.filing.Figures
 				for i, cmd := range then.questions {
 					want := then.answers[i]
 					got := cmp.Or(code(page.May(cmd)), code(page.Fits(cmd)))

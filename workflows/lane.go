@@ -13,6 +13,7 @@ type lane struct {
 	above  *lane  // that opened it
 	opened int    // how many it has opened
 	moving bool   // it has work to do before it waits again
+	amends bool   // it is that of an amendment
 
 	chain []string // stages of its chain so far, for 退回
 	led   *round   // the settled step that led to the running one, for 撤回

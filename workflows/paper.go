@@ -31,7 +31,7 @@ func (c onPaper) vote(n int, kind count.Kind, day calendar.Date) procedure.Count
 }
 
 func (c onPaper) ballot(n int, kind count.Kind, day calendar.Date) count.Opening {
-	return count.Opening{Number: c.filing.Case, N: n, Kind: kind, Day: day, Figures: c.filing.Figures}
+	return count.Opening{Number: c.filing.Case, N: n, Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
 }
 
 // count has the sheets of a ballot entered, counts them, and has the witness confirm the result before it is announced.

@@ -20,7 +20,7 @@ const remembered = 300
 func (c Case) ripe() bool {
 	long := workflow.GetInfo(c.ctx).GetContinueAsNewSuggested() || len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
-	return long && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched
+	return long && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
 }
 
 // ContinueAsNew goes on in a new run of the same workflow. Nobody outside notices: number, record and commands go on. Commands may

@@ -34,6 +34,7 @@ type Opening struct {
 	Kind    Kind             `json:"kind"`
 	Day     calendar.Date    `json:"day"`
 	Figures map[string]int64 `json:"figures,omitempty"` // of the case, for the first ballot
+	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
 }
 
 // Judged is what a ballot came to.
@@ -54,6 +55,7 @@ func (j Judged) ForWitness() string {
 
 // OpenBallot prepares a ballot, so that its sheets can be entered.
 func (c *Conductor) OpenBallot(ctx context.Context, o Opening) error {
+	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return err
@@ -134,6 +136,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 
 // CountBallot counts the last ballot. It may be asked again when somebody's election has become void.
 func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
+	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return j, err

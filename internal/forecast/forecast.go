@@ -146,6 +146,9 @@ func (p *play) send(ctx workflow.Context, c procedure.Command) error {
 		return procedure.CaseOver()
 	}
 	c.Head, c.At = p.diary.seq, p.time(ctx)
+	if c.Amended != nil { // its base is a line of the record, and a play numbers its own
+		c.Amended = &procedure.Amended{Title: c.Amended.Title, Facts: c.Amended.Facts}
+	}
 	reply, err := p.act(ctx, c)
 	if err == nil && c.Amended != nil {
 		p.facts = c.Amended.Facts

@@ -25,8 +25,16 @@ func (d Desk) Docket(of procedure.Procedure, clocks []Deadline, now time.Time) p
 		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer {
 			docket.Bearers = append(docket.Bearers, t.Holder.Unit)
 		}
+		if t.Unfinished() {
+			docket.Open = append(docket.Open, t.Stage)
+		}
 		if t.Unfinished() && stage.Halts != "" {
 			halted = append(halted, stage.Halts)
+		}
+	}
+	for _, w := range d.Waits {
+		if w.Closed == nil {
+			docket.Open = append(docket.Open, w.What)
 		}
 	}
 	for _, c := range clocks {

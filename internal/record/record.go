@@ -80,6 +80,7 @@ type Desk struct {
 	Case   Case
 	Tasks  []Task
 	Stages []Stage
+	Waits  []Wait // read only for a procedure with amendments
 }
 
 // CodeGap refuses events before which others are missing.

@@ -61,7 +61,8 @@ var (
 			{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Correction = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", Recall: true, Corrects: true, Halts: AcceptanceClock,
-		Basis: procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
+		Writes: []string{procedure.Application},
+		Basis:  procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
 		Undated: "补正没有法定期限，审查时钟在此期间暂停",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "提交补正材料（恢复时钟）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},

@@ -57,7 +57,7 @@ var (
 		}}
 	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true, Corrects: true,
 		Basis: procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
-		Seat:  committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限", Asks: []string{"body"},
+		Seat:  committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限", Asks: []string{"body"}, Writes: []string{procedure.Application},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已定稿，通知开会表决", Said: "已定稿", Effect: procedure.Forward, Opinion: true, Then: []string{"assembly"}},
 			{Answer: procedure.Abandon, Label: "不再修订", Said: "不再修订", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -65,7 +65,7 @@ var (
 	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true, Corrects: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
 		Seat:  committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定",
-		Asks: []string{"held", "eligible", "present", "yes"}, Anew: true, Settled: []string{"title", "why", "text", "body"},
+		Asks: []string{"held", "eligible", "present", "yes"}, Anew: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"report"}},
 		}}
@@ -106,6 +106,7 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"公约草案全文", "为什么修订、改了什么", "由谁表决：全体居民、户代表，或者受居民会议授权的居民代表"},
 		Decides:  []string{"社区党组织先行研究", "居民会议或居民代表会议决定", "街道备案"},
 		Voters:   "居民会议",
+		Early:    []string{"body"},
 		Prefix:   "GY", Pack: PackID, Initiator: procedure.CommunityDirector, Pauses: street.Role,
 		Stages: []procedure.Stage{Study, Draft, Assembly, Report, Filing, Publication},
 		Displays: []procedure.Display{

@@ -28,6 +28,16 @@ func testFoldCorrected(t *testing.T, b Bundle) {
 	}
 	say("back", "依据不全", `{"disputed":["a"]}`)
 	say("again", "已补依据", `{"b":3,"a":"普查表"}`)
+	for asOf, want := range map[procedure.AsOf]string{ // an activity reads what is not on record yet
+		{}:                                      `{"a":"统计表","b":2}`,
+		{Case: filed.Case, Command: "again"}:    `{"a":"普查表","b":3}`,
+		{Case: "another", Command: "again"}:     `{"a":"统计表","b":2}`,
+		{Case: filed.Case, Command: "forecast"}: `{"a":"统计表","b":2}`,
+	} {
+		f, err := b.CaseFiling(asOf.Context(ctx), filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, want, string(f.Form))
+	}
 	s := NewScript(filed.Case)
 	s.Add(procedure.TaskAnswered, Officer, "back", answered(s.Task(Office, 3)))
 	s.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: "c1", To: Bureau})

@@ -3819,6 +3819,8 @@ export interface components {
             many?: boolean;
             needs: components["schemas"]["Needs"];
             next?: string;
+            /** @description the amendment that it opens */
+            stage?: string;
             task?: string;
             why_not?: string;
         };
@@ -3829,6 +3831,8 @@ export interface components {
             seq?: number;
             /** @enum {string} */
             state: "pending" | "done" | "refused";
+            /** @description of the amendment that was opened */
+            task?: string;
             where?: string;
         };
         AlikeCase: {
@@ -4228,7 +4232,7 @@ export interface components {
         };
         CaseAction: {
             /** @enum {string} */
-            action: "withdraw" | "terminate" | "copy" | "pause" | "resume" | "complain" | "suspend" | "continue" | "republish";
+            action: "withdraw" | "terminate" | "copy" | "pause" | "resume" | "complain" | "suspend" | "continue" | "republish" | "amend";
             /**
              * Format: int64
              * @description of that display
@@ -4239,6 +4243,8 @@ export interface components {
             /** @description to be displayed again */
             notice?: string;
             opinion?: string;
+            /** @description the amendment to open; the result names its task */
+            stage?: string;
             target?: components["schemas"]["Target"];
         };
         CaseContract: {
@@ -7939,6 +7945,7 @@ export interface components {
             title: string;
             undated?: string;
             within?: components["schemas"]["ProcedureSpan"];
+            writes?: string[];
         };
         ProcedureStillness: {
             by: string;
@@ -8815,6 +8822,8 @@ export interface components {
             title: string;
             /** Format: date-time */
             told_at?: string;
+            /** @description the layout of the form with which the session answers this task */
+            ui?: unknown;
             unmanned?: boolean;
             /** Format: int64 */
             urged?: number;

@@ -28,6 +28,7 @@ const icons: Record<string, ReactNode> = {
   "case.phased": <PlayCircleOutlined />,
   "case.closed": <FileDoneOutlined />,
   "case.copied": <CopyOutlined />,
+  "amendment.opened": <FormOutlined />,
   "case.complained": <ExclamationCircleOutlined />,
   "case.suspended": <PauseCircleOutlined />,
   "case.continued": <PlayCircleOutlined />,

@@ -1,0 +1,128 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+)
+
+// Written is a form after an answer has been applied to it.
+type Written struct {
+	Form    json.RawMessage
+	Changed bool
+	Refused []Finding // changes that the stage may not make; Form does not have them
+}
+
+// Write applies the form that comes with an answer to the form in force. A field that the stage writes takes the value that was sent,
+// and is cleared when none was. Any other field keeps its value: it may be left out or sent unchanged. The exception is what a later
+// stage fills in from nothing each time: it is cleared when a stage that is repeated leaves it out.
+func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
+	var was, form map[string]json.RawMessage
+	if err := json.Unmarshal(old, &was); err != nil {
+		return Written{}, fmt.Errorf("the form in force: %w", err)
+	}
+	if json.Unmarshal(sent, &form) != nil || form == nil {
+		return Written{}, Errorf(Invalid, "form.malformed", "申请表格式不对。")
+	}
+	schema := p.schema()
+	a := p.access(schema, stage)
+	var w Written
+	for _, field := range slices.Concat(a.settled, a.later) {
+		value, given := form[field]
+		later := slices.Contains(a.later, field)
+		if later && content(value) == nil && (p.Definition != "" || p.Stages[p.askedAt(field)].Anew) {
+			delete(form, field)
+			continue
+		}
+		if given && !schema.Properties[field].same(was[field], value) && !(later && content(value) == nil) {
+			w.Refused = append(w.Refused, p.readOnly(schema, field, later))
+		}
+		if delete(form, field); was[field] != nil {
+			form[field] = was[field]
+		}
+	}
+	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
+		w.Changed = w.Changed || !reflect.DeepEqual(content(was[field]), content(form[field]))
+	}
+	var err error
+	w.Form, err = json.Marshal(form)
+	return w, err
+}
+
+// Premature finds the fields of a filing that only a later stage may fill in.
+func (p Procedure) Premature(filed json.RawMessage) (findings []Finding) {
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(filed, &form) // the intake refuses one that cannot be read
+	schema := p.schema()
+	for _, field := range p.access(schema, "").later {
+		if !slices.Contains(p.Early, field) && !schema.Properties[field].same(nil, form[field]) {
+			findings = append(findings, p.readOnly(schema, field, true))
+		}
+	}
+	return findings
+}
+
+// readOnly refuses the change of a field, and says where it can be made.
+func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding {
+	title := schema.Properties[field].Title
+	f := Finding{Level: Block, Code: "form.fixed", Field: field}
+	amendments := p.Amendments()
+	i := slices.IndexFunc(amendments, func(s Stage) bool { return slices.Contains(p.access(schema, s.Name).writable, field) })
+	switch {
+	case later:
+		f.Code, f.Message = "form.later", fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.askedAt(field)].Title)
+	case i >= 0:
+		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
+	case slices.Contains(p.Fixed, field):
+		f.Message = fmt.Sprintf("「%s」从申请时起已经生效，补正不能更改。需要更改的，请撤销后重新申请。", title)
+	default:
+		f.Message = fmt.Sprintf("「%s」在前面的环节已经确定，这里不能更改。", title)
+	}
+	return f
+}
+
+// same tells whether a value that was sent says what is in force. For a field without a value its default does too.
+func (f formField) same(was, sent json.RawMessage) bool {
+	old, value := content(was), content(sent)
+	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(pruned(f.Default), value)
+}
+
+// content is what a JSON value says: absent, null, false, zero and empty all say nothing, at any depth.
+func content(raw json.RawMessage) any {
+	var v any
+	if len(raw) > 0 && json.Unmarshal(raw, &v) != nil {
+		return string(raw) // a number beyond any range
+	}
+	return pruned(v)
+}
+
+func pruned(v any) any {
+	switch v := v.(type) {
+	case map[string]any:
+		kept := map[string]any{}
+		for name, inner := range v {
+			if inner = pruned(inner); inner != nil {
+				kept[name] = inner
+			}
+		}
+		if len(kept) == 0 {
+			return nil
+		}
+		return kept
+	case []any:
+		if len(v) == 0 {
+			return nil
+		}
+		items := make([]any, len(v))
+		for i, inner := range v {
+			items[i] = pruned(inner)
+		}
+		return items
+	}
+	if v == nil || reflect.ValueOf(v).IsZero() {
+		return nil
+	}
+	return v
+}

@@ -1,0 +1,56 @@
+package procedure
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestWrite(t *testing.T) {
+	t.Parallel()
+	const filed = `"text":"甲","day":"2026-11-22"`
+	for name, c := range map[string]struct {
+		stage, old, sent, want, refusal string
+		same                            bool
+	}{
+		"the whole form":           {stage: "list", old: filed, sent: filed + `,"who":["乙"]`, want: filed + `,"who":["乙"]`},
+		"only what it writes":      {stage: "list", old: filed, sent: `"who":["乙"]`, want: filed + `,"who":["乙"]`},
+		"empty, zero and default":  {stage: "list", old: filed, sent: filed + `,"urgent":false,"held":"","ground":{"a":0,"b":[]},"mode":"paper"`, want: filed, same: true},
+		"rows with zero cells":     {stage: "assembly", old: `"who":[{"name":"乙"}]`, sent: `"who":[{"name":"乙","woman":false}]`, want: `"who":[{"name":"乙"}]`, same: true},
+		"its own field left out":   {stage: "correction", old: filed, sent: `"text":"乙"`, want: `"text":"乙"`},
+		"a repeated stage":         {stage: "correction", old: filed + `,"who":["乙"],"held":"2026-10-01"`, sent: filed, want: filed + `,"who":["乙"]`},
+		"a repeated stage, whole":  {stage: "correction", old: `"held":"2026-10-01"`, sent: `"held":"2026-10-01"`, want: `"held":"2026-10-01"`, same: true},
+		"an amendment clears none": {stage: "move", old: filed + `,"held":"2026-10-01"`, sent: `"day":"2026-12-06"`, want: `"text":"甲","day":"2026-12-06","held":"2026-10-01"`},
+
+		"a settled field":       {stage: "list", old: filed, sent: `"text":"乙"`, want: filed, same: true, refusal: "「全文」在前面的环节已经确定，这里不能更改。"},
+		"a settled one emptied": {stage: "list", old: filed, sent: `"text":""`, want: filed, same: true, refusal: "「全文」在前面的环节已经确定，这里不能更改。"},
+		"an amendable field":    {stage: "list", old: filed, sent: `"day":"2026-11-15"`, want: filed, same: true, refusal: "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。"},
+		"a later field":         {stage: "list", old: filed, sent: `"held":"2026-10-01"`, want: filed, same: true, refusal: "「会议日期」到「会议」环节才填写，这里请留空。"},
+		"a fixed field": {stage: "correction", old: filed, sent: filed + `,"urgent":true`, want: filed, same: true,
+			refusal: "「紧急」从申请时起已经生效，补正不能更改。需要更改的，请撤销后重新申请。"},
+	} {
+		w, err := meetingProcedure().Write(c.stage, []byte("{"+c.old+"}"), []byte("{"+c.sent+"}"))
+		require.NoError(t, err, name)
+		require.JSONEq(t, "{"+c.want+"}", string(w.Form), name)
+		require.Equal(t, !c.same, w.Changed, name)
+		refusal := ""
+		for _, f := range w.Refused {
+			refusal += f.Message
+		}
+		require.Equal(t, c.refusal, refusal, name)
+	}
+	for _, sent := range []string{`[]`, `null`, `"a"`} {
+		_, err := meetingProcedure().Write("list", []byte(`{}`), []byte(sent))
+		require.Equal(t, "form.malformed", AsError(err).Code)
+	}
+}
+
+func TestPremature(t *testing.T) {
+	t.Parallel()
+	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)
+	found := p.Premature(form)
+	require.Len(t, found, 1)
+	require.Equal(t, "who", found[0].Field)
+	p.Early = []string{"who"}
+	require.Empty(t, p.Premature(form))
+}

@@ -52,6 +52,7 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 		ops.Differing{Machine: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited},
 		ops.Repeating{Faults: s, Machine: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
 		ops.UnmannedDetector{Tasks: r},
+		ops.ChildDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},
 		ops.LostDetector{Votes: r},
 		ops.OverdueDetector{Tasks: r, Stages: own.stage},

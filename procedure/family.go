@@ -10,7 +10,12 @@ type Parent struct {
 	Key  string `json:"key"`  // what the child is called in the parent's procedure
 	// After is the number of another child of the same parent that goes before this one: it is told how that one has ended.
 	After string `json:"after,omitempty"`
+	// Kinds are those of the parent and of the cases above it, the topmost first. Only definitions give them: they alone can form a cycle.
+	Kinds []Kind `json:"kinds,omitempty"`
 }
+
+// ChildFailedSuffix ends the name of a stage that is asked because a child could not be filed, or ended without a decision.
+const ChildFailedSuffix = "-child-failed"
 
 // Opening asks for a child. It is opened once, however often it is asked for: parent and key are its name.
 type Opening struct {

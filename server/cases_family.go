@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 
@@ -58,9 +59,9 @@ func (f *Filer) stored(ctx context.Context, o procedure.Opening) (record.Command
 	if err == nil || said(err) == "" {
 		return old, err
 	}
-	// Definitions that open each other would never end.
-	if parent, err := f.s.Reader.Case(ctx, everything, o.Case); err == nil && parent.Parent != "" && f.s.Intakes[parent.Kind] == nil {
-		return record.Command{}, conflict("case.nested", "由其他办件发起的办件，不能再发起别的办件。")
+	// The parent says what lies above it: its own record may not have begun yet.
+	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
+		return record.Command{}, conflict("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
 	who, err := f.person(ctx, o.By)
 	if err != nil {
@@ -98,7 +99,7 @@ func (f *Filer) person(ctx context.Context, by procedure.Actor) (*Principal, err
 
 // form is what the parent's procedure knows, with the fields that are taken from the parent's own form as it is in force.
 func (f *Filer) form(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
-	if len(o.Take) == 0 {
+	if len(o.Take) == 0 && len(o.Kinds) == 0 {
 		return o.Form, nil
 	}
 	filing, err := f.s.Reader.CaseFiling(ctx, o.Case)
@@ -116,6 +117,10 @@ func (f *Filer) form(ctx context.Context, o procedure.Opening) (json.RawMessage,
 		if content, filled := from[ours]; filled {
 			form[field] = content
 		}
+	}
+	child, _ := f.s.catalogued(o.Kind)
+	for field, content := range form {
+		form[field] = flow.Coded(child, field, content)
 	}
 	return json.Marshal(form)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -35,12 +34,13 @@ type proofInput struct {
 
 // DefinitionProof is what has been found of a definition.
 type DefinitionProof struct {
-	Flaws   []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
-	Words   []flow.Wording        `json:"words" doc:"its order"`
-	Changes []flow.Difference     `json:"changes" doc:"against the version in force, or else its template"`
-	Ways    []string              `json:"ways" doc:"few that together pass every answer; none while it has flaws of its own"`
-	Way     int                   `json:"way"`
-	Diary   []procedure.DiaryLine `json:"diary" doc:"of that way"`
+	Flaws    []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
+	Warnings []flow.Flaw           `json:"warnings" doc:"what is probably not meant; they do not keep it from being published"`
+	Words    []flow.Wording        `json:"words" doc:"its order"`
+	Changes  []flow.Difference     `json:"changes" doc:"against the version in force, or else its template"`
+	Ways     []string              `json:"ways" doc:"few that together pass every answer; none while it has flaws of its own"`
+	Way      int                   `json:"way"`
+	Diary    []procedure.DiaryLine `json:"diary" doc:"of that way"`
 }
 
 // Revision names the state of a definition that somebody has looked at.
@@ -85,11 +85,12 @@ func (s *Server) proveDefinition(ctx context.Context, in *proofInput) (*rest.Rep
 	if d.text, err = d.written(&in.Body.Definition); err != nil {
 		return nil, err
 	}
-	flaws, ways, err := s.flawsOf(ctx, d)
+	found, err := s.findingsOf(ctx, d)
 	if err != nil {
 		return nil, err
 	}
-	out := DefinitionProof{Flaws: flaws, Words: d.text.Words(), Changes: changes(d.inForce, d.text)}
+	ways := found.ways
+	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: changes(d.inForce, d.text)}
 	for _, way := range ways {
 		out.Ways = append(out.Ways, d.text.Told(way))
 	}
@@ -110,12 +111,43 @@ func (s *Server) proveDefinition(ctx context.Context, in *proofInput) (*rest.Rep
 	return rest.Answer(out), err
 }
 
-// flawsOf are those of a definition itself, and what stands against it in its district.
-func (s *Server) flawsOf(ctx context.Context, d defined) ([]flow.Flaw, []flow.Way, error) {
+// findings are what the checker says of a definition in its district.
+type findings struct {
+	flaws, warnings []flow.Flaw
+	ways            []flow.Way
+}
+
+// findingsOf are those of a definition itself, and what stands against it in its district.
+func (s *Server) findingsOf(ctx context.Context, d defined) (findings, error) {
 	proof := flow.Check(d.text)
 	if len(proof.Flaws) > 0 {
-		return proof.Flaws, nil, nil
+		return findings{flaws: proof.Flaws}, nil
 	}
+	posts, staff, err := s.staffing(ctx, d.District)
+	if err != nil {
+		return findings{}, err
+	}
+	found := findings{ways: proof.Ways, warnings: d.text.Warnings(staff), flaws: d.text.Unheld(func(r procedure.Role) bool {
+		return slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role == r })
+	})}
+	if len(found.flaws) > 0 {
+		found.ways = nil // nobody is there to play them
+	}
+	if template := flow.Template(d.text.Template); template != nil {
+		found.flaws = append(found.flaws, flow.Weakened(template, d.text)...)
+	}
+	for _, p := range s.Catalog() {
+		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
+			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
+		}
+	}
+	flaws, warnings, err := s.linkFindings(ctx, d, posts)
+	found.flaws, found.warnings = append(found.flaws, flaws...), append(found.warnings, warnings...)
+	return found, err
+}
+
+// staffing are the posts that are held in a district today: all of them, and unit by unit.
+func (s *Server) staffing(ctx context.Context, district string) ([]record.Post, flow.Staffing, error) {
 	posts, err := s.Reader.Officers(ctx, s.today(), procedure.Roles()...)
 	if err != nil {
 		return nil, nil, err
@@ -124,47 +156,17 @@ func (s *Server) flawsOf(ctx context.Context, d defined) ([]flow.Flaw, []flow.Wa
 	if err != nil {
 		return nil, nil, err
 	}
-	flaws := d.text.Unheld(func(r procedure.Role) bool {
-		return slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role == r && districtOf(p.Unit, units) == d.District })
-	})
-	if len(flaws) > 0 {
-		proof.Ways = nil // nobody is there to play them
+	posts = slices.DeleteFunc(posts, func(p record.Post) bool { return districtOf(p.Unit, units) != district })
+	held, staff := map[string][]procedure.Role{}, flow.Staffing{}
+	for _, p := range posts {
+		held[p.Unit] = append(held[p.Unit], p.Role)
 	}
-	if template := flow.Template(d.text.Template); template != nil {
-		flaws = append(flaws, flow.Weakened(template, d.text)...)
-	}
-	for _, p := range s.Catalog() {
-		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
-			flaws = append(flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
+	for code, u := range units {
+		if !u.Disabled && districtOf(code, units) == district {
+			staff[u.Level] = append(staff[u.Level], held[code])
 		}
 	}
-	for _, l := range d.text.Lines() {
-		if l.Open != nil {
-			if why := s.cannotOpen(d, *l.Open); why != "" {
-				flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: why})
-			}
-		}
-	}
-	return flaws, proof.Ways, nil
-}
-
-// cannotOpen says why a line could never file the case that it names.
-func (s *Server) cannotOpen(d defined, o flow.Open) string {
-	p, ok := s.catalogued(o.Kind)
-	if !ok || !p.Offered(d.District) || o.Kind == d.Kind {
-		return "要发起的事项须是本区在用的另一个事项"
-	}
-	if i := slices.IndexFunc(d.text.Starts, func(r procedure.Role) bool { return !p.Opens(r) }); i >= 0 {
-		return fmt.Sprintf("%s不能发起「%s」", d.text.Starts[i].Title(), p.Name)
-	}
-	titles, required := p.Fields()
-	if slices.ContainsFunc(slices.Collect(maps.Keys(o.Take)), func(field string) bool { return titles[field] == "" }) {
-		return fmt.Sprintf("带过去的栏目，「%s」的表里没有", p.Name)
-	}
-	if i := slices.IndexFunc(required, func(field string) bool { return o.Take[field] == "" }); i >= 0 {
-		return fmt.Sprintf("「%s」必填的「%s」没有带过去", p.Name, titles[required[i]])
-	}
-	return ""
+	return posts, staff, nil
 }
 
 // provenDraft refuses one that has a flaw, or a way that cannot be played.
@@ -172,14 +174,14 @@ func (s *Server) provenDraft(ctx context.Context, d defined) error {
 	if d.Draft == nil {
 		return conflict("definition.unchanged", "没有要发布的修改。")
 	}
-	flaws, ways, err := s.flawsOf(ctx, d)
+	found, err := s.findingsOf(ctx, d)
 	if err != nil {
 		return err
 	}
-	if len(flaws) > 0 {
+	if flaws := found.flaws; len(flaws) > 0 {
 		return rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
 	}
-	for _, way := range ways {
+	for _, way := range found.ways {
 		if _, err := s.Rehearser.Rehearse(ctx, d.District, d.text, way, s.now()); err != nil {
 			return err
 		}
@@ -236,7 +238,7 @@ func (s *Server) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.R
 		return nil, err
 	}
 	if in.Body.Agree {
-		if err := s.provenDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile
+		if err := s.provenDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
 			return nil, err
 		}
 		return s.putInForce(ctx, d, whoIs(ctx).User.Name)

@@ -1,7 +1,9 @@
 package workflows
 
 import (
+	"cmp"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"go.temporal.io/sdk/workflow"
@@ -63,6 +65,9 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.child(s.After)
 	if before != nil {
 		parent.After = before.Case
+	}
+	if c.filing.Definition != "" {
+		parent.Kinds = append(slices.Clone(cmp.Or(c.filing.Parent, &procedure.Parent{}).Kinds), c.filing.Kind)
 	}
 	// What has been asked for is waited for although the case ends meanwhile: it is a case of its own, and its parent must know it.
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)

@@ -32,7 +32,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	}
 	kind := def.Procedure()
 	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
-	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, unsettled: new([]flow.Entry)}
+	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, unsettled: new([]flow.Entry), changes: map[string]int{}}
 	c.OnAmend(facts)
 	c.OnAbort(c.settle) // a line that ends the case comes before Close too
 	c.walk(def.Order, nil)
@@ -46,7 +46,26 @@ type flowCase struct {
 	beside *beside // the lanes of which this is one; nil: none
 	period string  // which of a repetition it is about
 
-	unsettled *[]flow.Entry // what is written into registers if the case ends now
+	unsettled *[]flow.Entry  // what is written into registers if the case ends now
+	changes   map[string]int // how often each change of the interpreter was asked for
+}
+
+// fromNow is since for one occasion. A case whose history passed an earlier occasion on older code still takes the change at the next.
+func (c flowCase) fromNow(change string) bool {
+	if c.changes[change] < 0 {
+		return !c.over()
+	}
+	c.changes[change]++
+	if !c.since(fmt.Sprint(change, "-", c.changes[change])) {
+		return false
+	}
+	c.changes[change] = -1 // the rest of the history is of this code
+	return true
+}
+
+// form is the form as the order reads it.
+func (c flowCase) form() flow.Values {
+	return c.matter.Values.With(flow.Communities(c.matter.Communities))
 }
 
 // beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
@@ -78,7 +97,8 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 	var last step
 	var again []Option
 	for !w.Over(list) && !c.over() && !c.moot() {
-		line, values := list[w.At], c.matter.Values.With(w.Known...)
+		line, form, amends := list[w.At], c.form(), c.amends
+		values := form.With(w.Known...)
 		var result flow.Result
 		var answered step
 		switch {
@@ -96,17 +116,28 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 				w, again, last = last.from, []Option{keeping(last.round)}, step{}
 				continue
 			}
+			if r.answer == procedure.Silent && c.silenceConsents(line, values) { // it was asked by older code
+				last = step{}
+				continue
+			}
 			if r.stage.Recall && r.answer != procedure.Silent {
 				answered = step{w, r}
 			}
 		}
-		next, acts := w.Next(list, result)
+		next, acts := c.flow.Advance(w, list, result, form, flow.Change{Form: c.form(), Filled: line.Ask != nil && c.amends != amends,
+			Allowed: func() bool { return c.fromNow("flow-reevaluate") }})
 		for _, a := range acts {
 			c.turn(a, c.matter.Values.With(next.Known...))
 		}
 		w, last = next, answered
 	}
 	return w
+}
+
+// silenceConsents tells whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
+// versions that were published under an earlier checker stay in force.
+func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
+	return line.Ask.Silence != "" && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
 }
 
 // abandon stops the period of a stage that was asked because of an answer which has been taken back.
@@ -130,7 +161,12 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 			stage.Seat.Role = named[0].Role
 		}
 	}
+	if c.silenceConsents(line, values) {
+		stage.Silence = procedure.Duty
+	}
 	switch {
+	case s.On != "": // a correction may have led back here after the clock was stopped
+		c.turn(flow.Act{Do: flow.Start, Clock: s.On}, values)
 	case len(s.Within) > 0:
 		stage.Within = ptr(c.span(values.Period(s.Within)))
 	case s.Due != "":

@@ -172,18 +172,3 @@ func (c flowCase) every(name string, e flow.Every, known flow.Values) flow.Resul
 	}
 	return flow.Result{Go: w.Out, Learnt: w.Known.Since(known)}
 }
-
-// linked opens another case and waits for it. Each time the line is come to is another case.
-func (c flowCase) linked(name string, o flow.Open) procedure.CaseState {
-	c.rounds[name]++
-	child := c.Launch(Subcase{Key: flow.ChildKey(name, c.rounds[name]), Kind: o.Kind, Form: struct{}{}, Take: o.Take})
-	if child == nil || child.Case == "" {
-		return procedure.Rejected
-	}
-	c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true},
-		func() bool { return child.Outcome != nil || c.moot() })
-	if child.Outcome == nil || child.Outcome.State != procedure.Completed {
-		return procedure.Rejected
-	}
-	return procedure.Completed
-}

@@ -114,7 +114,7 @@ func (s *stuck) makeLate() error {
 
 // makeRest makes what is there at once.
 func (s *stuck) makeRest() error {
-	for _, act := range []func() error{s.makeUndelivered, s.makeMachine, s.makeUnmanned, s.makeCircling} {
+	for _, act := range []func() error{s.makeUndelivered, s.makeMachine, s.makeUnmanned, s.makeChildFailed, s.makeCircling} {
 		if err := act(); err != nil {
 			return err
 		}

@@ -16,29 +16,30 @@ type Kind string
 
 // The kinds, the most harmful first: this is the order of the list.
 const (
-	NoEngine    Kind = "no_engine"   // the engine does not answer
-	Code        Kind = "code"        // workflow code fails
-	NoWorker    Kind = "no_worker"   // nobody takes work from a queue
-	Disagree    Kind = "disagree"    // engine and record disagree
-	Sweeping    Kind = "sweeping"    // a detector itself fails
-	Retrying    Kind = "retrying"    // an activity fails again and again
-	Unmanned    Kind = "unmanned"    // nobody can act
-	Clock       Kind = "clock"       // a statutory period was not kept: a notice not published, or too short
-	Lost        Kind = "lost"        // a vote cannot pass any more
-	Overdue     Kind = "overdue"     // a person is late
-	Silent      Kind = "silent"      // an outside body does not answer
-	Circling    Kind = "circling"    // returned again and again
-	Undelivered Kind = "undelivered" // a notice did not reach its person
+	NoEngine    Kind = "no_engine"    // the engine does not answer
+	Code        Kind = "code"         // workflow code fails
+	NoWorker    Kind = "no_worker"    // nobody takes work from a queue
+	Disagree    Kind = "disagree"     // engine and record disagree
+	Sweeping    Kind = "sweeping"     // a detector itself fails
+	Retrying    Kind = "retrying"     // an activity fails again and again
+	Unmanned    Kind = "unmanned"     // nobody can act
+	ChildFailed Kind = "child_failed" // a linked case could not be filed, or ended without a decision
+	Clock       Kind = "clock"        // a statutory period was not kept: a notice not published, or too short
+	Lost        Kind = "lost"         // a vote cannot pass any more
+	Overdue     Kind = "overdue"      // a person is late
+	Silent      Kind = "silent"       // an outside body does not answer
+	Circling    Kind = "circling"     // returned again and again
+	Undelivered Kind = "undelivered"  // a notice did not reach its person
 )
 
 // Kinds lists all kinds in the order of the list.
 func Kinds() []Kind {
-	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, Clock, Lost, Overdue, Silent, Circling, Undelivered}
+	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered}
 }
 
 var titles = map[Kind]string{
 	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
-	Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
+	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
 }
 
 // Title is the kind as the screen shows it.

@@ -75,6 +75,7 @@ var kit = map[Kind][]Remedy{
 	Retrying: {Retry, Hold},
 	Disagree: {Reconcile},
 
+	ChildFailed: {Urge, Reassign, Escalate},
 	Undelivered: {Redeliver},
 }
 

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Flaw is one thing that keeps a definition from being published, and where: in a line, a field, a clock, or in none of them.
+// Flaw is one thing that keeps a definition from being published, or a warning that does not, and where: in a line, a field, a clock, or in none of them.
 type Flaw struct {
 	Code    string `json:"code"`
 	Message string `json:"message"` // for a clerk
@@ -48,19 +48,24 @@ const (
 )
 
 type checker struct {
-	d     *Definition
-	flaws []Flaw
-	at    Flaw // the place that is being looked at; its Message is the place in words
-	names []string
+	d        *Definition
+	flaws    []Flaw
+	warnings []Flaw
+	at       Flaw // the place that is being looked at; its Message is the place in words
+	names    []string
 }
 
-func (c *checker) flaw(code, format string, args ...any) {
+func (c *checker) flaw(code, format string, args ...any) { c.note(&c.flaws, code, format, args...) }
+
+func (c *checker) warn(code, format string, args ...any) { c.note(&c.warnings, code, format, args...) }
+
+func (c *checker) note(list *[]Flaw, code, format string, args ...any) {
 	f := c.at
 	if f.Code, f.Message = code, fmt.Sprintf(format, args...); c.at.Message != "" {
 		f.Message = c.at.Message + "：" + f.Message
 	}
-	if !slices.Contains(c.flaws, f) {
-		c.flaws = append(c.flaws, f)
+	if !slices.Contains(*list, f) {
+		*list = append(*list, f)
 	}
 }
 

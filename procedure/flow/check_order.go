@@ -237,7 +237,7 @@ func (c *checker) stage(list []Line, i int, in place) {
 		c.answer(list, i, n, in)
 	}
 	c.signing(s)
-	c.silence(list, i, in)
+	c.silence(s, in)
 }
 
 func (c *checker) answer(list []Line, i, n int, in place) {
@@ -303,9 +303,8 @@ func (c *checker) signing(s *Stage) {
 	}
 }
 
-// silence is never consent.
-func (c *checker) silence(list []Line, i int, in place) {
-	s := list[i].Ask
+// silence checks that a stage can end unanswered. The explorer checks that this is no consent.
+func (c *checker) silence(s *Stage, in place) {
 	if s.Silence == "" {
 		return
 	}
@@ -315,20 +314,5 @@ func (c *checker) silence(list []Line, i int, in place) {
 	// A period that others use up could be over before anybody is asked.
 	if s.Undated != "" || s.On != "" || s.goesAside() || s.Sign == procedure.All || s.Sign == procedure.InTurn {
 		c.flaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
-	}
-	where := func(then string) string {
-		if (then == "" || then == Onward) && i+1 < len(list) {
-			return list[i+1].Name
-		}
-		return strings.TrimPrefix(then, Onward)
-	}
-	refuses := func(a Answer) bool {
-		o, _ := c.d.option(a, list, i, in.around)
-		return a.Danger || a.Answer == procedure.Object || o.Effect == procedure.Stop
-	}
-	weighs := len(s.Back) > 0 || slices.ContainsFunc(s.Answers, refuses)
-	if agrees := first(s.Answers, func(a Answer) bool { return !refuses(a) }); weighs && agrees != nil && s.Sign != procedure.Collect &&
-		where(agrees.Then) == where(s.Silence) {
-		c.flaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意", agrees.Label)
 	}
 }

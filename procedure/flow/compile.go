@@ -27,6 +27,9 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 		for _, inner := range l.lists() {
 			d.describe(p, slices.Concat(list, around), inner)
 		}
+		if l.Open != nil {
+			p.Stages = append(p.Stages, d.FailureStage(l.Name))
+		}
 		if l.Ask == nil {
 			continue
 		}

@@ -134,6 +134,8 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 	case l.Open != nil:
 		more("!kind", "事项", string(l.Open.Kind), joined(slices.Sorted(maps.Keys(l.Open.Take)), func(theirs string) string {
 			return d.fieldWord(l.Open.Take[theirs]) + " → " + theirs
+		}), joined(slices.Sorted(maps.Keys(l.Open.Set)), func(theirs string) string {
+			return "固定值 " + constantWords(l.Open.Set[theirs]) + " → " + theirs
 		}))
 	case l.Ask != nil:
 		s, answers := l.Ask, d.answers(l.Ask)

@@ -3,7 +3,6 @@ package flow
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -77,9 +76,10 @@ type explorer struct {
 	*checker
 	kit        procedure.Procedure
 	conditions []Test
-	tested     []string // names whose value matters
-	needed     []string // names of which it matters whether they have one
-	barred     string   // a line at which every way stops
+	tested     []string           // names whose value matters
+	needed     []string           // names of which it matters whether they have one
+	barred     string             // a line at which every way stops
+	visit      func(Line, Values) // is told of every line that is carried out; nil: nobody is
 	states     int
 	reached    map[string]bool             // marks
 	dials      map[[2]string]map[dial]bool // how a clock has stood at a stage
@@ -142,7 +142,7 @@ func (c *checker) explore() Proof {
 
 // key tells states apart, by no more than what some line will look at.
 func (e *explorer) key(s state) string {
-	parts := []string{fmt.Sprint(s.At, s.timed), s.Out, s.Straight, s.Aside, s.end}
+	parts := []string{fmt.Sprint(s.At, s.timed, pathKey(s.Path), pathKey(s.Returned)), s.Out, s.Straight, s.Aside, s.end}
 	for _, v := range slices.Concat(s.form, s.Known) {
 		switch {
 		case v.Is == "":
@@ -157,6 +157,17 @@ func (e *explorer) key(s state) string {
 	}
 	slices.Sort(parts[5:])
 	return strings.Join(parts, "\n")
+}
+
+// pathKey tells paths apart up to their last line that has inputs: nothing leads back to those after it.
+func pathKey(path []Visit) (key []string) {
+	for len(path) > 0 && len(path[len(path)-1].Inputs) == 0 {
+		path = path[:len(path)-1]
+	}
+	for _, v := range path {
+		key = append(key, fmt.Sprint(v.At, joined(v.Inputs, func(v Value) string { return v.Is })))
+	}
+	return key
 }
 
 // node is a state of a list, with the shortest ways to it and from it to an end.
@@ -344,47 +355,4 @@ func (e *explorer) unreached(list []Line) {
 			}
 		}
 	}
-}
-
-// lostClocks finds the stages that run under a clock, and are come back to without it.
-func (e *explorer) lostClocks() {
-	for _, l := range e.d.Lines() {
-		for _, k := range e.d.Clocks {
-			e.inLine(*l)
-			switch seen := e.dials[[2]string{l.Name, k.Name}]; {
-			case seen[runs] && seen[stopped]:
-				e.at.Clock = k.Name
-				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case seen[runs] && seen[stands]:
-				e.at.Clock = k.Name
-				e.flaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
-			}
-		}
-	}
-}
-
-// move does to the clocks of a state what a line says.
-func (e *explorer) move(s state, acts ...Act) state {
-	for _, a := range acts {
-		was, is := s.clocks[a.Clock], runs
-		switch {
-		case a.Do == Stop && was == 0:
-			continue
-		case a.Do == Stop:
-			is = stopped
-		case was == stands && (a.Do == Start || a.Do == Extend):
-			e.flaw("clock.held", "%s还停着，须先恢复", e.d.clockWord(a.Clock))
-		case a.Do != Start && was != runs && was != stands:
-			e.flaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockWord(a.Clock))
-		case a.Do == Pause:
-			is = stands
-		}
-		clocks := map[string]dial{}
-		maps.Copy(clocks, s.clocks)
-		if clocks[a.Clock] = is; is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
-			delete(clocks, a.Clock)
-		}
-		s.clocks = clocks
-	}
-	return s
 }

@@ -24,7 +24,8 @@ func (e *explorer) line(list []Line, s state) (all []trail) {
 	}
 	after := func(t trail, r Result) {
 		var acts []Act
-		t.Walk, acts = s.Next(list, r)
+		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
+		t.Walk, acts = e.d.Advance(s.Walk, list, r, s.form, Change{Form: t.form, Filled: filled})
 		e.inLine(l)
 		t.state = e.move(t.state, acts...)
 		all = append(all, t)
@@ -33,7 +34,9 @@ func (e *explorer) line(list []Line, s state) (all []trail) {
 		after(trail{state: s}, Result{})
 		return all
 	}
-	e.inLine(l)
+	if e.inLine(l); e.visit != nil {
+		e.visit(l, values)
+	}
 	for _, name := range l.needs() {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
 			e.unknown(l, name)
@@ -135,6 +138,10 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, mark(l, 1, "<"+back), nil)
 	}
 	if s.Silence != "" {
+		if a := e.d.SilenceConsents(l.Name, values); a != nil {
+			e.inLine(l)
+			e.flaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
+		}
 		say(Result{Answer: procedure.Silent}, mark(l, 1, string(procedure.Silent)), nil)
 	}
 }

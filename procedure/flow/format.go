@@ -245,11 +245,12 @@ type Entry struct {
 	Otherwise string `json:"otherwise,omitempty" doc:"the state of the row if the case ends before it writes into this register again"`
 }
 
-// Open files a linked case in the name of whoever filed this one, and waits for it. Its answer is completed, or else rejected: also
-// when it could not be filed.
+// Open files a linked case in the name of whoever filed this one, and waits for it. Its answer is completed or rejected. A case that
+// could not be filed, or ended without a decision, gives no answer: see FailureStage.
 type Open struct {
 	Kind procedure.Kind    `json:"kind"`
 	Take map[string]string `json:"take,omitempty" doc:"its fields from ours"`
+	Set  map[string]any    `json:"set,omitempty" doc:"its fields that always have the same value: a text, the code or title of a choice, a whole number (money in fen) or a tick"`
 }
 
 // End closes the case (办结).

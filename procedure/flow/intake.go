@@ -69,7 +69,7 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 		// What was given earlier is not judged again: a day may have passed since, and a unit gone out of use.
 		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects
 		switch {
-		case !asked && v.Is != "":
+		case !asked && v.Is != "" && (judged || d.later(f.At, who.Stage)): // not what an earlier stage gave before a correction made it needless
 			r.block("form.unasked", f, "这里不用填写「%s」", f.Title)
 		case !asked:
 		case v.Is != "":

@@ -101,7 +101,9 @@ func (d *Definition) reads(l Line) []string {
 // used are all names at whose values the order looks.
 func (d *Definition) used() (names []string) {
 	for _, l := range d.Lines() {
-		names = append(names, d.reads(*l)...)
+		if names = append(names, d.reads(*l)...); d.correctable() {
+			names = append(names, d.shapes(l.Name)...)
+		}
 	}
 	return names
 }

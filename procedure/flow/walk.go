@@ -14,6 +14,9 @@ type Walk struct {
 	Straight string // the stage that has returned the matter and wants it straight back (直达)
 	Aside    string // the stage that has gone aside, whose period goes on
 	Known    Values // answers, and whom they named
+
+	Path     []Visit // the lines that led here, without loops; Advance keeps it
+	Returned []Visit // the path of the stage that wants the matter straight back
 }
 
 // Result is what came of a line. The zero value: it was done, or passed over.
@@ -29,8 +32,8 @@ type Result struct {
 // Over tells whether a list has ended or was left.
 func (w Walk) Over(list []Line) bool { return w.Out != "" || w.At >= len(list) }
 
-// Next says where a list goes when the line at which it stands has ended, and what happens to clocks on the way. It is the only place
-// that knows.
+// Next says where a list goes when the line at which it stands has ended, and what happens to clocks on the way, as long as no
+// value has changed. Checker and workflow call it through Advance.
 func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	line, to := list[w.At], r.Go
 	w.Known = w.Known.With(r.Learnt...)

@@ -3993,7 +3993,7 @@ export interface components {
             /** @description of this one incident only */
             id?: string;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             /** @enum {string} */
             state?: "open" | "acknowledged" | "assigned";
             text?: string;
@@ -5363,6 +5363,8 @@ export interface components {
             diary: components["schemas"]["ProcedureDiaryLine"][];
             /** @description none: it can be published */
             flaws: components["schemas"]["FlowFlaw"][];
+            /** @description what is probably not meant; they do not keep it from being published */
+            warnings: components["schemas"]["FlowFlaw"][];
             /** Format: int64 */
             way: number;
             /** @description few that together pass every answer; none while it has flaws of its own */
@@ -6122,6 +6124,10 @@ export interface components {
         };
         FlowOpen: {
             kind: string;
+            /** @description its fields that always have the same value: a text, the code or title of a choice, a whole number (money in fen) or a tick */
+            set?: {
+                [key: string]: unknown;
+            };
             /** @description its fields from ours */
             take?: {
                 [key: string]: string;
@@ -6449,7 +6455,7 @@ export interface components {
             how?: string;
             id: string;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             kind_title: string;
             may: components["schemas"]["IncidentRights"];
             /** Format: date-time */
@@ -7316,7 +7322,7 @@ export interface components {
             /** Format: int64 */
             count: number;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             title: string;
         };
         OpsStateSum: {
@@ -8455,7 +8461,7 @@ export interface components {
             /** Format: int64 */
             found: number;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             /** Format: date-time */
             last_ok?: string;
             title: string;
@@ -9330,7 +9336,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description of incidents; empty: of cases */
-                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
             };
             header?: never;
             path?: never;
@@ -12651,7 +12657,7 @@ export interface operations {
                 /** @description cursor of the previous page */
                 after?: string;
                 limit?: number;
-                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
                 /** @description empty: what is not over */
                 state?: "open" | "acknowledged" | "assigned" | "resolved" | "all";
                 /** @description in the court of this unit, or of one below it */

@@ -42,6 +42,7 @@ export function Item({
   const { proof, opened, open, edit, readOnly } = useEditor();
   const { message } = App.useApp();
   const flaws = proof?.flaws.filter((f) => nameOf(f) === name) ?? [];
+  const notes = [...flaws, ...(proof?.warnings.filter((w) => nameOf(w) === name) ?? [])];
   const isOpen = opened === name;
   const Arrow = isOpen ? UpOutlined : DownOutlined;
   const marks = [strong && "def-strong", isOpen && "def-open", flaws.length > 0 && "def-flawed"];
@@ -68,11 +69,12 @@ export function Item({
         </ConfigProvider>
       )}
       {/* Below the blanks: what comes and goes while one types must not push them about. */}
-      {flaws.length > 0 && (
+      {notes.length > 0 && (
         <ul className="def-own-flaws">
-          {flaws.map((f) => (
+          {notes.map((f) => (
             <li key={f.message}>
-              <ExclamationCircleOutlined aria-hidden /> {f.message} <MendButton flaw={f} />
+              <ExclamationCircleOutlined aria-hidden /> {flaws.includes(f) ? f.message : `提醒：${f.message}`}{" "}
+              <MendButton flaw={f} />
             </li>
           ))}
         </ul>

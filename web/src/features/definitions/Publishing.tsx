@@ -10,6 +10,7 @@ import { useEditor } from "./context";
 import { againstOf } from "./Rehearsal";
 import type { View } from "./types";
 import type { Draft } from "./useDraft";
+import { Warnings } from "./Warnings";
 
 interface Props {
   view: View;
@@ -79,6 +80,7 @@ export function PublishButton({ view, draft, proving }: Props) {
       >
         <div className="stack">
           <Consequences view={view} proving={proving} />
+          <Warnings warnings={proving.proof?.warnings ?? []} onShow={() => setOpen(false)} />
           {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，同意以后才生效。</p>}
           {(flaw || sending.error) && (
             <Alert type="warning" showIcon title={flaw?.message ?? sentenceOf(sending.error)} />

@@ -10,6 +10,7 @@ import { useEditor } from "./context";
 import { MendButton } from "./Item";
 import { mendOf } from "./mend";
 import type { Flaw, Proof, View } from "./types";
+import { Warnings } from "./Warnings";
 
 interface Props {
   view: View;
@@ -33,6 +34,7 @@ export function Rehearsal({ view, proving: { proof, current, error, retry }, ...
       ) : (
         <>
           <Flaws proof={proof} current={current} />
+          <Warnings warnings={proof.warnings} />
           <Tabs
             size="small"
             items={[

@@ -35,7 +35,7 @@ export function tabOf(flaw: Flaw): Tab {
   if (flaw.line || ["order.empty", "fixed", "size"].includes(flaw.code)) {
     return "order";
   }
-  if (flaw.field || flaw.code === "form.empty") {
+  if (flaw.field || ["form.empty", "open.parent"].includes(flaw.code)) {
     return "form";
   }
   return flaw.clock ? "clocks" : "basics";

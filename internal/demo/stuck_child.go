@@ -1,0 +1,42 @@
+package demo
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules"
+)
+
+// makeChildFailed publishes a procedure that opens a vote, and files it with a title that is too long for a vote.
+func (s *stuck) makeChildFailed() error {
+	const applicant = "sq0101.tao"
+	e := &editor{player: s.player}
+	opensVote := func(d *flow.Definition) {
+		d.Name, d.Prefix = "卡点演示：提请表决", "KDYS"
+		d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "vote", Open: &flow.Open{Kind: consent.Kind, Take: map[string]string{"title": "matter"},
+			Set: map[string]any{"animal": consent.Resident, "estate": "槐荫社区", "question": "是否同意更新楼道照明？", "rule": "seed75.of_all",
+				"counting": rules.ByHousehold, "proposer": consent.ByResidents}}})
+	}
+	err := inTurn(e.asks(designer, http.MethodPost, "", map[string]any{"template": "simple"}), e.edits("做一个会发起表决的事项", opensVote), e.publishes,
+		func() error {
+			return s.files(applicant, e.open.Kind, map[string]any{"matter": "卡点演示 " + s.tag + "：" + strings.Repeat("名称太长", 12), "reason": "演示"})()
+		},
+		e.asks(designer, http.MethodPut, "/retirement", map[string]any{"retired": true}))
+	if err != nil {
+		return err
+	}
+	number := s.number
+	s.note("%s 的表决发起不了：名称超过了表决的上限", number)
+	s.add("child_failed", number, func(t *trouble) error {
+		if err := s.remedy(t, map[string]any{"remedy": "urge", "reason": "请改短名称后重新申请"}); err != nil {
+			return err
+		}
+		s.number = number
+		return s.answer(applicant, "vote"+procedure.ChildFailedSuffix, flow.GiveUp, "名称太长，改短后重新申请")
+	})
+	return nil
+}

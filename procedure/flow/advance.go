@@ -1,0 +1,202 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// A condition holds only for the values it was evaluated with. A walk records the path that led to its current line and what each line
+// on it read, and goes back to the first line whose inputs have changed since.
+
+// Visit is a line on the path of a walk.
+type Visit struct {
+	At     int
+	Inputs Values // that decided whether, and by whom, the line was carried out
+}
+
+// Change is the form after a line.
+type Change struct {
+	Form   Values
+	Filled bool // the line's answer brought a form, which drops the fields of later stages
+	// Allowed is asked before the walk leaves the route of Next. A history recorded without that detour says no. Nil allows it.
+	Allowed func() bool
+}
+
+// Communities is the value by which a walk notices that the communities concerned have changed.
+func Communities(codes []string) Value {
+	return Value{Name: string(procedure.AtCommunities), Is: strings.Join(slices.Sorted(slices.Values(codes)), " ")}
+}
+
+// Advance is Next with the conditions evaluated again. A return that asked for 直达 goes the whole way when it would skip a line whose
+// inputs changed, and a correction (补正) leads back to the first line that read a corrected field. before is the form as the line saw it.
+func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
+	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
+	next, acts := w.Next(list, r)
+	values := change.Form.With(next.Known...)
+	path := append(slices.Clip(w.Path), Visit{w.At, d.inputs(list, w, values)})
+	switch {
+	case r.Answer == procedure.Return && next.Straight != "":
+		next.Returned = w.Path
+	case w.Straight != "" && next.Straight == "":
+		next.Returned = nil
+		rerun := w
+		rerun.Straight, rerun.Returned = "", nil
+		if rerun, _ = rerun.Next(list, r); rerun.At == next.At {
+			break
+		}
+		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool { return onPath(path, v.At) >= 0 })
+		if !d.maySkip(list, skipped, rerun.At, values, change.Filled) && allowed() {
+			next = rerun
+		} else {
+			path = append(path, skipped...)
+		}
+	}
+	if next.Out != "" {
+		return next, acts
+	}
+	if i := onPath(path, next.At); i >= 0 {
+		path = path[:i]
+	}
+	stale := slices.IndexFunc(path, func(v Visit) bool { return d.outdated(v, values) })
+	if stale < 0 && d.outgrown(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
+		stale = onPath(path, w.At)
+	}
+	if stale >= 0 && !refusal(list, next.At) && allowed() {
+		for _, aside := range slices.Compact([]string{w.Aside, next.Aside}) {
+			if aside != "" {
+				acts = append(acts, Act{Do: Stop, Clock: aside})
+			}
+		}
+		next, path = Walk{At: path[stale].At, Known: next.Known}, path[:stale]
+	}
+	next.Path = path
+	return next, acts
+}
+
+func onPath(path []Visit, at int) int {
+	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
+}
+
+// refusal tells whether a line always ends the case without completing it. No approval is needed for that.
+func refusal(list []Line, at int) bool {
+	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
+}
+
+// maySkip tells whether the lines between a returned stage and the stage that returned it still stand. onward is the line to which the
+// returned stage's answer leads.
+func (d *Definition) maySkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
+	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
+		return d.outdated(v, values) || filled && slices.ContainsFunc(flatten(list[v.At:v.At+1]), func(l *Line) bool { return len(d.askedAt(l.Name)) > 0 })
+	})
+}
+
+// outdated tells whether an input of a visit has changed. A field that a stage fills in may have been dropped since; that changes nothing.
+func (d *Definition) outdated(v Visit, values Values) bool {
+	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
+		is := values.Get(was.Name)
+		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" {
+			return false
+		}
+		return is.Is != was.Is || !slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit })
+	})
+}
+
+// outgrown tells whether an answer came with a correction under which it is not offered, while another answer is.
+func (d *Definition) outgrown(l Line, answer procedure.Answer, before, after Values) bool {
+	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.Offered(after)) == 0 {
+		return false
+	}
+	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool { return !d.filed(t.Of) })
+	return before.Hold(tests) && !after.Hold(tests)
+}
+
+// inputs are the values that the current line of a walk depends on and that can change while the line stays on the path: filed fields,
+// where a stage corrects them, and the fields and answers of earlier stages, where a return can skip the line.
+func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) {
+	correctable := d.correctable()
+	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
+	if !correctable && !returns {
+		return nil
+	}
+	var earlier []string
+	for _, v := range w.Path {
+		for _, l := range flatten(list[v.At : v.At+1]) {
+			earlier = append(append(earlier, l.Name), d.askedAt(l.Name)...)
+		}
+	}
+	for _, name := range d.dependsOn(list[w.At]) {
+		filed := d.filed(name) || name == string(procedure.AtCommunities)
+		if (correctable && filed || returns && slices.Contains(earlier, name)) && inputs.Get(name).Name == "" {
+			v := values.Get(name)
+			v.Name = name
+			inputs = append(inputs, v)
+		}
+	}
+	return inputs
+}
+
+// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields. The lines within a
+// repetition are left out: each period evaluates them anew, and a period that is over cannot be repeated.
+func (d *Definition) dependsOn(l Line) (names []string) {
+	tests := slices.Clone(l.When)
+	switch {
+	case l.Ask != nil:
+		for _, a := range l.Ask.Answers {
+			tests = append(tests, a.When...)
+		}
+		switch at := l.Ask.Who.At; {
+		case procedure.Where(at) == procedure.AtStreets || procedure.Where(at) == procedure.AtCommunities:
+			names = append(names, string(procedure.AtCommunities))
+		case d.Field(at) != nil:
+			names = append(names, at)
+		}
+		names = append(names, d.shapes(l.Name)...)
+	case l.Each != nil:
+		names = append(names, l.Each.Of)
+	}
+	for _, t := range tests {
+		if names = append(names, t.Of); t.Share != nil {
+			names = append(names, t.Share.Of)
+		}
+	}
+	if l.Every == nil {
+		for _, inner := range slices.Concat(l.lists()...) {
+			names = append(names, d.dependsOn(inner)...)
+		}
+	}
+	return names
+}
+
+// shapes names the filed fields that decide which fields a stage asks for, or bound them. Private ones never reach the workflow.
+func (d *Definition) shapes(stage string) (names []string) {
+	for _, name := range d.askedAt(stage) {
+		names = append(names, d.Field(name).Within)
+		for _, t := range d.Field(name).When {
+			names = append(names, t.Of)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
+}
+
+// askedAt names the fields that a stage fills in.
+func (d *Definition) askedAt(stage string) (names []string) {
+	for _, f := range d.Form {
+		if f.At == stage {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// filed tells whether a name is a field of the filing.
+func (d *Definition) filed(name string) bool {
+	f := d.Field(name)
+	return f != nil && f.At == ""
+}
+
+// correctable tells whether some stage can change the fields of the filing.
+func (d *Definition) correctable() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.Corrects })
+}

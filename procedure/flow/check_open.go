@@ -1,0 +1,225 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math"
+	"slices"
+	"unicode/utf8"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// childField is a field of a linked case's form, as its JSON Schema and its layout describe it.
+type childField struct {
+	Title, Type, Format string
+	OneOf               []childChoice
+	Enum                []any
+	Items               *struct{ Type string }
+	MaxLength, MaxItems *int64
+	Minimum, Maximum    *int64
+
+	widget      string
+	conditional bool // it is asked only when other fields have certain values
+}
+
+type childChoice struct {
+	Const any
+	Title string
+}
+
+// childFields are the fields that the filing of a procedure may have.
+func childFields(p procedure.Procedure) map[string]childField {
+	var schema struct{ Properties map[string]childField }
+	var ui struct {
+		Widgets map[string]string
+		When    map[string]json.RawMessage
+	}
+	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui) // what cannot be read has no fields and no hints
+	for name, f := range schema.Properties {
+		f.widget, f.conditional = ui.Widgets[name], ui.When[name] != nil
+		for _, value := range f.Enum {
+			f.OneOf = append(f.OneOf, childChoice{Const: value})
+		}
+		schema.Properties[name] = f
+		if slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) }) {
+			delete(schema.Properties, name)
+		}
+	}
+	return schema.Properties
+}
+
+// choice finds one by its code, or else by its title.
+func (f childField) choice(value any) *childChoice {
+	return cmp.Or(first(f.OneOf, func(c childChoice) bool { return c.Const == value }), first(f.OneOf, func(c childChoice) bool { return c.Title == value }))
+}
+
+// Coded is a value as a field of a procedure takes it: the title of a choice becomes its code.
+func Coded(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
+	var title string
+	if json.Unmarshal(value, &title) != nil || title == "" {
+		return value
+	}
+	if c := childFields(p)[field].choice(title); c != nil {
+		value, _ = json.Marshal(c.Const) // it was read from JSON
+	}
+	return value
+}
+
+// CheckOpen judges a line that opens a case of a procedure. Flaws keep some form from ever being filed; warnings concern values that
+// only some applicants will enter.
+func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
+	c, o, fields := &checker{d: d}, l.Open, childFields(child)
+	c.inLine(l)
+	if r := first(d.Starts, func(r procedure.Role) bool { return !child.Opens(r) }); r != nil {
+		c.flaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
+	}
+	_, required := child.Fields()
+	required = slices.DeleteFunc(required, func(name string) bool { return fields[name].conditional })
+	for _, name := range required {
+		if o.Take[name] == "" && o.Set[name] == nil {
+			c.flaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值", child.Name, fields[name].Title)
+		}
+	}
+	for _, name := range slices.Concat(slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set))) {
+		theirs, known := fields[name]
+		switch {
+		case !known:
+			c.flaw("order.open", "带过去的栏目，「%s」发起时的表里没有", child.Name)
+		case o.Take[name] == "":
+			c.constant(o.Set[name], theirs)
+		case o.Set[name] != nil:
+			c.flaw("order.open", "它的「%s」不能既取自栏目，又填固定值", theirs.Title)
+		default:
+			c.taken(*d.Field(o.Take[name]), theirs)
+			if slices.Contains(required, name) && d.mayLack(l.Name, o.Take[name]) {
+				c.flaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填", theirs.Title, d.called(o.Take[name]))
+			}
+		}
+	}
+	return c.flaws, c.warnings
+}
+
+// taken checks that every value of our field is one of theirs.
+func (c *checker) taken(ours Field, theirs childField) {
+	plain, fits, limit := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date", false, theirs.MaxLength
+	switch ours.Type {
+	case procedure.FieldChoice:
+		fits = plain
+		for _, choice := range ours.Choices {
+			if plain && !theirs.admits(choice.Title) {
+				c.flaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值", theirs.Title, choice.Title)
+			}
+		}
+	case procedure.FieldText, procedure.FieldPhone:
+		fits = plain && len(theirs.OneOf) == 0
+	case procedure.FieldLong:
+		fits = plain && len(theirs.OneOf) == 0 && theirs.widget == "textarea"
+	case procedure.FieldNumber, procedure.FieldMoney:
+		fits, limit = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money"), theirs.Maximum
+	case procedure.FieldDate:
+		fits = theirs.Format == "date" || theirs.widget == "date"
+	case procedure.FieldYes:
+		fits = theirs.Type == "boolean"
+	case procedure.FieldUnit:
+		fits = theirs.Type == "string" && theirs.takesUnits(ours.Level)
+	case procedure.FieldUnits:
+		fits, limit = theirs.Items != nil && theirs.Items.Type == "string" && theirs.takesUnits(ours.Level), theirs.MaxItems
+	}
+	switch {
+	case !fits:
+		c.flaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值", theirs.Title, c.d.called(ours.Name))
+	case limit != nil && ours.most() > *limit:
+		c.warn("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.called(ours.Name), theirs.Title)
+	}
+}
+
+// unitWidgets are the levels of the units that the widgets of a layout choose.
+var unitWidgets = map[string]procedure.Level{
+	"unit:department": procedure.Department, "unit:street": procedure.Street, "unit:community": procedure.Community,
+	"units:department": procedure.Department, "units:street": procedure.Street, "units:community": procedure.Community,
+}
+
+func (f childField) isUnit() bool { return unitWidgets[f.widget] != "" }
+
+func (f childField) takesUnits(level procedure.Level) bool { return unitWidgets[f.widget] == level }
+
+func (c *checker) constant(value any, theirs childField) {
+	if !theirs.admits(value) {
+		c.flaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, constantWords(value))
+	}
+}
+
+// admits tells whether a field can hold a value of JSON.
+func (f childField) admits(value any) bool {
+	within := func(n float64, least, most *int64) bool {
+		return (least == nil || n >= float64(*least)) && (most == nil || n <= float64(*most))
+	}
+	switch v := value.(type) {
+	case bool:
+		return f.Type == "boolean"
+	case float64:
+		return f.Type == "integer" && v == math.Trunc(v) && within(v, f.Minimum, f.Maximum) && (len(f.OneOf) == 0 || f.choice(v) != nil)
+	case string:
+		if f.Format == "date" || f.widget == "date" {
+			_, err := calendar.ParseDate(v)
+			return err == nil
+		}
+		if len(f.OneOf) > 0 {
+			return v != "" && f.choice(v) != nil
+		}
+		return f.Type == "string" && v != "" && within(float64(utf8.RuneCountInString(v)), nil, f.MaxLength)
+	}
+	return false
+}
+
+func constantWords(value any) string {
+	text, _ := json.Marshal(value) // it was read from JSON
+	return string(text)
+}
+
+// mayLack tells whether some way comes to a line while a field is empty. A tick that is not set is a value.
+func (d *Definition) mayLack(line, field string) (lacks bool) {
+	if d.Field(field).Type == procedure.FieldYes {
+		return false
+	}
+	e := newExplorer(&checker{d: d})
+	e.needed = append(e.needed, field)
+	e.visit = func(l Line, values Values) { lacks = lacks || l.Name == line && values.Get(field).Is == "" }
+	e.all()
+	return lacks
+}
+
+// maxSamples bounds the forms that ChildSamples makes.
+const maxSamples = 64
+
+// ChildSamples are the parts of a linked case's form that the definition itself determines: the constants with each combination of
+// choices and ticks. The procedure's own check can judge them, with the rules that no schema states.
+func (d *Definition) ChildSamples(o Open) []map[string]any {
+	samples := []map[string]any{{}}
+	maps.Copy(samples[0], o.Set)
+	for _, theirs := range slices.Sorted(maps.Keys(o.Take)) {
+		var values []any
+		ours := d.Field(o.Take[theirs])
+		for _, choice := range ours.Choices {
+			values = append(values, choice.Title)
+		}
+		if ours.Type == procedure.FieldYes {
+			values = []any{false, true}
+		}
+		if len(values) == 0 || len(values)*len(samples) > maxSamples {
+			continue
+		}
+		var next []map[string]any
+		for _, sample := range samples {
+			for _, value := range values {
+				next = append(next, maps.Clone(sample))
+				next[len(next)-1][theirs] = value
+			}
+		}
+		samples = next
+	}
+	return samples
+}

@@ -1,0 +1,123 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// MaxNesting is how many generations of linked cases may lie below a case that a person filed.
+const MaxNesting = 3
+
+// The answers of the task that follows a failed linked case.
+const (
+	Retry  procedure.Answer = "retry"
+	GiveUp procedure.Answer = "give_up"
+)
+
+// FailureStage is asked when the linked case of a line could not be filed, or ended without a decision. Neither answer is a decision on
+// the matter: the line is tried again, or the case ends as terminated.
+func (d *Definition) FailureStage(line string) procedure.Stage {
+	s := procedure.Stage{Name: line + procedure.ChildFailedSuffix, Title: "子办件没有办成", Does: "处理没有办成的子办件",
+		Basis:      procedure.Basis{Text: "产品默认：子办件没有发起或者中途结束，不算通过，也不算没有通过", Tag: "D"},
+		EscalateTo: d.Seat(d.Above), Undated: "原因消除以后随时办理", Binding: true,
+		Options: []procedure.Option{
+			{Answer: Retry, Label: "原因已消除，重新发起", Said: "重新发起", Effect: procedure.Forward, After: "以您的名义再发起一次，等它办结"},
+			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Opinion: true, Danger: true,
+				After: "本件终止，没有结论；需要的可以重新申请"},
+		}}
+	if len(d.Starts) > 0 {
+		s.Seat = procedure.Seat{Role: d.Starts[0], Where: procedure.AtInitiator}
+	}
+	lines := d.Lines()
+	at := slices.IndexFunc(lines, func(l *Line) bool { return l.Name == line })
+	for i, l := range lines { // that of the stage before it, or else of the first
+		if l.Ask != nil && (i < at || s.Segment == "") {
+			s.Segment = cmp.Or(l.Ask.Segment, l.Ask.Title)
+		}
+	}
+	return s
+}
+
+// Decision is how an order reads the end of a linked case; decided is false when it ended without anybody deciding the matter.
+func Decision(end procedure.CaseState) (answer procedure.CaseState, decided bool) {
+	if end == procedure.Completed {
+		return end, true
+	}
+	return procedure.Rejected, end == procedure.Rejected || end == procedure.Refused || end == procedure.Revoked
+}
+
+// opened are the kinds of case that a definition opens.
+func (d *Definition) opened() (kinds []procedure.Kind) {
+	for _, l := range d.Lines() {
+		if l.Open != nil && !slices.Contains(kinds, l.Open.Kind) {
+			kinds = append(kinds, l.Open.Kind)
+		}
+	}
+	return kinds
+}
+
+// Nesting finds the lines of a definition that would close a cycle of linked cases, or make a chain longer than MaxNesting. all are the
+// district's definitions, with this one under its kind.
+func Nesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
+	opens, openedBy := map[procedure.Kind][]procedure.Kind{}, map[procedure.Kind][]procedure.Kind{}
+	for parent, d := range all {
+		opens[parent] = d.opened()
+		for _, child := range opens[parent] {
+			openedBy[child] = append(openedBy[child], parent)
+		}
+	}
+	c := &checker{d: all[kind]}
+	above := depth(openedBy, kind)
+	for _, l := range c.d.Lines() {
+		if l.Open == nil {
+			continue
+		}
+		c.inLine(*l)
+		if cycle := pathTo(opens, l.Open.Kind, kind, map[procedure.Kind]bool{}); cycle != nil {
+			names := []string{c.d.Name}
+			for _, k := range cycle {
+				names = append(names, all[k].Name)
+			}
+			c.flaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起", strings.Join(names, "」→「"))
+		} else if above+1+depth(opens, l.Open.Kind) > MaxNesting {
+			c.flaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
+		}
+	}
+	if slices.ContainsFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.cycle" }) { // it makes every chain too long
+		return slices.DeleteFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.deep" })
+	}
+	return c.flaws
+}
+
+// pathTo is a chain of kinds from one to another, both included; nil: there is none.
+func pathTo(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
+	if from == to {
+		return []procedure.Kind{to}
+	}
+	if seen[from] {
+		return nil
+	}
+	seen[from] = true
+	for _, next := range edges[from] {
+		if rest := pathTo(edges, next, to, seen); rest != nil {
+			return append([]procedure.Kind{from}, rest...)
+		}
+	}
+	return nil
+}
+
+// depth is the length of the longest chain from a kind, up to MaxNesting.
+func depth(edges map[procedure.Kind][]procedure.Kind, from procedure.Kind) (n int) {
+	for level := edges[from]; len(level) > 0 && n < MaxNesting; n++ {
+		var next []procedure.Kind
+		for _, k := range level {
+			next = append(next, edges[k]...)
+		}
+		slices.Sort(next)
+		level = slices.Compact(next)
+	}
+	return n
+}

@@ -1,0 +1,142 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// SilenceConsents finds the answer that silence at a stage would amount to, for a case with these values; nil: it amounts to none.
+//
+// Silence is followed through every line in which nobody decides. It is consent when it reaches an approval that way, or a deciding
+// stage to which consent would have led. It is not when it reaches a refusal, the stage itself, or somebody who decides instead.
+func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
+	own := d.Line(stage)
+	if own.Ask.Silence == "" || own.Ask.Sign == procedure.Collect { // a consultation decides nothing
+		return nil
+	}
+	g := newRoutes(d, own, values)
+	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
+		return a.Danger || a.Answer == procedure.Object || !g.completes(a, nil)
+	})
+	explicit := first(granting, Answer.saysYes)
+	if len(granting) == 0 || len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil {
+		return nil // the stage is no approval
+	}
+	for _, reached := range g.reach(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, decides) {
+		leadsThere := func(a Answer) bool { return a.saysYes() && slices.Contains(g.reach(a, decides), reached) }
+		switch {
+		case reached == own || !approves(reached) && !decides(reached):
+		case slices.ContainsFunc(granting, leadsThere):
+			return first(granting, leadsThere)
+		case approves(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.completes(a, reached) }):
+			if explicit != nil {
+				return explicit
+			}
+			return &granting[0]
+		}
+	}
+	return nil
+}
+
+// saysYes tells whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
+func (a Answer) saysYes() bool {
+	return !strings.ContainsAny(a.Label, "不未没") &&
+		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
+}
+
+// decides tells whether a line is a stage whose holder has a choice to make.
+func decides(l *Line) bool {
+	return l.Ask != nil && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].saysYes())
+}
+
+func approves(l *Line) bool {
+	return l.Phase != "" || l.End != nil && l.End.State == procedure.Completed
+}
+
+// routes is the order as a graph, seen from one stage. Conditions on filed fields and on that stage's answer are evaluated; any other
+// may come out either way.
+type routes struct {
+	d      *Definition
+	own    *Line
+	values Values
+	lines  []*Line
+	after  map[*Line]*Line
+}
+
+func newRoutes(d *Definition, own *Line, values Values) *routes {
+	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
+	g.link(d.Order, nil)
+	return g
+}
+
+// link chains the lines of a list. Lanes follow each other, since all must end; those beside the stage itself do not follow from it.
+func (g *routes) link(list []Line, after *Line) {
+	for i := len(list) - 1; i >= 0; i-- {
+		l, lane := &list[i], after
+		g.after[l] = after
+		for _, inner := range slices.Backward(l.lists()) {
+			if g.link(inner, lane); !slices.Contains(flatten(list[i:i+1]), g.own) {
+				lane = &inner[0]
+			}
+		}
+		after = l
+	}
+}
+
+// target is the line that a name leads to from another.
+func (g *routes) target(from *Line, name string) *Line {
+	if name == "" || name == Onward {
+		return g.after[from]
+	}
+	return g.lines[slices.IndexFunc(g.lines, func(l *Line) bool { return l.Name == name })]
+}
+
+// leads are the lines to which an answer of a stage can lead.
+func (g *routes) leads(from *Line, a Answer) []*Line {
+	if a.Then != Back {
+		return []*Line{g.target(from, a.Then)}
+	}
+	return slices.DeleteFunc(slices.Clone(g.lines), func(l *Line) bool {
+		return l.Ask == nil || !slices.ContainsFunc(l.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == from.Name })
+	})
+}
+
+// reach lists the lines that can be carried out after an answer of the stage. It does not go beyond the stage itself, or a line that stops it.
+func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
+	values := g.values.With(Value{Name: g.own.Name, Is: string(a.Answer)})
+	seen := map[*Line]bool{nil: true}
+	for queue := g.leads(g.own, a); len(queue) > 0; queue = queue[1:] {
+		l := queue[0]
+		if seen[l] {
+			continue
+		}
+		seen[l] = true
+		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool { return t.Of != g.own.Name && !g.d.filed(t.Of) })
+		holds := values.Hold(known)
+		if !holds || len(known) < len(l.When) {
+			queue = append(queue, g.after[l])
+		}
+		if !holds {
+			continue
+		}
+		switch reached = append(reached, l); {
+		case l == g.own || stops(l) || l.End != nil:
+		case l.Ask != nil:
+			for _, answer := range l.Ask.Answers {
+				queue = append(queue, g.leads(l, answer)...)
+			}
+		case len(l.lists()) > 0:
+			queue = append(queue, &l.lists()[0][0])
+		default:
+			queue = append(queue, g.target(l, l.Go))
+		}
+	}
+	return reached
+}
+
+// completes tells whether the case can be completed after an answer, without the stage itself again and without another line.
+func (g *routes) completes(a Answer, without *Line) bool {
+	return slices.ContainsFunc(g.reach(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && approves(l) })
+}

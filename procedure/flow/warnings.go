@@ -1,0 +1,77 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Staffing is which posts are held in each unit of a district that is in use, by the unit's level.
+type Staffing map[procedure.Level][][]procedure.Role
+
+// Warnings finds what does not keep a proven definition from being published, and is probably not what its author means.
+func (d *Definition) Warnings(staff Staffing) []Flaw {
+	c := &checker{d: d}
+	lines := d.Lines()
+	for _, l := range lines {
+		switch c.inLine(*l); {
+		case l.Ask != nil:
+			c.ownApproval(*l)
+			c.rarePost(l.Ask.Who, staff)
+		case l.Open != nil && !slices.Contains(d.used(), l.Name):
+			c.warn("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
+		}
+	}
+	for _, k := range d.Clocks {
+		starts := func(a Act) bool { return a.Do == Start && a.Clock == k.Name }
+		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.acts(), starts) }) {
+			c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
+			c.warn("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", unstartedWords(k))
+		}
+	}
+	return c.warnings
+}
+
+func unstartedWords(k Clock) string {
+	switch {
+	case k.Lapses != "":
+		return "办件永远不会因它失效"
+	case k.Late != nil:
+		return "超期也不会督办"
+	}
+	return "它不起作用"
+}
+
+// ownApproval warns of a stage that judges the application and is held by a post that may file it.
+func (c *checker) ownApproval(l Line) {
+	if role := c.d.Seat(l.Ask.Who).Role; slices.Contains(c.d.Starts, role) && c.d.judges(l) {
+		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", role.Title())
+	}
+}
+
+// judges tells whether a stage approves the application, or can turn it down. One in which the form is filled in is the applicant's own work.
+func (d *Definition) judges(l Line) bool {
+	return l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool {
+		return a.saysYes() || a.Answer == procedure.Object || a.Answer == procedure.Refuse
+	})
+}
+
+// rarePost warns of a post that at least half of the units lack in which it may be looked for.
+func (c *checker) rarePost(w Who, staff Staffing) {
+	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
+		return
+	}
+	all, lacking := 0, 0
+	for _, posts := range staff[w.Role.Level()] {
+		files := c.d.Public || slices.ContainsFunc(posts, func(r procedure.Role) bool { return slices.Contains(c.d.Starts, r) })
+		if procedure.Where(w.At) == procedure.AtInitiator && !files {
+			continue
+		}
+		if all++; !slices.Contains(posts, w.Role) {
+			lacking++
+		}
+	}
+	if lacking > 0 && 2*lacking >= all {
+		c.warn("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, w.Role.Title())
+	}
+}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongzhi/internal/identity"
 )
 
 // Purchase is something that is to be bought, with what was bought of the same item.
@@ -125,7 +127,7 @@ func (p Purchase) check() error {
 func (b Bought) splits(p Purchase) bool {
 	year, err := yearOf(b.Day)
 	now, _ := yearOf(p.Day)
-	return err == nil && year == now && strings.TrimSpace(b.Item) == strings.TrimSpace(p.Item) && b.Channel != Tender && !b.Approved
+	return err == nil && year == now && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
 }
 
 // Reserve is what of a purchase is kept for small and medium firms (预留份额), in fen.

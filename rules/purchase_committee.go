@@ -3,6 +3,8 @@ package rules
 import (
 	"slices"
 	"strings"
+
+	"gongzhi/internal/identity"
 )
 
 // Assessor is a member of the committee (评标委员会) or of the group (谈判小组, 磋商小组) that judges the offers.
@@ -42,13 +44,14 @@ func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 }
 
 // CheckCommittee finds what is wrong with the members: too few, an even number, fewer than two thirds experts, or somebody who must withdraw.
+// A tie to a name that resembles that of a supplier counts until it is stated more exactly.
 func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	var f faults
 	least, article := r.CommitteeSize(c)
 	n, experts := int64(len(c.Members)), int64(0)
 	for i, m := range c.Members {
-		if strings.TrimSpace(m.Name) == "" || slices.ContainsFunc(c.Members[:i], func(o Assessor) bool { return o.Name == m.Name }) {
-			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”没有姓名或者写了两次", m.Name)
+		if strings.TrimSpace(m.Name) == "" || slices.ContainsFunc(c.Members[:i], func(o Assessor) bool { return identity.SameName(o.Name, m.Name) }) {
+			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”没有姓名或者写了两次；同名的两个人，请在姓名后面注明单位", m.Name)
 		}
 		if m.Expert {
 			experts++
@@ -56,8 +59,13 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 		if m.Advised {
 			f.add(CodeConflict, "", m.Name, "%s参与过需求或者实施计划的编制，不得评审（%s第三十二条）", m.Name, lawNeeds)
 		}
-		if tied := slices.DeleteFunc(slices.Clone(m.Ties), func(s string) bool { return !slices.Contains(suppliers, s) }); len(tied) > 0 {
-			f.add(CodeConflict, "", m.Name, "%s与%s有利害关系，须回避并更换（%s第九条）", m.Name, list(tied), lawProcureRule)
+		for _, tie := range m.Ties {
+			if slices.ContainsFunc(suppliers, func(s string) bool { return identity.SameName(s, tie) }) {
+				f.add(CodeConflict, "", m.Name, "%s与%s有利害关系，须回避并更换（%s第九条）", m.Name, tie, lawProcureRule)
+			} else if at := slices.IndexFunc(suppliers, func(s string) bool { return identity.SimilarFirm(s, tie) }); at >= 0 {
+				f.add(CodeConflict, "", m.Name, "%s与“%s”有利害关系。如果就是参加本次采购的%s，须回避并更换（%s第九条）；是另一家的，请改填那一家的统一社会信用代码",
+					m.Name, tie, suppliers[at], lawProcureRule)
+			}
 		}
 	}
 	if least > 0 && (n < least || n%2 == 0) {

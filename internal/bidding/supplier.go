@@ -6,6 +6,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 )
 
@@ -45,33 +46,16 @@ type Supplier struct {
 	Notice  int       // version of the notice about personal data that was shown before
 }
 
-// codeSigns are the digits of a code, in the order of their values, and codeWeights those of its first 17 places (GB 32100-2015).
-const codeSigns = "0123456789ABCDEFGHJKLMNPQRTUWXY"
-
-var codeWeights = [17]int{1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28}
-
 // ReadCode reads a code as people type it, and refuses one whose last sign does not fit the others.
 func ReadCode(typed string) (string, error) {
-	code := strings.ToUpper(strings.Join(strings.Fields(typed), ""))
-	if len(code) != 18 {
+	code, valid := identity.CreditCode(typed)
+	switch {
+	case len(code) != 18:
 		return "", procedure.Errorf(procedure.Invalid, CodeCode, "统一社会信用代码是 18 位数字和大写字母，请对照营业执照或者登记证书填写。")
-	}
-	sum := 0
-	for i, weight := range codeWeights {
-		value := strings.IndexByte(codeSigns, code[i])
-		if value < 0 || i >= 2 && i < 8 && value > 9 { // the place of registration is a number
-			return "", wrongCode()
-		}
-		sum += value * weight
-	}
-	if codeSigns[(31-sum%31)%31] != code[17] {
-		return "", wrongCode()
+	case !valid:
+		return "", procedure.Errorf(procedure.Invalid, CodeCode, "统一社会信用代码有误：最后一位是校验码，和前面的对不上。请对照营业执照或者登记证书核对。")
 	}
 	return code, nil
-}
-
-func wrongCode() error {
-	return procedure.Errorf(procedure.Invalid, CodeCode, "统一社会信用代码有误：最后一位是校验码，和前面的对不上。请对照营业执照或者登记证书核对。")
 }
 
 // Check refuses a supplier who cannot be reached, and returns him as he is kept.

@@ -1,0 +1,103 @@
+package identity
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// creditWeights are the weights of the first 17 places of a credit code (GB 32100-2015).
+var creditWeights = [17]int{1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28}
+
+// CreditCode normalises a 统一社会信用代码 as people type it, and reports whether its length and its check digit are right.
+func CreditCode(typed string) (code string, valid bool) {
+	code = strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(typed)), ""))
+	if len(code) != 18 {
+		return code, false
+	}
+	sum := 0
+	for i, weight := range creditWeights {
+		value := strings.IndexByte(creditDigits, code[i])
+		if value < 0 || i >= 2 && i < 8 && value > 9 { // the place of registration is a number
+			return code, false
+		}
+		sum += value * weight
+	}
+	return code, creditDigits[(31-sum%31)%31] == code[17]
+}
+
+// Firm refers to an organisation by its credit code, or by its name where the code is not known.
+type Firm struct {
+	Name string
+	Code string
+}
+
+// Same reports whether two references can mean one organisation: the codes decide where both have one, otherwise the names.
+func (f Firm) Same(other Firm) bool {
+	a, _ := CreditCode(f.Code)
+	b, _ := CreditCode(other.Code)
+	if a != "" && b != "" {
+		return a == b
+	}
+	return SameName(f.Name, other.Name)
+}
+
+// Find returns the indexes of the firms that f can mean. A match by code excludes matches by name, and an identical name excludes names that
+// only fold to the same. More than one index means that the reference is ambiguous.
+func (f Firm) Find(among []Firm) []int {
+	var byCode, exact, folded []int
+	for i, other := range among {
+		switch {
+		case !f.Same(other):
+		case strings.TrimSpace(f.Code) != "" && strings.TrimSpace(other.Code) != "":
+			byCode = append(byCode, i)
+		case f.Name == other.Name:
+			exact = append(exact, i)
+		default:
+			folded = append(folded, i)
+		}
+	}
+	switch {
+	case len(byCode) > 0:
+		return byCode
+	case len(exact) > 0:
+		return exact
+	}
+	return folded
+}
+
+// SimilarFirm reports whether one name may be a short form of the other: without the legal form, one contains the other.
+func SimilarFirm(a, b string) bool {
+	legalForms := []string{"有限责任公司", "股份有限公司", "有限公司", "公司", "中心", "服务"}
+	return overlap(stem(a, legalForms), stem(b, legalForms))
+}
+
+// SameItem reports whether two purchase items (品目) are one: 助浴, 助浴 服务 and 助浴服务项目 are.
+func SameItem(a, b string) bool { return itemStem(a) == itemStem(b) }
+
+// SimilarItem reports whether one purchase item contains the other, as 老年助浴 contains 助浴服务.
+func SimilarItem(a, b string) bool { return overlap(itemStem(a), itemStem(b)) }
+
+func itemStem(item string) string { return stem(item, []string{"项目", "采购", "服务", "类"}) }
+
+// minStem is the fewest characters that distinguish a name.
+const minStem = 2
+
+// stem folds a name and removes generic endings, as long as something distinctive remains.
+func stem(name string, endings []string) string {
+	folded := FoldName(name)
+	for _, ending := range endings {
+		if rest, cut := strings.CutSuffix(folded, ending); cut && utf8.RuneCountInString(rest) >= minStem {
+			return stem(rest, endings)
+		}
+	}
+	return folded
+}
+
+func overlap(a, b string) bool {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	return a == b && a != "" || utf8.RuneCountInString(a) >= minStem && strings.Contains(b, a)
+}

@@ -133,7 +133,22 @@ func (r applying) OpenedOffers(ctx context.Context, number string, t procedure.T
 	}
 	offers, err := r.offers.Open(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until})
 	for _, o := range offers {
-		list = append(list, procedure.OpenedOffer{Name: o.Supplier.Name, Fen: o.Price, Project: o.Project})
+		list = append(list, procedure.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Fen: o.Price, Project: o.Project})
+	}
+	return list, err
+}
+
+// UnregisteredLetters implements procedure.Offers. A letter whose case is filed but has not started counts as unregistered.
+func (r applying) UnregisteredLetters(ctx context.Context, number string) (list []procedure.Letter, err error) {
+	letters, err := r.Letters(ctx, number)
+	for _, l := range letters {
+		filed, err := r.Command(ctx, l.Key())
+		if err != nil && !none(err) {
+			return nil, err
+		}
+		if filed.State != record.CommandDone {
+			list = append(list, l.Content())
+		}
 	}
 	return list, err
 }

@@ -146,11 +146,15 @@ type Books interface {
 type Offers interface {
 	// OpenedOffers are those of the last round of a tender in the order in which they came; none until they are opened.
 	OpenedOffers(ctx context.Context, number string, t Tender) ([]OpenedOffer, error)
+	// UnregisteredLetters are the letters of suppliers about a purchase that have not become cases, the oldest first.
+	UnregisteredLetters(ctx context.Context, number string) ([]Letter, error)
 }
 
 // OpenedOffer is an offer that anybody who opens it reads first.
 type OpenedOffer struct {
 	Name    string // of the supplier
+	Code    string // its 统一社会信用代码
+	Contact string // the person who acts for it
 	Fen     int64
 	Project string // that it proposes; empty: it offers what was asked for
 }

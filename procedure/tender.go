@@ -145,11 +145,25 @@ func (a LetterAbout) Title() string {
 type Letter struct {
 	Case     string
 	By       string // the supplier
+	Code     string // its 统一社会信用代码
 	Received calendar.Date
 	About    LetterAbout
 	Points   string
-	Holds    bool // it may change the result
 }
+
+// Supplier is no post: it is the role in which a supplier files a letter on its own pages.
+const Supplier Role = "supplier"
+
+// SupplierActor is a supplier whose letter becomes a case of the buying unit. No login can be its User.
+func SupplierActor(code, name, unit string) Actor {
+	return Actor{User: "@supplier-" + code, Name: name, Unit: unit, Role: Supplier}
+}
+
+// The first stage of a 质疑 that came online.
+const (
+	LetterReceipt   = "receipt"   // the buyer registers a timely one
+	LetterDismissal = "dismissal" // the buyer tells the sender that it is too late or too early
+)
 
 // Correspondent is a Tenderer that has the letters of suppliers answered in cases of their own.
 type Correspondent interface {

@@ -133,7 +133,7 @@ func (s *Server) lacks(ctx context.Context, kind procedure.Procedure, number str
 	case procedure.Elections:
 		return s.countLacks(ctx, kind, number, tasks)
 	}
-	return s.bookLacks(ctx, kind, number, tasks)
+	return s.guardedLacks(ctx, kind, number, tasks)
 }
 
 // countLacks asks of every open task of an election what its answers stand on, by the same judgement as the case itself.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -20,15 +19,13 @@ type ownLetter struct {
 	Points string
 	At     string
 	State  string
+	Answer string // what the buyer wrote for the sender
 	at     time.Time
 }
 
-// letterKey is the key under which a letter is registered. No request can use it, so that two officials register it once.
-func letterKey(l bidding.Letter) string { return "letter." + l.ID }
-
 // registeredAs is the case of a letter; empty: it is not registered yet.
 func (s *Server) registeredAs(ctx context.Context, l bidding.Letter) (string, error) {
-	c, err := s.Reader.Command(ctx, letterKey(l))
+	c, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return "", nil
 	}
@@ -57,12 +54,8 @@ func (s *Server) ownLetters(ctx context.Context, number string, who *bidding.Sup
 			return nil, err
 		}
 		if as != "" {
-			c, err := s.Reader.Case(ctx, everybody, as)
-			if err != nil && procedure.AsError(err) == nil {
+			if err := s.letterProgress(ctx, as, &v); err != nil {
 				return nil, err
-			}
-			if v.State = "已经登记，编号 " + as + "，正在办理。"; err == nil && !c.State.Open() {
-				v.State = "已经办结，编号 " + as + "：" + procedure.FullStop(c.Result)
 			}
 		}
 		own = append(own, v)
@@ -70,7 +63,26 @@ func (s *Server) ownLetters(ctx context.Context, number string, who *bidding.Sup
 	return own, err
 }
 
-// sendLetter takes a letter to the buyer.
+// letterProgress adds how far the case of a letter has come, and the opinions that are meant for its sender.
+func (s *Server) letterProgress(ctx context.Context, number string, v *ownLetter) error {
+	v.State = "已经登记，编号 " + number + "，正在办理。"
+	desk, err := s.Reader.CaseDesk(ctx, everybody, number)
+	if procedure.AsError(err) != nil { // it has not started yet
+		return nil
+	}
+	if err != nil || desk.Case.State.Open() {
+		return err
+	}
+	v.State = "已经办结，编号 " + number + "：" + procedure.FullStop(desk.Case.Result)
+	for _, t := range desk.Tasks {
+		if slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Told && o.Answer == t.Answer }) {
+			v.Answer = t.Opinion
+		}
+	}
+	return nil
+}
+
+// sendLetter takes a letter to the buyer. It becomes a case, and so a task, at once.
 func (s *Server) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
 	if err != nil {
@@ -89,9 +101,12 @@ func (s *Server) sendLetter(ctx context.Context, v supplierVisit) (supplierPage,
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err
 	}
+	if err := s.startLetter(ctx, l.Case, l.ID); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
+		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "letter", l.ID, "error", err)
+	}
 	// Sent again, the letter is the same one, and so is its message.
 	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Notifying.Messages.Tell(ctx, []notify.Message{{
-		Source: letterKey(l), Kind: notify.Written, At: s.now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
+		Source: l.Key(), Kind: notify.Written, At: s.now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
 		To: procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
 	}})
 }
@@ -108,6 +123,7 @@ type SupplierLetter struct {
 	At       time.Time `json:"at"`
 	Case     string    `json:"case,omitempty" doc:"as which it is registered"`
 	May      bool      `json:"may,omitempty" doc:"the session registers it"`
+	Notes    []string  `json:"notes,omitempty" doc:"what stands against it while it is open: it is late, or its sender did not bid"`
 	Here     bool      `json:"here,omitempty" doc:"it is answered in this case, and no other is made of it"`
 	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
 }
@@ -144,6 +160,9 @@ func (s *Server) caseLetters(ctx context.Context, in *CasePath) (*rest.Reply[[]S
 		if v.Case, err = s.registeredAs(ctx, l); err != nil {
 			return nil, err
 		}
+		if v.Notes, err = s.letterNotes(ctx, l, c, v.Case); err != nil {
+			return nil, err
+		}
 		list = append(list, v)
 	}
 	return rest.Answer(list), err
@@ -157,10 +176,11 @@ type letterInput struct {
 
 // LetterJudgement is what the buyer adds to a letter.
 type LetterJudgement struct {
-	Holds bool `json:"holds,omitempty" doc:"a 质疑 that may change the result: nothing is signed until it is answered"`
+	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }
 
-// registerLetter makes a case of a letter, in the name of the official who does it. Its periods count from the day on which it came.
+// registerLetter answers the task with which a timely 质疑 is registered, and tells the case of any letter. It first files a letter that is no
+// case yet. An untimely 质疑 is refused: it is closed by its own task.
 func (s *Server) registerLetter(ctx context.Context, in *letterInput) (*rest.StatusReply[FilingResult], error) {
 	all, c, may, err := s.addressed(ctx, in.Number)
 	if err != nil {
@@ -170,26 +190,37 @@ func (s *Server) registerLetter(ctx context.Context, in *letterInput) (*rest.Sta
 		return nil, procedure.Errorf(procedure.Forbidden, "letter.forbidden", "来函由采购单位的街道社区办登记。")
 	}
 	i := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == in.Letter })
-	registrar, is := s.Intakes[c.Kind].(procedure.Correspondent)
-	if i < 0 || !is {
-		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "没有这封来函。")
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "没有这封来函。")
+	if i < 0 {
+		return nil, missing
 	}
-	l := all[i]
-	stored, err := s.Reader.Command(ctx, letterKey(l))
-	if err == nil {
-		return s.begin(ctx, stored, "")
-	}
-	if procedure.AsError(err) == nil {
-		return nil, err
-	}
-	as, form, err := registrar.Registration(procedure.Letter{Case: l.Case, By: l.Supplier.Name, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points, Holds: in.Body.Holds})
+	f, err := s.letterApplication(ctx, all[i], c)
 	if err != nil {
 		return nil, err
 	}
-	key := letterKey(l)
-	filed, err := s.file(rest.WithCall(ctx, rest.Call{User: whoIs(ctx).User.ID, Key: key, Digest: key}), CaseInput{Kind: as, Form: form}, nil)
+	if f == nil {
+		return nil, missing
+	}
+	filed, err := s.fileLetter(ctx, all[i], *f)
 	if err != nil {
 		return nil, err
 	}
-	return s.begin(ctx, *filed, "")
+	reply, err := s.begin(ctx, filed, "")
+	if err != nil || reply.Body.Case == nil {
+		return reply, err
+	}
+	desk, err := s.Reader.CaseDesk(ctx, everybody, filed.Case)
+	if err != nil {
+		return nil, err
+	}
+	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
+		if _, err := s.actOnTask(ctx, &taskActionInput{TaskPath: TaskPath{ID: desk.Tasks[at].ID}, Body: TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}}); err != nil {
+			return nil, err
+		}
+		return s.begin(ctx, filed, "")
+	}
+	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterDismissal }) {
+		return nil, s.untimely(ctx, *f, filed.Case)
+	}
+	return reply, nil
 }

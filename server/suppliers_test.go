@@ -356,7 +356,7 @@ func (m market) letters(login string) []SupplierLetter {
 	return read[[]SupplierLetter](m.t, m.as(login).do(http.MethodGet, "/cases/"+bought+"/letters", nil))
 }
 
-// TestLetterFromPage: a letter reaches the buyer with the moment it came, and is registered once, in the name of whoever registers it.
+// TestLetterFromPage: a letter reaches the buyer with the moment it came, and becomes a case at once, in the name of its sender.
 func TestLetterFromPage(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -377,6 +377,7 @@ func TestLetterFromPage(t *testing.T) {
 	require.Equal(t, "质疑采购文件", all[0].Title)
 	require.Equal(t, 1, m.rows("outbox WHERE source LIKE 'letter.%' AND unit = 'XW-01' AND role = 'street.office'"), "the buyer is told once")
 	require.True(t, all[0].At.Equal(m.now))
+	require.NotEmpty(t, all[0].Case, "nobody has pressed anything")
 
 	m.at(m.now.AddDate(0, 0, 3))
 	path := "/cases/" + bought + "/letters/" + all[0].ID
@@ -388,8 +389,8 @@ func TestLetterFromPage(t *testing.T) {
 	require.Equal(t, first.Number, again.Number, "it is one case")
 	var form procedure.Letter
 	require.NoError(t, json.Unmarshal(m.form, &form))
-	require.Equal(t, procedure.Letter{Case: bought, By: all[0].Supplier, Received: calendar.DateOf(m.now), About: procedure.AboutDocuments, Points: "资格条件过高。<b>", Holds: true}, form)
-	require.Equal(t, "street", m.commands["letter."+all[0].ID].Actor.User)
+	require.Equal(t, procedure.Letter{Case: bought, By: all[0].Supplier, Code: sunny, Received: calendar.DateOf(m.now), About: procedure.AboutDocuments, Points: "资格条件过高。<b>"}, form)
+	require.Equal(t, procedure.SupplierActor(sunny, all[0].Supplier, "XW-01"), m.commands["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, m.letters("street")[0].Case)
 
 	for i := range bidding.MostLetters - 1 {

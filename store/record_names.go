@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -37,7 +38,11 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return err
 	}
-	e.Note, err = writer.Names(n, corrected(filing.Form, answers), append(answers, ballots...))
+	notices, err := earlier(tx, e.Case, procedure.NoticePosted, before)
+	if err != nil {
+		return err
+	}
+	e.Note, err = writer.Names(n, corrected(filing.Form, answers), slices.Concat(answers, ballots, notices))
 	return err
 }
 

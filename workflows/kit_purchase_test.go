@@ -315,6 +315,39 @@ func purchaseScripts() []script {
 				says("2027-02-23 10:00", "again", procedure.Abandon, office),
 			}}
 		}),
+		// Too few quotes come, and a ruling on that round arrives after it. The street changes to 竞争性磋商, which needs a published intention. The
+		// contract is recorded three days after the day on the paper, and a 投诉 cancels it.
+		story("purchase-changed", procedure.Rejected, func() purchase.Form {
+			f := homeCare()
+			f.Channel, f.Budget, f.Deposit, f.Start = rules.BelowLimit, 200_000_00, 0, date("2026-08-17")
+			return f
+		}(), func(b *buying) [][]scene {
+			return [][]scene{b.reviewed()[:5], {
+				says("2026-08-17 10:00", "general", procedure.Agree, purchaseReview),
+				says("2026-08-17 11:00", "focused", procedure.Agree, purchaseReview),
+				b.fills("2026-08-17 12:00", "start", procedure.Publish, func(f *purchase.Form) { f.Open = date("2026-08-20") }),
+				joins("2026-08-18 10:00", "XW-ZY-1", purchase.Challenge, true),
+				passes("2026-08-20 01:00"),
+				b.fills("2026-08-20 10:00", "open", procedure.Submit, asIs),
+				rulesOn("2026-08-21 10:00", "XW-ZY-1", purchase.Anew, "质疑成立，重新采购"),
+				b.fills("2026-08-24 10:00", "again", procedure.Submit, func(f *purchase.Form) { f.Channel, f.Start = rules.Talks, date("2026-08-26") }),
+				says("2026-08-25 10:00", "intent", procedure.Publish, office),
+				passes("2026-09-24 01:00"),
+			}, b.offered(3), {
+				b.ranked("2026-10-14 10:00", "丙", "乙"),
+				says("2026-10-21 10:00", "decide", procedure.Agree, streetHead),
+				says("2026-10-23 10:00", "result", procedure.Publish, office),
+				passes("2026-11-05 01:00"),
+				b.fills("2026-11-19 10:00", "signed", procedure.Submit, func(f *purchase.Form) {
+					f.SignedOn, f.Parts = date("2026-11-16"), []purchase.Part{{Day: date("2027-11-30"), Price: 180_000_00}}
+				}),
+				says("2026-11-19 11:00", "contract_notice", procedure.Publish, office),
+				says("2026-11-19 12:00", "contract_filing", procedure.Submit, office),
+				joins("2026-11-20 10:00", "XW-TS-1", purchase.Complaint, false),
+				rulesOn("2026-11-27 10:00", "XW-TS-1", purchase.Anew, "投诉成立，重新采购"),
+				abandon,
+			}}
+		}),
 		story("purchase-unbudgeted", procedure.Rejected, homeCare(), func(b *buying) [][]scene {
 			return [][]scene{{
 				passes("2026-08-11 01:00"), // the communities have said nothing

@@ -36,6 +36,18 @@ func remedyScripts() []script {
 		return of("purchase-challenge"+name, purchase.Challenge, state, "2026-11-03 09:00", remedyFiling(purchase.Challenge, office, "2026-11-02", true),
 			says("2026-11-11 10:00", "answer", a, streetHead))
 	}
+	online := func(untimely bool) procedure.Filing {
+		f := remedyFiling(purchase.Challenge, procedure.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"), "2026-11-04", !untimely)
+		var facts remedy.Facts
+		err := json.Unmarshal(f.Facts, &facts)
+		if facts.Online, facts.Untimely = true, untimely; err == nil {
+			f.Facts, err = json.Marshal(facts)
+		}
+		if err != nil {
+			panic(err)
+		}
+		return f
+	}
 	complaint := func(name string, state procedure.CaseState, scenes ...scene) script {
 		return of("purchase-complaint"+name, purchase.Complaint, state, "2026-11-18 09:00", remedyFiling(purchase.Complaint, purchaseOffice, "2026-11-18", false), scenes...)
 	}
@@ -47,6 +59,12 @@ func remedyScripts() []script {
 		answered("-next", purchase.Next, procedure.Completed),
 		answered("-anew", purchase.Anew, procedure.Completed),
 		answered("-withdrawn", procedure.Abandon, procedure.Withdrawn),
+		answered("-performed", remedy.Compensate, procedure.Completed),
+		of("purchase-challenge-online", purchase.Challenge, procedure.Rejected, "2026-11-04 16:00", online(false),
+			says("2026-11-05 10:00", "receipt", procedure.Accept, office),
+			says("2026-11-09 10:00", "answer", procedure.Object, streetHead)),
+		of("purchase-challenge-untimely", purchase.Challenge, procedure.Refused, "2026-11-04 16:00", online(true),
+			says("2026-11-05 10:00", "dismissal", procedure.Refuse, office)),
 		// Suspended for thirty days: that ends on a Saturday, and the decision comes later.
 		complaint("", procedure.Completed,
 			says("2026-11-19 09:00", "admission", remedy.Suspend, purchaseOffice),
@@ -81,10 +99,13 @@ func TestRemedy_TellsThePurchase(t *testing.T) {
 		holds []bool
 		asks  procedure.Answer
 	}{
-		"purchase-inquiry":        {[]bool{false}, procedure.NoAnswer},
-		"purchase-challenge":      {[]bool{true}, procedure.NoAnswer},
-		"purchase-challenge-next": {[]bool{true}, purchase.Next},
-		"purchase-complaint":      {[]bool{false, true, false}, purchase.Anew}, // suspended, and released after thirty days
+		"purchase-inquiry":             {[]bool{false}, procedure.NoAnswer},
+		"purchase-challenge":           {[]bool{true}, procedure.NoAnswer},
+		"purchase-challenge-online":    {[]bool{true}, procedure.NoAnswer},
+		"purchase-challenge-untimely":  {nil, procedure.NoAnswer},
+		"purchase-challenge-performed": {[]bool{true}, procedure.NoAnswer},
+		"purchase-challenge-next":      {[]bool{true}, purchase.Next},
+		"purchase-complaint":           {[]bool{false, true, false}, purchase.Anew}, // suspended, and released after thirty days
 	} {
 		c := perform(t, scriptNamed(t, name))
 		require.Equal(t, want.holds, c.kin.holds, name)

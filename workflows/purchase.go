@@ -96,6 +96,9 @@ func (c purchaseCase) review() procedure.Answer {
 // buy goes from the notice to the beginning of the service. When it comes to nothing people decide how to go on.
 func (c purchaseCase) buy() bool {
 	c.signing = false
+	if c.asked() != nil && c.since("a ruling between rounds") { // it was about the round that has ended
+		c.follow()
+	}
 	defer c.follow() // what a remedy has asked for has happened
 	c.invite()
 	if !c.offers() || c.take(purchase.Opening, DueOn(c.latest(c.matter.Open))) == procedure.NoAnswer {
@@ -127,6 +130,12 @@ func (c purchaseCase) latest(d calendar.Date) calendar.Date {
 func (c purchaseCase) invite() {
 	if c.over() {
 		return
+	}
+	if purchase.Lawful(c.matter.Channel) && !c.matter.Urgent && c.public.IsZero() && c.since("intent after a change of channel") {
+		if c.take(purchase.Publicity) == procedure.Publish {
+			c.public = c.day()
+			c.post(purchase.PaperIntent)
+		}
 	}
 	first := c.matter.Start
 	if !c.public.IsZero() {
@@ -180,7 +189,7 @@ func (c Case) receive(change procedure.Stage, day func() calendar.Date, wait fun
 
 // award decides for one of the ranked suppliers, and signs with him. The head's silence lets the order of the evaluation stand.
 func (c purchaseCase) award(place int) (signed bool) {
-	if c.take(purchase.Award, About(fmt.Sprintf("第 %d 名候选供应商", place))) == purchase.Next || c.take(purchase.Notice) != procedure.Publish {
+	if c.take(purchase.Award, About(fmt.Sprintf(purchase.CandidateSubject, place))) == purchase.Next || c.take(purchase.Notice) != procedure.Publish {
 		return false
 	}
 	c.post(fmt.Sprintf("%s-%d", purchase.PaperResult, place))

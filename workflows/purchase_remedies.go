@@ -47,13 +47,20 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 	return c.Close(procedure.Completed, "已答复询问")
 }
 
-// PurchaseChallenge has a 质疑 answered. One that may change the result holds the purchase until then.
+// PurchaseChallenge has a 质疑 answered. It holds the purchase until then, unless it came outside its period.
 func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Challenges(), filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+	if c.matter.Untimely {
+		c.Decide(remedy.Dismissal, c.counted(remedy.Dismissal))
+		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
+	}
 	c.Join(c.matter.Holds)
+	if c.matter.Online {
+		c.Decide(remedy.Receipt)
+	}
 	return c.rule("质疑", c.Decide(remedy.Answer, c.counted(remedy.Answer)))
 }
 
@@ -64,6 +71,8 @@ func (c remedyCase) rule(what string, a procedure.Answer) (procedure.Outcome, er
 		return c.Close(procedure.Withdrawn, "供应商撤回"+what)
 	case procedure.Keep:
 		return c.Close(procedure.Completed, what+"成立，不影响采购结果")
+	case remedy.Compensate:
+		return c.Close(procedure.Completed, what+"成立，合同已经履行，造成损失的由责任人赔偿")
 	case purchase.Next:
 		c.Ask(a)
 		return c.Close(procedure.Completed, what+"成立，由下一名候选供应商成交")

@@ -22,7 +22,7 @@ func (c purchaseCase) awaitService() bool {
 	}}
 	for _, s := range duties {
 		lanes = append(lanes, func(k Case) {
-			if k.Decide(s) == procedure.Publish {
+			if k.Decide(s, c.on(k).afterSigning(s)...) == procedure.Publish {
 				c.on(k).post(purchase.PaperContract)
 			}
 		})

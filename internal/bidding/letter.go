@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -19,6 +20,14 @@ type Letter struct {
 	About    procedure.LetterAbout
 	Points   string
 	At       time.Time // it came, by the clock of the database
+}
+
+// Key is the id of the command that files the letter as a case. No request can use it, so the letter is filed once.
+func (l Letter) Key() string { return "letter." + l.ID }
+
+// Content is the letter as a procedure reads it.
+func (l Letter) Content() procedure.Letter {
+	return procedure.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
 }
 
 // MostLetters is how many letters a supplier may write about one purchase.

@@ -37,7 +37,7 @@ func (a *agenda) disputed() {
 	a.in(12, p.hands(buying, purchase.Need.Name, procedure.Submit, f), p.says(purchase.Funding.Name, procedure.Accept, "", regulating),
 		p.hands("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.says(purchase.Publicity.Name, procedure.Publish, "", buying),
 		p.says(purchase.General.Name, procedure.Agree, "", "jd01.ren"), p.hands("jd01.ren", purchase.Focused.Name, procedure.Agree, nil))
-	f.Open = week(lastWeek + 2)
+	f.Open, f.Weight, f.Deduction = week(lastWeek+2), 20, 10
 	a.in(18, p.hands(buying, purchase.Invitation.Name, procedure.Publish, f))
 
 	challenge := a.story()

@@ -181,7 +181,7 @@ func (b *buyer) offered() error {
 	if err := b.at("2026-09-24 09:00"); err != nil {
 		return err
 	}
-	b.form.Open = civil("2026-10-12")
+	b.form.Open, b.form.Weight, b.form.Deduction = civil("2026-10-12"), 20, 10
 	if err := b.fill(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
 	}
@@ -207,7 +207,6 @@ func (b *buyer) awarded() error {
 	if err := b.on(purchase.Reported, "2026-10-14"); err != nil {
 		return err
 	}
-	b.form.Weight, b.form.Deduction = 20, 10
 	b.form.Judges = []rules.Assessor{{Name: "示例-岑评", Expert: true}, {Name: "示例-卞评", Expert: true}, {Name: "示例-邵街"}}
 	b.form.Offers = []purchase.Offer{{Name: b.form.Asked[0], Price: 900_000_00, Points: "228.6"},
 		{Name: b.form.Asked[1], Price: 864_000_00, Small: true, Points: "220.5", Declared: "从业人员 86 人，小型企业"},
@@ -283,6 +282,7 @@ func (b *buyer) signed() error {
 	if err := b.at("2026-11-20 10:00"); err != nil {
 		return err
 	}
+	b.form.SignedOn = civil("2026-11-20")
 	b.form.Parts = []purchase.Part{{Day: civil("2027-05-31"), Price: 456_000_00}, {Day: civil("2027-11-30"), Price: 456_000_00}}
 	if err := b.fill(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err

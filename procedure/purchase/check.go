@@ -3,10 +3,12 @@ package purchase
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -18,13 +20,12 @@ type Context struct {
 	Pack     rules.Pack
 	Limits   []rules.Limits
 	Earlier  []rules.Bought // other purchases of the same street
-	// Days are those on which the steps of a purchase under way were taken, and Award which of the ranked suppliers was chosen, from 1.
-	Days  map[string]calendar.Date
-	Award int
+	// History and Stored are the record and the form in force of a purchase under way.
+	History
+	Stored Form
 	// Accepted are the items of the part that is accepted now, as the book of the contract has them.
 	Accepted []Checked
-	// Tender is what suppliers were invited to, Offered what they have handed in for it, once it is opened.
-	Tender  procedure.Tender
+	// Offered is what suppliers have handed in online, once it is opened.
 	Offered []procedure.OpenedOffer
 }
 
@@ -90,6 +91,7 @@ func (k *checker) filing() {
 	}
 	k.text("need", "需求", k.form.Need, 5000)
 	k.term()
+	k.termAfterNotice(k.form.Start, nil)
 	if strings.TrimSpace(k.form.BudgetLine) == "" {
 		k.block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
 	}
@@ -153,6 +155,23 @@ func (k *checker) method() {
 		err = choice.Check(k.form.Channel)
 	}
 	k.ruled("channel", err)
+	if err == nil {
+		k.similarItems()
+	}
+}
+
+// similarItems asks about purchases of the same year whose item resembles this one, if counting them would close the chosen channel.
+func (k *checker) similarItems() {
+	merged := *k
+	merged.Earlier = slices.Clone(k.Earlier)
+	for i, b := range merged.Earlier {
+		if identity.SimilarItem(b.Item, k.form.Item) {
+			merged.Earlier[i].Item = k.form.Item
+		}
+	}
+	if choice, err := merged.choice(); err == nil && choice.Check(k.form.Channel) != nil {
+		k.add(procedure.Warn, rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), saidBy(choice.Check(k.form.Channel)))
+	}
 }
 
 // begin asks for a day that leaves the time for the intention to be public.

@@ -20,7 +20,7 @@ func homeCare(t testing.TB) Form {
 		From: day(t, "2026-12-01"), Until: day(t, "2027-11-30"), Budget: 960_000_00, BudgetLine: "居家养老（2026）", Channel: rules.Talks, Start: day(t, "2026-09-24"),
 		Reserve: KeptOpen, KeptWhy: "按政策优先由社会组织承接",
 		Survey: day(t, "2026-08-18"), Asked: []string{"甲", "乙", "丙"}, Heard: "增加助浴。", Open: day(t, "2026-10-12"), Change: "更正联系电话。",
-		Bidders: []Bidder{{"甲", true}, {"乙", true}, {"丙", true}, {"丁", false}}, Weight: 20, Deduction: 10,
+		Bidders: []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, {Name: "丙", Passed: true}, {Name: "丁"}}, Weight: 20, Deduction: 10,
 		Judges: []rules.Assessor{{Name: "一", Expert: true}, {Name: "二", Expert: true}, {Name: "三", Expert: true}, {Name: "四", Expert: true}, {Name: "五"}},
 		Offers: []Offer{{Name: "甲", Price: 900_000_00, Points: "381"}, {Name: "乙", Price: 864_000_00, Small: true, Points: "367.5", Declared: "小型企业"},
 			{Name: "丙", Price: 912_000_00, Small: true, Points: "373", Declared: "微型企业"}},
@@ -34,7 +34,8 @@ func contextOf(t testing.TB, today string) Context {
 	require.NoError(t, err)
 	limits, err := rules.PurchaseLimits()
 	require.NoError(t, err)
-	return Context{Limits: limits, Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Award: 1, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}
+	return Context{Limits: limits, Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t),
+		History: History{Award: 1, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}}
 }
 
 // TestCheck has a row for everything that is refused, with its article where there is one, and the row that just passes.
@@ -87,7 +88,7 @@ func TestCheck(t *testing.T) {
 		"kept, and less in the scores":  {Reported, "2026-10-12", func(f *Form, _ *Context) { f.Reserve = KeptPart }, "rules.invalid_scoring", "第九条"},
 		"open, and nothing less":        {Reported, "2026-10-12", func(f *Form, _ *Context) { f.Deduction = 0 }, "rules.invalid_scoring", "第九条"},
 		"a small firm that says it not": {Reported, "2026-10-12", func(f *Form, _ *Context) { f.Offers[1].Declared = "" }, "purchase.declaration", "第十三条"},
-		"reserved again for two":        {Again.Name, "2026-09-24", func(f *Form, _ *Context) { f.Reserve, f.Bidders = KeptWhole, f.Bidders[:2] }, rules.CodeSuppliers, "第十条"},
+		"reserved again for two":        {Again.Name, "2026-09-24", func(f *Form, c *Context) { f.Reserve, c.Stored.Bidders = KeptWhole, f.Bidders[:2] }, rules.CodeSuppliers, "第十条"},
 		"no survey":                     {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = calendar.Date{} }, "form.required", "第十条"},
 		"a survey of last year":         {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = day(t, "2025-08-20") }, "", ""},
 		"one that is older":             {Need.Name, "2026-08-20", func(f *Form, _ *Context) { f.Survey = day(t, "2025-08-19") }, "purchase.survey", "第十一条"},
@@ -209,13 +210,13 @@ func TestProposals(t *testing.T) {
 		require.Equal(t, map[string]any{"channel": want}, proposals(Form{Item: "养老服务", Budget: budget}, "", contextOf(t, "2026-08-20")))
 	}
 	c := contextOf(t, "2026-09-24")
-	require.Equal(t, map[string]any{"open": day(t, "2026-10-09")}, proposals(Form{Channel: rules.Talks}, Invitation.Name, c))
+	require.Equal(t, map[string]any{"open": day(t, "2026-10-09"), "weight": int64(20), "deduction": int64(10)}, proposals(Form{Channel: rules.Talks}, Invitation.Name, c))
 	f := homeCare(t)
 	f.Judges, f.Offers = nil, nil
 	require.Equal(t, map[string]any{"offers": []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c), "丁 did not pass")
-	c.Offered, c.Tender.Final = []procedure.OpenedOffer{{Name: "乙", Fen: 5}}, true
-	require.Equal(t, map[string]any{"offers": []map[string]any{{"name": "甲"}, {"name": "乙", "price": int64(5)}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c))
-	require.Equal(t, map[string]any{"bidders": []Bidder{{Name: "乙"}}}, proposals(Form{}, Opening.Name, c), "nobody types who has handed in")
+	c.Offered, f.Channel = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
+	require.Equal(t, map[string]any{"offers": []map[string]any{{"name": "甲"}, {"name": "乙", "code": codeA, "price": int64(5)}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c))
+	require.Equal(t, map[string]any{"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}}}, proposals(Form{}, Opening.Name, c), "nobody types who has handed in")
 	f = homeCare(t)
 	require.Equal(t, map[string]any{"ranking": "1. 丙 912,000.00 元，93.55 分\n2. 乙 864,000.00 元，93.50 分\n3. 甲 900,000.00 元，93.48 分"}, proposals(f, Evaluation.Name, c))
 	f.Checked, c.Accepted = nil, []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Note: "人手不足"}}
@@ -225,14 +226,14 @@ func TestProposals(t *testing.T) {
 	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}, proposals(f, Again.Name, c))
 	f = homeCare(t)
 	f.Parts = nil
-	require.Equal(t, map[string]any{"parts": []Part{{f.Until, 912_000_00}}}, proposals(f, Signature.Name, c))
+	require.Equal(t, map[string]any{"signed_on": c.Today, "parts": []Part{{f.Until, 912_000_00}}}, proposals(f, Signature.Name, c))
 }
 
 // TestNames: a notice says what a reader wants to know, and the result names who has won and who has judged.
 func TestNames(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	f.Checked[1] = Checked{Item: "助浴", Note: "人手不足"}
+	f.Checked[1], f.SignedOn = Checked{Item: "助浴", Note: "人手不足"}, day(t, "2026-11-18")
 	facts, err := f.Facts("梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, "五个社区居家养老服务：竞争性磋商公告", facts.Paper(PaperStart).Title)
@@ -244,8 +245,8 @@ func TestNames(t *testing.T) {
 		"result-2":    "供应商：乙；成交价：864,000.00 元；评审人员：一、二、三、四、五；《中小企业声明函》：小型企业",
 		"result-3":    "供应商：甲；成交价：900,000.00 元；评审人员：一、二、三、四、五",
 		PaperIntent:   "需求：为 75 岁以上独居老人送餐、助浴。 预算：960,000.00 元；预计采购时间：2026年9月",
-		PaperStart:    "需求：为 75 岁以上独居老人送餐、助浴。 服务期限：2026年12月1日（周二） 至 2027年11月30日（周二）；预算：960,000.00 元",
-		PaperContract: "供应商：乙；成交价：864,000.00 元",
+		PaperStart:    "需求：为 75 岁以上独居老人送餐、助浴。 服务期限：2026年12月1日（周二） 至 2027年11月30日（周二）；预算：960,000.00 元\n【评审办法】综合评分，满分 100 分，其中价格 20 分；小微企业的报价扣除 10% 后参加评审。",
+		PaperContract: "供应商：乙；成交价：864,000.00 元；签订日期：2026年11月18日（周三）；服务期限：2026年12月1日（周二） 至 2027年11月30日（周二）；采购方式：竞争性磋商；服务内容：为 75 岁以上独居老人送餐、助浴。",
 		PaperAccepted: "送餐：合格；助浴：不合格（人手不足）", PaperVoid: "",
 	} {
 		second := procedure.NewEvent(procedure.NoticePosted, time.Now(), procedure.SystemEngine, "", facts.Paper("result-2"))

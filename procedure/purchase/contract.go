@@ -24,20 +24,19 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 	if err != nil {
 		return nil, err
 	}
-	day, signed := h.Days[Signed]
-	if !signed {
+	if _, signed := h.Days[Signed]; !signed {
 		return nil, nil
 	}
 	f, err := Parse(filed.Form)
 	if err != nil {
 		return nil, err
 	}
-	ranked, err := f.rankedNow()
-	if err != nil || h.Award < 1 || h.Award > len(ranked) {
+	firm, found, err := i.awardedFirm(ctx, number, filed.Form, events)
+	if err != nil || !found {
 		return nil, err
 	}
-	c := &procedure.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: f.Channel, Provider: ranked[h.Award-1].Bidder,
-		Budget: f.Budget, Signed: day, Term: f.period()}
+	c := &procedure.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: f.Channel, Provider: firm.Name,
+		Budget: f.Budget, Signed: f.signingDay(h), Term: f.period()}
 	for _, p := range f.Parts {
 		c.Parts = append(c.Parts, procedure.ContractPart{Due: p.Day, Fen: p.Price})
 	}
@@ -72,19 +71,6 @@ func (i intake) Heard(ctx context.Context, number string) (said []string, err er
 // period is how long the service is given, and whether it may be longer than a year.
 func (f Form) period() rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
-}
-
-// rankedNow ranks by the figures in force.
-func (f Form) rankedNow() ([]rules.Scored, error) {
-	pack, err := rules.Load(PackID)
-	if err != nil {
-		return nil, err
-	}
-	rule, err := rules.NewPurchaseRule(pack.Values())
-	if err != nil {
-		return nil, err
-	}
-	return f.Ranked(rule)
 }
 
 // booked are the milestones in the book of the contract that belong to a part of it, from 1: those that were to be done by its last day.

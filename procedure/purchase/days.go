@@ -57,6 +57,9 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 			d.Chosen[r.key] = day
 		}
 	}
+	if _, signed := d.Chosen[Signed]; signed && !f.SignedOn.IsZero() {
+		d.Chosen[Signed] = f.SignedOn
+	}
 	p, err := Make(cal, d, pack)
 	if f.Deposit == 0 {
 		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return strings.HasPrefix(s.Key, "bond_") })
@@ -76,16 +79,50 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 type History struct {
 	Days  map[string]calendar.Date // on which its stages ended, by name
 	Award int                      // which of the ranked suppliers was told that it has won, from 1
-	Paid  int                      // parts of the contract
+	// AwardNotice is what the notice of that result says of the winner.
+	AwardNotice string
+	// Candidate is the place in the ranking that the current round has come to; 0: nobody is ranked yet.
+	Candidate int
+	// ScoringPublished tells that a notice of the current round has published scoring rules.
+	ScoringPublished bool
+	Holds            []Pause // by remedies, ended ones only
+	Serving          bool    // the service has begun
+	Paid             int     // parts of the contract
 	// Checked is when the part that is not paid yet was accepted last; zero: never.
 	Checked time.Time
 }
 
+// Pause is a time for which a remedy held the purchase.
+type Pause struct{ From, Until calendar.Date }
+
+// CandidateSubject is the subject of the task that decides on a candidate. HistoryOf reads the place from it.
+const CandidateSubject = "第 %d 名候选供应商"
+
 // HistoryOf reads it from the events of the case.
 func HistoryOf(events []procedure.Event) (h History, err error) {
 	h.Days = map[string]calendar.Date{}
+	var heldSince calendar.Date
 	for _, e := range events {
 		switch e.Type {
+		case procedure.TaskOpened:
+			var p procedure.Opened
+			if err = json.Unmarshal(e.Data, &p); err == nil && p.Stage == Decided {
+				_, _ = fmt.Sscanf(p.Subject, CandidateSubject, &h.Candidate) // the task of an added signer may have no subject
+			}
+		case procedure.WaitOpened, procedure.WaitClosed:
+			var p procedure.Waiting
+			if err = json.Unmarshal(e.Data, &p); err != nil || p.What != procedure.WaitRemedy {
+				break
+			}
+			if e.Type == procedure.WaitOpened {
+				heldSince = calendar.DateOf(e.At)
+			} else {
+				h.Holds = append(h.Holds, Pause{heldSince, calendar.DateOf(e.At)})
+			}
+		case procedure.CasePhased:
+			var p procedure.Phased
+			err = json.Unmarshal(e.Data, &p)
+			h.Serving = h.Serving || p.State == procedure.Executing
 		case procedure.StageEntered:
 			var p procedure.Entered
 			if err = json.Unmarshal(e.Data, &p); err == nil {
@@ -104,8 +141,8 @@ func HistoryOf(events []procedure.Event) (h History, err error) {
 			}
 		case procedure.NoticePosted:
 			var p procedure.Posted
-			if err = json.Unmarshal(e.Data, &p); err == nil && awardOf(p.What) > 0 {
-				h.Award = awardOf(p.What)
+			if err = json.Unmarshal(e.Data, &p); err == nil {
+				h.notice(p.What, e.Note)
 			}
 		}
 		if err != nil {
@@ -113,6 +150,18 @@ func HistoryOf(events []procedure.Event) (h History, err error) {
 		}
 	}
 	return h, nil
+}
+
+// notice takes up a published notice with the text that the recorder added to it.
+func (h *History) notice(what, text string) {
+	switch {
+	case awardOf(what) > 0:
+		h.Award, h.AwardNotice = awardOf(what), text
+	case what == PaperVoid:
+		h.Candidate, h.ScoringPublished = 0, false
+	case what == PaperStart || what == PaperChange:
+		h.ScoringPublished = h.ScoringPublished || strings.Contains(text, scoringHeading)
+	}
 }
 
 // awardOf is whom a notice of the result names, by his place in the evaluation; 0: it is another notice.

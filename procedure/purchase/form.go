@@ -43,16 +43,13 @@ type Form struct {
 	Criteria  []Criterion      `json:"criteria,omitempty"`  // beside the price
 	Offers    []Offer          `json:"offers,omitempty"`
 	Sheets    []Sheet          `json:"sheets,omitempty"`
+	TieBy     TieBreak         `json:"tie_by,omitempty"`
+	TieNote   string           `json:"tie_note,omitempty"`
 	Ranking   string           `json:"ranking,omitempty"` // as it is read by whoever decides
 
-	Parts   []Part    `json:"parts,omitempty"`
-	Checked []Checked `json:"checked,omitempty"`
-}
-
-// Bidder is a supplier that has handed in an offer.
-type Bidder struct {
-	Name   string `json:"name"`
-	Passed bool   `json:"passed,omitempty"` // 资格审查
+	SignedOn calendar.Date `json:"signed_on,omitzero"` // the day on the paper
+	Parts    []Part        `json:"parts,omitempty"`
+	Checked  []Checked     `json:"checked,omitempty"`
 }
 
 // Part is a part of the service that is accepted and paid by itself.
@@ -80,7 +77,8 @@ type Facts struct {
 	Urgent      bool            `json:"urgent,omitempty"`
 	Deposit     bool            `json:"deposit,omitempty"`
 	Enough      bool            `json:"enough,omitempty"` // suppliers who compete
-	Ranked      int             `json:"ranked,omitempty"`
+	Ranked      int             `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
+	SignedOn    calendar.Date   `json:"signed_on,omitzero"`
 	Parts       []calendar.Date `json:"parts,omitempty"`
 	Refused     int             `json:"refused,omitempty"` // items of the last acceptance
 }
@@ -91,20 +89,16 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 // Facts are what the workflow decides on.
 func (f Form) Facts(street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
-		Urgent: f.Urgent, Deposit: f.Deposit > 0, Refused: f.refused()}
+		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, Refused: f.refused()}
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}
-	pack, err := rules.Load(PackID)
+	rule, pack, err := currentRule()
 	if err != nil {
 		return facts, err
 	}
-	rule, err := rules.NewPurchaseRule(pack.Values())
-	if err != nil {
-		return facts, err
-	}
-	facts.Enough = f.tooFew(rule, pack) == nil
-	if ranked, err := f.Ranked(rule); err == nil { // what cannot be ranked yet was not evaluated
+	facts.Enough = f.tooFew(rule, pack, f.passed()) == nil
+	if ranked, err := f.Ranked(rule); err == nil && !f.failed(rule, pack) { // what cannot be ranked yet was not evaluated
 		facts.Ranked = len(ranked)
 	}
 	return facts, nil
@@ -120,9 +114,16 @@ func (f Form) refused() (n int) {
 	return n
 }
 
-// tooFew says why a purchase cannot go on with the suppliers who have passed; nil: it can.
-func (f Form) tooFew(rule rules.PurchaseRule, pack rules.Pack) error {
-	passed := f.passed()
+// valid is how many offers the committee has not struck out.
+func (f Form) valid() int64 { return int64(len(f.prices(func(o Offer) bool { return !o.Void }))) }
+
+// failed reports whether too few offers are valid for an award (废标). Below the limit no law sets a minimum of valid quotes.
+func (f Form) failed(rule rules.PurchaseRule, pack rules.Pack) bool {
+	return f.valid() == 0 || Lawful(f.Channel) && f.tooFew(rule, pack, f.valid()) != nil
+}
+
+// tooFew says why a purchase cannot go on with so many suppliers; nil: it can.
+func (f Form) tooFew(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "没有合格的供应商：终止采购，重新开始")

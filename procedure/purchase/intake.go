@@ -1,8 +1,8 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -21,6 +21,8 @@ type reads interface {
 }
 
 type intake struct{ reads }
+
+var _ procedure.AnswerGuard = intake{}
 
 // Intake makes the judge of purchases.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
@@ -46,16 +48,22 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		if err != nil {
 			return procedure.Check{}, err
 		}
-		h, err := HistoryOf(events)
-		if err != nil {
+		if c.History, err = HistoryOf(events); err != nil {
 			return procedure.Check{}, err
 		}
-		c.Days, c.Award = h.Days, h.Award
+		filed, err := i.Filed(ctx, who.Case)
+		if err != nil || filed == nil {
+			return procedure.Check{}, cmp.Or[error](err, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。"))
+		}
+		if c.Stored, err = Parse(filed.Form); err != nil {
+			return procedure.Check{}, err
+		}
 		if who.Stage == Opening.Name || who.Stage == Evaluation.Name {
-			if c.Tender, err = i.Tender(raw, events); err != nil {
+			tender, err := i.Tender(filed.Form, events) // the typed form must not move the moment at which offers are opened
+			if err != nil {
 				return procedure.Check{}, err
 			}
-			if c.Offered, err = i.OpenedOffers(ctx, who.Case, c.Tender); err != nil {
+			if c.Offered, err = i.OpenedOffers(ctx, who.Case, tender); err != nil {
 				return procedure.Check{}, err
 			}
 		}
@@ -64,7 +72,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			if err != nil {
 				return procedure.Check{}, err
 			}
-			c.Accepted = Judged(form.booked(book, h.Paid+1))
+			c.Accepted = Judged(form.booked(book, c.Paid+1))
 		}
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, c)}
@@ -88,48 +96,22 @@ func proposals(f Form, stage string, c Context) map[string]any {
 		}
 	case stage == Again.Name:
 		return f.openNext(k.rule)
-	case stage == Invitation.Name && f.Open.IsZero():
-		if p, ok := k.plan(nil); ok {
+	case stage == Invitation.Name:
+		proposed := k.scoringProposals(stage)
+		if p, ok := k.plan(nil); ok && f.Open.IsZero() {
 			s, _ := p.Step(Open)
-			return map[string]any{"open": s.Day}
+			proposed["open"] = s.Day
 		}
-	case stage == Opening.Name && len(f.Bidders) == 0 && len(c.Offered) > 0: // who has handed in an offer on the page of suppliers
-		var bidders []Bidder
-		for _, o := range c.Offered {
-			bidders = append(bidders, Bidder{Name: o.Name})
-		}
-		return map[string]any{"bidders": bidders}
-	case stage == Evaluation.Name && len(f.Offers) == 0 && len(f.Judges) == 0: // an empty list is an answer too
-		offers := []map[string]any{}
-		for _, b := range f.Bidders {
-			if !b.Passed {
-				continue
-			}
-			offer := map[string]any{"name": b.Name}
-			at := slices.IndexFunc(c.Offered, func(o procedure.OpenedOffer) bool { return o.Name == b.Name })
-			if at >= 0 && c.Tender.Final {
-				offer["price"] = c.Offered[at].Fen
-			}
-			offers = append(offers, offer)
-		}
-		return map[string]any{"offers": offers}
-	case stage == Evaluation.Name && len(f.Criteria) > 0 && len(f.Sheets) == 0:
-		var left []string
-		for _, o := range f.Offers {
-			if !o.Void {
-				left = append(left, o.Name)
-			}
-		}
-		return map[string]any{"sheets": BlankSheets(f.experts(), left)}
+		return proposed
+	case stage == Opening.Name && len(f.Bidders) == 0 && len(c.Offered) > 0:
+		return map[string]any{"bidders": k.bidderProposals()}
 	case stage == Evaluation.Name:
-		if ranked, err := f.Ranked(k.rule); err == nil {
-			return map[string]any{"ranking": f.order(ranked)}
-		}
+		return k.evaluationProposals()
 	case stage == Acceptance.Name && len(f.Checked) == 0 && len(c.Accepted) > 0: // it stands in the book of the contract
 		return map[string]any{"checked": c.Accepted}
-	case stage == Signature.Name && len(f.Parts) == 0:
-		if ranked, err := f.Ranked(k.rule); err == nil && c.Award > 0 && c.Award <= len(ranked) {
-			return map[string]any{"parts": []Part{{Day: f.Until, Price: ranked[c.Award-1].Fen}}}
+	case stage == Signature.Name:
+		if won, found := f.winner(k.rule, c.History); found {
+			return map[string]any{"signed_on": c.Today, "parts": []Part{{Day: f.Until, Price: won.Price}}}
 		}
 	}
 	return nil

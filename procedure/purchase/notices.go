@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -42,7 +43,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
 	case PaperContract:
-		title, text = "合同公告", "合同已经签订，文本随本公告公布。"
+		title, text = "合同公告", "合同已经签订，主要内容如下。"
 	case PaperAccepted:
 		title, text = "验收结果", "服务已经验收，结果如下。"
 	}
@@ -55,23 +56,30 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	if err != nil {
 		return "", err
 	}
+	rule, pack, err := currentRule()
+	if err != nil {
+		return "", err
+	}
+	h, err := HistoryOf(before)
+	if err != nil {
+		return "", err
+	}
 	if place := awardOf(n.What); place > 0 {
-		return f.won(place, true)
+		return f.result(rule, place), nil
 	}
 	switch n.What {
 	case PaperNeed:
 		return "需求：" + f.Need, nil
 	case PaperStart:
-		return fmt.Sprintf("需求：%s 服务期限：%s 至 %s；预算：%s 元", f.Need, f.From.Long(), f.Until.Long(), rules.Yuan(f.Budget)), nil
+		return strings.TrimSpace(fmt.Sprintf("需求：%s 服务期限：%s 至 %s；预算：%s 元\n%s", f.Need, f.From.Long(), f.Until.Long(), rules.Yuan(f.Budget), f.scoringNotice(rule, pack))), nil
 	case PaperContract:
-		h, err := HistoryOf(before)
-		if err != nil || h.Award == 0 {
-			return "", err
-		}
-		return f.won(h.Award, false)
+		return f.contractNotice(rule, h, before), nil
 	case PaperIntent:
 		return fmt.Sprintf("需求：%s 预算：%s 元；预计采购时间：%d年%d月", f.Need, rules.Yuan(f.Budget), f.Start.Year, f.Start.Month), nil
 	case PaperChange:
+		if f.statesScoring() || h.ScoringPublished {
+			return strings.TrimSpace(f.Change + "\n" + f.scoringNotice(rule, pack)), nil
+		}
 		return f.Change, nil
 	case PaperAccepted:
 		return said(f.Checked), nil
@@ -95,24 +103,39 @@ func said(checked []Checked) string {
 	return strings.Join(items, "；")
 }
 
-// won is who has won, and at first who has judged: nobody is told the names of the experts before.
-func (f Form) won(place int, first bool) (string, error) {
-	ranked, err := f.rankedNow()
-	if err != nil || place > len(ranked) {
-		return "", err
+// result names the winner and the committee: nobody is told the names of the experts before.
+func (f Form) result(rule rules.PurchaseRule, place int) string {
+	won, found := f.candidate(rule, place)
+	if !found { // an earlier release counted an invalid offer among the candidates
+		return "没有可以成交的供应商"
 	}
-	text := fmt.Sprintf("供应商：%s；成交价：%s 元", ranked[place-1].Bidder, rules.Yuan(ranked[place-1].Fen))
-	var judges []string
-	for _, j := range f.Judges {
-		judges = append(judges, j.Name)
+	text := f.awardText(won)
+	if slices.Contains(f.tied(rule), f.label(won)) && f.TieBy != "" {
+		text += "；与其他供应商并列，" + tieBreakTitles[f.TieBy] + "确定"
 	}
-	if first && len(judges) > 0 {
-		text += "；评审人员：" + strings.Join(judges, "、")
+	if len(f.Judges) > 0 {
+		text += "；评审人员：" + strings.Join(f.experts(), "、")
 	}
-	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return o.Name == ranked[place-1].Bidder }); first && f.Offers[i].Declared != "" {
-		text += "；《中小企业声明函》：" + f.Offers[i].Declared
+	if won.Declared != "" {
+		text += "；《中小企业声明函》：" + won.Declared
 	}
-	return text, nil
+	return text
+}
+
+// contractNotice is the main terms of the signed contract.
+func (f Form) contractNotice(rule rules.PurchaseRule, h History, before []procedure.Event) string {
+	won, found := f.winner(rule, h)
+	if !found {
+		return ""
+	}
+	signed := f.SignedOn
+	for _, e := range before { // a form without the day was signed on the day of the answer
+		var p procedure.Answered
+		if f.SignedOn.IsZero() && e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &p) == nil && p.Stage == Signed {
+			signed = calendar.DateOf(e.At)
+		}
+	}
+	return fmt.Sprintf("%s；签订日期：%s；服务期限：%s 至 %s；采购方式：%s；服务内容：%s", f.awardText(won), signed.Long(), f.From.Long(), f.Until.Long(), f.Channel.Label(), f.Need)
 }
 
 // publishes are the notices that answers publish.

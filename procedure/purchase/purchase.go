@@ -43,6 +43,8 @@ const (
 	lawDetail  = "政府采购法实施条例"
 	lawNeed    = "政府采购需求管理办法（财库〔2021〕22号）"
 	lawService = "政府购买服务管理办法（财政部令第102号）"
+	lawTender  = "政府采购货物和服务招标投标管理办法（财政部令第87号）"
+	lawTalks   = "政府采购竞争性磋商采购方式管理暂行办法（财库〔2014〕214号）"
 	lawSmall   = "政府采购促进中小企业发展管理办法（财库〔2020〕46号）"
 )
 
@@ -67,15 +69,8 @@ func back(label string) procedure.Option {
 // planned is said of a step whose day is one of the plan.
 const planned = "按采购计划的日期"
 
-// What was settled before a stage. The street can mend its text until it is reviewed, and nothing once offers are invited.
-var (
-	bought   = []string{"title", "item", "nature", "communities", "steady", "budget", "budget_line", "deposit", "urgent"}
-	invited  = append(bought[:len(bought):len(bought)], "need", "from", "until", "survey", "asked", "heard", "start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why")
-	offering = append(invited[:len(invited):len(invited)], "open", "change")
-	assessed = append(offering[:len(offering):len(offering)], "bidders")
-	awarded  = append(assessed[:len(assessed):len(assessed)], "judges", "weight", "deduction", "criteria", "offers", "sheets", "ranking")
-	signed   = append(awarded[:len(awarded):len(awarded)], "parts")
-)
+// planFields can be changed while no notice is out: when the need is settled, and before a new round.
+var planFields = []string{"need", "from", "until", "start", "channel", "approval", "reserve", "kept", "kept_small", "kept_why"}
 
 // The stages up to the notice of the purchase.
 var (
@@ -89,7 +84,7 @@ var (
 		}}
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within: span("needing", calendar.Workday), RemindDays: 3, Corrects: true, Asks: []string{"survey", "asked", "heard"}, Settled: bought,
+		Within: span("needing", calendar.Workday), RemindDays: 3, Corrects: true, Asks: []string{"survey", "asked", "heard"}, Writes: planFields,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -144,6 +139,7 @@ func Procedure() procedure.Procedure {
 			Invitation, Objections, Change, Opening, Evaluation, Award, Notice, Again, Losers, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Performance, Archive},
 		Segments: []string{"需求", "审查", "采购", "签约", "履约", "归档"},
+		Early:    scoringFields, // the earlier the scoring rules are known, the better
 		Schema:   schema, UI: ui,
 	}
 }

@@ -13,76 +13,107 @@ import (
 // Offer is what a supplier asks for, and what the committee has made of it.
 type Offer struct {
 	Name  string `json:"name"`
+	Code  string `json:"code,omitempty"`  // 统一社会信用代码; needed only to tell namesakes apart
 	Price int64  `json:"price"`           // fen
 	Small bool   `json:"small,omitempty"` // a small or micro firm by its own declaration
 	// Points are what all members have given beside the price, together: their mean is an exact fraction. Where the sheets are entered they
 	// say it, and ways of buying that look at the price alone have none.
 	Points string `json:"points,omitempty"`
-	Proof  string `json:"proof,omitempty"` // how the committee has judged the explanation of a very low offer
-	Void   bool   `json:"void,omitempty"`  // it did not believe it
+	Proof  string `json:"proof,omitempty"` // why it is invalid, or how the committee has judged the explanation of a very low offer
+	Void   bool   `json:"void,omitempty"`  // the committee has struck it out
 	// Declared is what the supplier has declared of its size (中小企业声明函).
 	Declared string `json:"declared,omitempty"`
+	// Correction is the ground on which Price differs from a submitted price that cannot be negotiated: a key of corrections.
+	Correction     string `json:"correction,omitempty"`
+	CorrectionNote string `json:"correction_note,omitempty"` // what was wrong, and how the supplier confirmed it
+	Tie            int64  `json:"tie,omitempty"`             // its place among equal offers, from 1
 }
+
+// corrections are the grounds on which a price is corrected (财政部令第87号 art. 59).
+var corrections = map[string]string{
+	"summary": "以开标一览表为准", "words": "以大写金额为准", "decimal": "单价的小数点或者百分比明显错位，以总价为准", "unit": "以单价汇总的金额为准",
+}
+
+// fullMarks are 100 points, in hundredths.
+const fullMarks = 100_00
+
+// priceIsFinal reports whether the submitted price is the last one: nobody negotiates it.
+func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules.BelowLimit }
 
 // scored tells whether the offers of a channel are scored. Otherwise the lowest price wins.
 func scored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
 
 // scoring is what the documents have said about the scores. Where small firms have had their share nothing is deducted from their price.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
-	s := rules.Scoring{Channel: f.Channel, Price: 100_00, Deduction: f.Deduction, Reserved: f.reserved(), Rounded: rule.Rounded}
+	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.reserved(), Rounded: rule.Rounded}
+	if f.competes() {
+		s.Deduction = f.Deduction
+	}
 	if scored(f.Channel) {
 		s.Price = min(max(f.Weight, 0), 100) * 100
-		s.Criteria = f.criteria(100_00 - s.Price)
+		s.Criteria = f.criteria(fullMarks - s.Price)
 	}
 	return s
 }
 
-// low are the offers that must be explained before anybody is ranked.
+// low are the offers that must be explained before anybody is ranked. One that is struck out for exceeding the budget is not compared.
 func (f Form) low(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
-	return rule.LowRates().Review(f.prices(), f.Budget, nil)
+	compared := f.prices(func(o Offer) bool { return !o.Void || o.Price <= f.Budget })
+	if len(compared) == 0 {
+		return nil, nil
+	}
+	return rule.LowRates().Review(compared, f.Budget, nil)
 }
 
-func (f Form) prices() []rules.Offer {
-	all := make([]rules.Offer, len(f.Offers))
-	for i, o := range f.Offers {
-		all[i] = rules.Offer{Bidder: o.Name, Fen: o.Price, Small: o.Small}
+// prices are some of the offers, each under its label.
+func (f Form) prices(include func(Offer) bool) (all []rules.Offer) {
+	for _, o := range f.Offers {
+		if include(o) {
+			all = append(all, rules.Offer{Bidder: f.label(o), Fen: o.Price, Small: o.Small})
+		}
 	}
 	return all
 }
 
 var decimal = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-// Ranked puts the offers in order, the best first. Equal ones stay in the order in which they stand: that of the documents, or of the lot.
-func (f Form) Ranked(rule rules.PurchaseRule) ([]rules.Scored, error) {
-	low, err := f.low(rule)
-	if err != nil {
-		return nil, err
-	}
-	var answers []rules.LowAnswer
-	for _, o := range f.Offers {
-		if slices.ContainsFunc(low, func(l rules.LowOffer) bool { return l.Bidder == o.Name }) {
-			answers = append(answers, rules.LowAnswer{Bidder: o.Name, Proven: !o.Void, Reason: o.Proof})
-		}
-	}
-	left, err := rules.CloseReview(f.prices(), low, answers)
-	if err != nil || len(left) == 0 {
-		return nil, err
+// score ranks the valid offers by total and price; equal ones share a rank.
+func (f Form) score(rule rules.PurchaseRule) ([]rules.Scored, error) {
+	valid := f.prices(func(o Offer) bool { return !o.Void })
+	if len(valid) == 0 {
+		return nil, nil
 	}
 	s := f.scoring(rule)
-	other, err := f.beside(s, left)
+	other, err := f.beside(s, valid)
 	if err != nil {
 		return nil, err
 	}
-	return s.Rank(left, other)
+	return s.Rank(valid, other)
+}
+
+// Ranked puts the valid offers in order, the best first, with ties broken as the report says.
+func (f Form) Ranked(rule rules.PurchaseRule) ([]rules.Scored, error) {
+	ranked, err := f.score(rule)
+	if err != nil {
+		return nil, err
+	}
+	return f.breakTies(ranked)
 }
 
 // order is the ranking in words: 1. 丙 912,000.00 元，93.55 分.
-func (f Form) order(ranked []rules.Scored) string {
+func (f Form) order(rule rules.PurchaseRule, ranked []rules.Scored) string {
 	var lines []string
-	for i, r := range ranked {
-		line := fmt.Sprintf("%d. %s %s 元", i+1, r.Bidder, rules.Yuan(r.Fen))
+	tied := f.tied(rule)
+	for _, r := range ranked {
+		line := fmt.Sprintf("%d. %s %s 元", r.Rank, r.Bidder, rules.Yuan(r.Fen))
 		if scored(f.Channel) {
 			line += "，" + r.TotalShown + " 分"
+		}
+		if ground := corrections[f.offerOf(r.Bidder).Correction]; ground != "" {
+			line += "（报价经修正：" + ground + "）"
+		}
+		if slices.Contains(tied, r.Bidder) {
+			line += "（" + strings.TrimSuffix("并列，"+tieBreakTitles[f.TieBy], "，") + "）"
 		}
 		lines = append(lines, line)
 	}

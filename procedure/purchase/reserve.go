@@ -65,7 +65,7 @@ func (k *checker) reserve() {
 // declarations: whoever is scored as a small firm, or may take part because he is one, has declared it. The letter is published with the result.
 func (k *checker) declarations() {
 	for _, o := range k.form.Offers {
-		if (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {
+		if !o.Void && (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {
 			k.block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/identity"
 	"gongzhi/rules"
 )
 
@@ -78,7 +79,7 @@ func (f Form) experts() (names []string) {
 // beside is what each supplier has been given beside the price, on average: from the sheets, or from their sums.
 func (f Form) beside(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if scored(f.Channel) && len(f.Sheets) > 0 {
-		sheets, err := ReadSheets(f.Sheets)
+		sheets, err := ReadSheets(f.validSheets())
 		if err != nil {
 			return nil, err
 		}
@@ -86,12 +87,43 @@ func (f Form) beside(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, 
 	}
 	other := map[string]*big.Rat{}
 	for _, o := range f.Offers {
-		other[o.Name] = new(big.Rat)
+		other[f.label(o)] = new(big.Rat)
 		if scored(f.Channel) {
-			other[o.Name] = mean(o.Points, len(f.Judges))
+			other[f.label(o)] = mean(o.Points, len(f.Judges))
 		}
 	}
 	return other, nil
+}
+
+// validSheets are the sheets of valid offers, with members and suppliers named as in their own lists. A supplier is given by label, by credit
+// code, or by a name that only one offer has.
+func (f Form) validSheets() (all []Sheet) {
+	firms := make([]identity.Firm, len(f.Offers))
+	labels := make([]identity.Firm, len(f.Offers))
+	for i, o := range f.Offers {
+		firms[i], labels[i] = f.firmOf(o), identity.Firm{Name: f.label(o)}
+	}
+	for _, s := range f.Sheets {
+		if !slices.Contains(f.experts(), s.Expert) {
+			if at := slices.IndexFunc(f.Judges, func(j rules.Assessor) bool { return identity.SameName(j.Name, s.Expert) }); at >= 0 {
+				s.Expert = f.Judges[at].Name
+			}
+		}
+		at := identity.Firm{Name: s.Bidder}.Find(labels)
+		if len(at) == 0 {
+			at = identity.Firm{Name: s.Bidder}.Find(firms)
+		}
+		if code, valid := identity.CreditCode(s.Bidder); valid {
+			at = identity.Firm{Code: code}.Find(firms)
+		}
+		if len(at) == 1 {
+			if s.Bidder = labels[at[0]].Name; f.Offers[at[0]].Void {
+				continue
+			}
+		}
+		all = append(all, s)
+	}
+	return all
 }
 
 func names(offers []rules.Offer) (all []string) {

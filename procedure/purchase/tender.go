@@ -15,7 +15,7 @@ func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, er
 		return procedure.Tender{}, err
 	}
 	t := procedure.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget,
-		Final: f.Channel == rules.Tender || f.Channel == rules.BelowLimit}
+		Final: priceIsFinal(f.Channel)}
 	var until time.Time
 	if !f.Open.IsZero() {
 		until = f.Open.Start()
@@ -30,8 +30,11 @@ func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, er
 // Registration implements procedure.Correspondent.
 func (intake) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
+	if l.Code != "" {
+		form["code"] = l.Code
+	}
 	if l.About != procedure.AboutQuestion {
-		kind, form["about"], form["holds"] = Challenge, l.About, l.Holds
+		kind, form["about"], form["holds"] = Challenge, l.About, true
 	}
 	raw, err := json.Marshal(form)
 	return kind, raw, err

@@ -31,14 +31,28 @@ async function completes(login, number, stage, answer, more, opinion) {
   await play.answer(login, number, stage, answer, { files: [await play.paper(login)], opinion, ...filled });
 }
 
-/** Enters the sheets of three members for two suppliers; a sum that is wrong is pointed out. */
-async function sheets(page) {
+/** Publishes the notice with its scoring rules; on the wide screen with factors beside the price. */
+async function publishes(page, size) {
+  await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+  await page.getByText("开标以后不能再改").first().waitFor();
+  await page.locator("#f_weight").fill("20");
+  await page.locator("#f_deduction").fill("10");
   const table = page.locator(".act fieldset", { hasText: "价格以外的评审因素" }).first();
-  for (const [i, [name, most]] of [["服务方案", "50"], ["同类业绩", "30"]].entries()) {
+  for (const [i, [name, most]] of (size === "wide" ? [["服务方案", "50"], ["同类业绩", "30"]] : []).entries()) {
     await table.getByRole("button", { name: "增加一项" }).click();
     await page.locator(`#f_criteria_${i}_name`).fill(name);
     await page.locator(`#f_criteria_${i}_most`).fill(most);
   }
+  await page.locator(".act input[type=file]").setInputFiles({ name: "磋商文件.txt", mimeType: "text/plain", buffer: Buffer.from("文件") });
+  await page.getByText("磋商文件.txt").first().waitFor();
+  await page.getByText("开标以后不能再改").first().waitFor({ state: "detached" });
+  await shot(page, `purchase-notice-${size}`);
+  await page.locator(".act-buttons .ant-btn-primary").click();
+  await page.locator(".act").waitFor({ state: "detached" });
+}
+
+/** Enters the sheets of three members for two suppliers; a sum that is wrong is pointed out. */
+async function sheets(page) {
   await page.locator("#f_sheets_5_bidder").waitFor(); // one for each member and supplier stands there
   for (let i = 0; i < 6; i++) {
     await page.locator(`#f_sheets_${i}_marks`).fill(i % 2 ? "43.5 30" : "46.2 30");
@@ -98,12 +112,12 @@ for (const size of ["wide", "phone"]) {
       await completes(who.review, number, "focused", "agree");
       await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + 30 * day).toISOString() });
       await play.comes(who.office, number, "start");
-      const { tasks } = await play.ask(who.office, "GET", `/cases/${number}`);
-      const { proposed } = await play.ask(who.office, "POST", `/tasks/${tasks.find((t) => t.stage === "start" && t.my).id}/check`, {
-        form: await form(who.office, number),
+      await at.visit(size, async (page) => {
+        await enter(page, who.office, `/cases/${number}`);
+        await publishes(page, size);
       });
-      await completes(who.office, number, "start", "publish", proposed);
-      await play.ask("ops.bai", "POST", "/clock/jump", { to: `${proposed.open}T09:00:00+08:00` });
+      const { open } = await form(who.office, number);
+      await play.ask("ops.bai", "POST", "/clock/jump", { to: `${open}T09:00:00+08:00` });
       await play.comes(who.office, number, "open");
       await at.visit(size, async (page) => {
         await enter(page, who.office, `/cases/${number}?tab=days`);
@@ -136,8 +150,6 @@ for (const size of ["wide", "phone"]) {
             await page.locator(`#f_judges_${i}_expert`).check();
           }
         }
-        await page.locator("#f_weight").fill("20");
-        await page.locator("#f_deduction").fill("10");
         for (const [i, [price, points]] of [["400000", "228.6"], ["864000", "220.5"]].entries()) {
           await page.locator(`#f_offers_${i}_price`).fill(price);
           if (size === "phone") {
@@ -173,7 +185,6 @@ for (const size of ["wide", "phone"]) {
         await date(page, "#f_received", (await now()).slice(0, 10));
         await page.getByRole("radio", { name: "采购结果" }).check();
         await page.locator("#f_points").fill("评分有误，请求复核。");
-        await page.locator("#f_holds").check();
         await shot(page, `purchase-challenge-${size}`);
         await page.getByRole("button", { name: "登记", exact: true }).click();
         await page.waitForURL(/\/cases\/XW-ZY/);
@@ -190,12 +201,23 @@ for (const size of ["wide", "phone"]) {
 
     it("signs once it is answered, and hands the contract to its book", async () => {
       await completes(who.head, letter, "answer", "object", undefined, "经复核，评分无误。");
-      await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + 15 * day).toISOString() });
+      await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + 18 * day).toISOString() });
       await play.comes(who.office, number, "signed");
       const { budget, until } = await form(who.office, number);
       assert.equal(budget, 96_000_000);
-      await completes(who.office, number, "signed", "submit", { parts: [{ day: until, price: 40_000_000 }] });
+      const paper = await later(-1);
       await at.visit(size, async (page) => {
+        await enter(page, who.office, `/cases/${number}`);
+        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page.locator("#f_parts_0_price").waitFor();
+        await date(page, "#f_signed_on", paper);
+        await page.locator(".act input[type=file]").setInputFiles({ name: "合同.txt", mimeType: "text/plain", buffer: Buffer.from("合同") });
+        await page.getByText("合同.txt").first().waitFor();
+        await shot(page, `purchase-signing-${size}`);
+        await page.locator(".act-buttons .ant-btn-primary").click();
+        await page.locator(".act").waitFor({ state: "detached" });
+        const { signed_on, parts } = await form(who.office, number);
+        assert.deepEqual([signed_on, parts], [paper, [{ day: until, price: 40_000_000 }]]);
         await enter(page, who.office, "/contracts");
         await page.getByRole("button", { name: "登记这份合同" }).click();
         await page.waitForFunction(() => [...document.querySelectorAll("input")].some((i) => i.value === "示例-安康"));

@@ -141,8 +141,7 @@ for (const size of ["wide", "phone"]) {
         await enter(page, who.office, `/cases/${purchase.number}`);
         await page.getByText("届时才能开启").waitFor();
         await shot(page, `suppliers-received-${size}`);
-        await page.getByRole("button", { name: "登记质疑" }).click();
-        await page.getByRole("link", { name: /XW-ZY/ }).first().waitFor();
+        await page.getByRole("link", { name: /XW-ZY/ }).first().waitFor(); // it became a case when it arrived
         assert.equal(await page.getByText("912,000").count(), 0);
         await shot(page, `suppliers-sealed-${size}`);
         await page.getByRole("link", { name: "核实供应商" }).click();

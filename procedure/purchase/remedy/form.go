@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 )
 
 // Form is what the office registers that has received the letter.
@@ -15,6 +15,7 @@ type Form struct {
 	Purchase  string        `json:"purchase"`            // number of the case
 	Challenge string        `json:"challenge,omitempty"` // of the 质疑 that a 投诉 follows
 	By        string        `json:"by"`                  // the supplier
+	Code      string        `json:"code,omitempty"`      // its 统一社会信用代码
 	Received  calendar.Date `json:"received,omitzero"`
 	About     About         `json:"about,omitempty"`
 	Points    string        `json:"points"`
@@ -38,7 +39,12 @@ type Facts struct {
 	Host     string        `json:"host"`  // who answers, as notices are signed
 	Received calendar.Date `json:"received"`
 	Holds    bool          `json:"holds,omitempty"`
+	// Online: the supplier filed it on its own pages, and nobody has looked at it yet. Untimely: that was too late or too early for a 质疑.
+	Online   bool `json:"online,omitempty"`
+	Untimely bool `json:"untimely,omitempty"`
 }
+
+func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: f.Code} }
 
 // Parse reads a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
@@ -57,7 +63,14 @@ func (k *checker) block(code, field, format string, args ...any) {
 	k.findings = append(k.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
 }
 
+func (k *checker) warn(code, field, format string, args ...any) {
+	k.findings = append(k.findings, procedure.Finding{Level: procedure.Warn, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+}
+
 func (k *checker) texts() {
+	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
+		k.block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
+	}
 	for _, t := range []struct {
 		field, name, text string
 		most              int
@@ -72,33 +85,4 @@ func (k *checker) texts() {
 	case k.form.Received.After(k.today), k.form.Received.Before(k.today.AddMonths(-longest)):
 		k.block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
 	}
-}
-
-// last finds the last day on which something can be challenged, by the plan of the purchase as it went. It is zero while there is nothing yet
-// to challenge.
-func last(about About, p procedure.DayPlan, h purchase.History, cal *calendar.Calendar, period int) calendar.Date {
-	day := func(key string) calendar.Date { s, _ := p.Step(key); return s.Day }
-	from, begun := h.Days[purchase.Start]
-	if !begun {
-		return calendar.Date{}
-	}
-	switch about {
-	case Documents:
-		if d := day("documents_challenge"); !d.IsZero() {
-			return d
-		}
-	case Steps:
-		for _, step := range []string{purchase.Open, purchase.Reported, purchase.Decided} {
-			if d, done := h.Days[step]; done && d.After(from) {
-				from = d
-			}
-		}
-	case Outcome:
-		if _, told := h.Days[purchase.Result]; !told {
-			return calendar.Date{}
-		}
-		return day(purchase.Protest)
-	}
-	d, _ := cal.AddWorkdays(from, period)
-	return d
 }

@@ -2,7 +2,7 @@ package remedy
 
 import (
 	"context"
-	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -59,7 +59,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		from = received.Start()
 	}
 	for _, s := range i.of().Stages { // each counts from the day on which the letter came
-		if s.Name == Correction.Name || s.Name == Refusal.Name || s.Name == Defence.Name {
+		if slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name}, s.Name) {
 			continue
 		}
 		if _, err := t.Stage(ctx, s, from); err != nil {
@@ -130,18 +130,17 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 	earlier, err := i.Concerning(ctx, who.Actor.Unit, purchase.Complaint)
 	first, n := k.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
 	for _, c := range earlier {
-		if old, wrong := Parse(c.Form); wrong == nil && c.State == procedure.Rejected && old.By == k.form.By && old.Received.After(first) {
+		if old, wrong := Parse(c.Form); wrong == nil && c.State == procedure.Rejected && old.supplier().Same(k.form.supplier()) && old.Received.After(first) {
 			n++
 		}
 	}
 	if n >= pack.Figures["unfounded"].Value {
-		k.findings = append(k.findings, procedure.Finding{Level: procedure.Warn, Code: "remedy.abuse", Field: "by",
-			Message: fmt.Sprintf("%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", k.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)})
+		k.warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", k.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
 	}
 	return err
 }
 
-// inTime refuses a 质疑 that comes after its last day.
+// inTime refuses a 质疑 that comes after its last day, and points out one from a supplier that did not bid.
 func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed) error {
 	f := k.form
 	if f.About != Documents && f.About != Steps && f.About != Outcome {
@@ -152,20 +151,19 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 	if err != nil {
 		return err
 	}
-	events, err := i.Events(ctx, bought.Number, 0, 0)
+	of, h, err := i.standing(ctx, bought)
 	if err != nil {
 		return err
 	}
-	h, err := purchase.HistoryOf(events)
-	if err != nil {
-		return err
+	if _, opened := h.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
+		k.warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
-	plan, err := purchase.Intake(nil).(procedure.DayPlanner).PlanDays(cal, bought.Form, pack.Values(), h.Days, calendar.Date{}, k.today)
+	end, err := of.ChallengeDeadline(procedure.LetterAbout(f.About), h, cal, pack, k.today)
 	if err != nil {
 		return err
 	}
 	article := pack.Figures["challenge"].Source.Article
-	switch end := last(f.About, plan, h, cal, int(pack.Figures["challenge"].Value)); {
+	switch {
 	case end.IsZero():
 		k.block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
 	case f.Received.After(end):
@@ -190,6 +188,9 @@ func (i intake) follows(ctx context.Context, k *checker) error {
 		k.block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的")
 		return nil
 	}
+	if f.By != "" && !old.supplier().Same(f.supplier()) {
+		k.warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
+	}
 	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
 	if err != nil {
 		return err
@@ -206,7 +207,7 @@ func (i intake) follows(ctx context.Context, k *checker) error {
 }
 
 // File implements procedure.Intake. The case belongs to the purchase that it is about.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -215,7 +216,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil || bought == nil {
 		return procedure.Filing{}, "", err
 	}
-	of, err := purchase.Parse(bought.Form)
+	of, h, err := i.standing(ctx, bought)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -225,7 +226,16 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	}
 	p := i.of()
 	title := of.Title + "：" + p.Name
-	filing, err := p.File(who, Facts{Title: title, Buyer: bought.Unit, Host: names[0], Received: form.Received, Holds: form.Holds})
+	facts := Facts{Title: title, Buyer: bought.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
+	if p.Kind == purchase.Challenge {
+		k := checker{form: form, today: calendar.DateOf(now)}
+		if err := i.inTime(ctx, &k, bought); err != nil {
+			return procedure.Filing{}, "", err
+		}
+		facts.Untimely = slices.ContainsFunc(k.findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+		facts.Holds = !facts.Untimely && (form.Holds || !h.Serving) // only a running service depends on the tick
+	}
+	filing, err := p.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: bought.Number}
 	return filing, title, err
 }

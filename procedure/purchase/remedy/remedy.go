@@ -28,6 +28,9 @@ const (
 	Elsewhere procedure.Answer = "elsewhere" // another office is competent
 )
 
+// Compensate upholds a 质疑 or a 投诉 when the contract is being performed: nothing is undone, and whoever is responsible pays damages.
+const Compensate procedure.Answer = "compensate"
+
 var (
 	buyer    = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
 	head     = procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator}
@@ -58,6 +61,7 @@ func rulings(what, withdrawn string) []procedure.Option {
 		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", procedure.Forward, false),
 		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名", procedure.Forward, true),
 		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", procedure.Forward, true),
+		say(Compensate, what+"成立，合同已经履行，造成损失的由责任人赔偿", "成立，合同已经履行", procedure.Forward, true),
 		say(procedure.Abandon, withdrawn, "已撤回", procedure.Stop, false),
 	}
 }
@@ -67,6 +71,13 @@ var (
 	Reply = procedure.Stage{Name: "reply", Title: "答复询问", Segment: "答复", Does: "答复供应商的询问", Seat: buyer, EscalateTo: head,
 		Basis: by(lawDetail + "第五十二条"), Within: workdays("inquiry"), RemindDays: 1,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已答复", Said: "已答复", Effect: procedure.Forward, Opinion: true}}}
+	Receipt = procedure.Stage{Name: procedure.LetterReceipt, Title: "登记质疑", Segment: "答复", Does: "登记供应商在网上送达的质疑函，交负责人答复", Seat: buyer, EscalateTo: head,
+		Basis:   procedure.Basis{Text: lawProtests + "第十三条：不得拒收质疑期内的质疑函；期限为本平台设定的 1 个工作日", Tag: "D"},
+		Within:  workdays("challenge_receipt"),
+		Options: []procedure.Option{{Answer: procedure.Accept, Label: "登记，交负责人答复", Said: "已登记", Effect: procedure.Forward, Then: []string{"answer"}}}}
+	Dismissal = procedure.Stage{Name: procedure.LetterDismissal, Title: "答复不在质疑期内的来函", Segment: "答复", Does: "告知供应商质疑不在法定期限内；供应商在自己的网页上看到这段意见", Seat: buyer, EscalateTo: head,
+		Basis: by(lawProtests + "第十条、第十三条"), Within: workdays("challenge_answer"), RemindDays: 2,
+		Options: []procedure.Option{{Answer: procedure.Refuse, Label: "不予受理，把意见告知供应商", Said: "不予受理", Effect: procedure.Forward, Opinion: true, Told: true, Last: true}}}
 	Answer = procedure.Stage{Name: "answer", Title: "答复质疑", Segment: "答复", Does: "书面答复质疑，告知有关供应商", Seat: head, EscalateTo: district,
 		Basis: by(lawBuy + "第五十三条、" + lawProtests + "第十三条、第十六条"), Within: workdays("challenge_answer"), RemindDays: 2,
 		Options: rulings("质疑", "供应商撤回质疑")}
@@ -125,11 +136,11 @@ func Inquiries() procedure.Procedure {
 // Challenges is 质疑.
 func Challenges() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: purchase.Challenge, Version: 1, Name: "采购质疑", Summary: "供应商认为采购损害自己的权益，书面提出质疑；可能影响结果的，暂停签约。",
+		Kind: purchase.Challenge, Version: 1, Name: "采购质疑", Summary: "供应商认为采购损害自己的权益，书面提出质疑；答复以前暂停签约。",
 		Duration: "收到后 7 个工作日内答复", Prepare: []string{"采购的办件编号", "质疑函，哪天收到"}, Decides: []string{"街道负责人书面答复"},
 		Prefix: "ZY", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记质疑",
 		Bound: true, SealedWhy: bound,
-		Stages: []procedure.Stage{Answer}, Segments: []string{"答复"}, Schema: challengeSchema, UI: ui,
+		Stages: []procedure.Stage{Receipt, Answer, Dismissal}, Segments: []string{"答复"}, Schema: challengeSchema, UI: ui,
 	}
 }
 

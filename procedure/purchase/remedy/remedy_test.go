@@ -3,6 +3,9 @@ package remedy
 import (
 	"context"
 	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -26,9 +29,10 @@ type world struct {
 	procedure.Reads
 	t      testing.TB
 	ended  bool
-	silent bool // the 质疑 has no answer yet
-	early  bool // the result is not known
-	empty  int  // complaints of 乙 that came to nothing, one a month
+	silent bool              // the 质疑 has no answer yet
+	early  bool              // the result is not known
+	more   []procedure.Event // of the purchase
+	empty  int               // complaints of 乙 that came to nothing, one a month
 }
 
 func (w world) Concerning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
@@ -61,7 +65,9 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 	var form any
 	switch number {
 	case "XW-CG-1":
-		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Open: day(w.t, "2026-10-12")}
+		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Open: day(w.t, "2026-10-12"),
+			Budget: 100, Weight: 20, Judges: []rules.Assessor{{Name: "一"}}, Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
+			Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}}}
 		if w.ended {
 			f.State = procedure.Completed
 		}
@@ -71,7 +77,7 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 			f.State = procedure.Running
 		}
 		about := map[string]string{"XW-ZY-1": "XW-CG-1", "XW-ZY-2": "XW-CG-2"}
-		form = Form{Purchase: about[number], Received: day(w.t, "2026-11-02")}
+		form = Form{Purchase: about[number], By: "乙", Received: day(w.t, "2026-11-02")}
 	default:
 		return nil, nil
 	}
@@ -89,7 +95,7 @@ func (w world) Events(context.Context, string, int64, int) ([]procedure.Event, e
 		}
 		events = append(events, procedure.NewEvent(procedure.StageLeft, day(w.t, s.day).Start(), procedure.SystemEngine, "", procedure.Left{Stage: s.stage, Answer: procedure.Submit}))
 	}
-	return events, nil
+	return append(events, w.more...), nil
 }
 
 // TestLetters: on its last day a letter is in time, a day later it is refused with the day and the article.
@@ -221,11 +227,94 @@ func TestRegistration(t *testing.T) {
 		procedure.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Steps, Holds: true}},
 		procedure.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Outcome, Holds: true}},
 	} {
-		kind, raw, err := in.Registration(procedure.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？", Holds: true})
+		kind, raw, err := in.Registration(procedure.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？"})
 		require.NoError(t, err)
 		require.Equal(t, want.kind, kind)
 		form, err := Parse(raw)
 		require.NoError(t, err)
 		require.Equal(t, want.form, form)
+	}
+}
+
+func findingCodes(t *testing.T, in procedure.Intake, unit string, f Form) (codes []string) {
+	t.Helper()
+	raw, err := json.Marshal(f)
+	require.NoError(t, err)
+	check, err := in.Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: unit}}, day(t, "2026-12-02").Start())
+	require.NoError(t, err)
+	for _, found := range check.Findings {
+		codes = append(codes, found.Code)
+	}
+	return codes
+}
+
+// Only a bidder challenges the result, and only the challenger complains. The office is told, and still registers the letter to answer it.
+func TestStanding(t *testing.T) {
+	t.Parallel()
+	w := world{t: t}
+	letter := Form{Purchase: "XW-CG-1", By: " 乙", Points: "评分有误。", Received: day(t, "2026-10-19"), About: Outcome}
+	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
+	letter.By = "戊"
+	require.Equal(t, []string{"remedy.outsider"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
+	letter.About = Documents
+	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter), "a potential supplier may challenge the documents")
+	letter.Code = "123"
+	require.Equal(t, []string{"remedy.code"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
+
+	complaint := Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", By: "乙 ", Points: "不服。", Received: day(t, "2026-12-02")}
+	require.Empty(t, findingCodes(t, ComplaintIntake(w), "XW-CZJ", complaint))
+	complaint.By = "甲"
+	require.Equal(t, []string{"remedy.other_supplier"}, findingCodes(t, ComplaintIntake(w), "XW-CZJ", complaint))
+}
+
+func serving() procedure.Event {
+	return procedure.NewEvent(procedure.CasePhased, time.Time{}, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing})
+}
+
+// A timely 质疑 holds the signing without a tick; a late one holds nothing.
+func TestChallengeFacts(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		received string
+		role     procedure.Role
+		more     []procedure.Event
+		want     [3]bool // holds, online, untimely
+	}{
+		"on paper":           {"2026-11-04", procedure.StreetOffice, nil, [3]bool{true, false, false}},
+		"online":             {"2026-11-04", procedure.Supplier, nil, [3]bool{true, true, false}},
+		"online, a day late": {"2026-11-05", procedure.Supplier, nil, [3]bool{false, true, true}},
+		"during the service": {"2026-11-04", procedure.StreetOffice, []procedure.Event{serving()}, [3]bool{}},
+	} {
+		raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, c.received), About: Outcome})
+		require.NoError(t, err)
+		who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01", Role: c.role}}
+		filing, _, err := ChallengeIntake(world{t: t, more: c.more}).File(t.Context(), raw, who, day(t, "2026-11-05").Start())
+		require.NoError(t, err)
+		var facts Facts
+		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+		require.Equal(t, c.want, [3]bool{facts.Holds, facts.Online, facts.Untimely}, name)
+	}
+}
+
+// A ruling orders only what can still happen.
+func TestRefusedRulings(t *testing.T) {
+	t.Parallel()
+	candidate := func(place int) procedure.Event {
+		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: purchase.Decided, Subject: fmt.Sprintf(purchase.CandidateSubject, place)})
+	}
+	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: purchase.PaperVoid})
+	for name, c := range map[string]struct {
+		more []procedure.Event
+		want []procedure.Answer
+	}{
+		"nobody is ranked":   {nil, []procedure.Answer{purchase.Next, Compensate}},
+		"the first of two":   {[]procedure.Event{candidate(1)}, []procedure.Answer{Compensate}},
+		"the last of two":    {[]procedure.Event{candidate(1), candidate(2)}, []procedure.Answer{purchase.Next, Compensate}},
+		"the round is void":  {[]procedure.Event{candidate(1), void}, []procedure.Answer{purchase.Next, Compensate}},
+		"during the service": {[]procedure.Event{candidate(1), serving()}, []procedure.Answer{purchase.Next, purchase.Anew}},
+	} {
+		refused, err := ChallengeIntake(world{t: t, more: c.more}).(procedure.AnswerGuard).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
+		require.NoError(t, err)
+		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
 }

@@ -6712,7 +6712,7 @@ export interface components {
             workers: components["schemas"]["WorkerView"][];
         };
         LetterJudgement: {
-            /** @description a 质疑 that may change the result: nothing is signed until it is answered */
+            /** @description has no effect: every timely 质疑 stops the signing from its arrival until it is answered */
             holds?: boolean;
         };
         LetterRun: {
@@ -8701,6 +8701,8 @@ export interface components {
             id: string;
             /** @description the session registers it */
             may?: boolean;
+            /** @description what stands against it while it is open: it is late, or its sender did not bid */
+            notes?: string[];
             phone: string;
             points: string;
             /** @description it challenges nothing */

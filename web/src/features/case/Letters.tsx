@@ -1,12 +1,11 @@
-import { App, Button, Checkbox } from "antd";
-import { useState } from "react";
+import { Alert, App, Button } from "antd";
 import { Link } from "react-router";
 import { sentenceOf } from "../../api/errors";
 import type { SupplierLetter } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { useLetters, useRegister } from "./api";
 
-/** What suppliers have written about a purchase. One button makes a case of a letter, counted from the day on which it came. */
+/** What suppliers have written about a purchase. A letter becomes a case when it arrives; the button files one that has not. */
 export function Letters({ number, round }: { number: string; round?: number }) {
   const { data = [] } = useLetters(number);
   const letters = data.filter((l) => !round || l.round === round);
@@ -28,10 +27,9 @@ export function Letters({ number, round }: { number: string; round?: number }) {
 function Letter({ number, of: l }: { number: string; of: SupplierLetter }) {
   const { message } = App.useApp();
   const register = useRegister(number);
-  const [holds, setHolds] = useState(false);
   const submit = async () => {
     try {
-      await register.mutateAsync({ letter: l.id, holds });
+      await register.mutateAsync(l.id);
       message.success("已登记，期限从收到的第二天起算");
     } catch (error) {
       message.error(sentenceOf(error));
@@ -46,19 +44,17 @@ function Letter({ number, of: l }: { number: string; of: SupplierLetter }) {
         {moment(l.at)} 收到 · {l.contact} {l.phone}
       </p>
       <p className="pre">{l.points}</p>
+      {l.notes?.map((note) => (
+        <Alert key={note} type="warning" showIcon title={note} />
+      ))}
       {l.here ? (
         <p className="muted">在本件里一并处理，不用登记。</p>
       ) : l.case ? (
         <p>
-          已登记：<Link to={`/cases/${encodeURIComponent(l.case)}`}>{l.case}</Link>
+          办件：<Link to={`/cases/${encodeURIComponent(l.case)}`}>{l.case}</Link>
         </p>
       ) : l.may ? (
         <div className="row">
-          {!l.question && (
-            <Checkbox checked={holds} onChange={(e) => setHolds(e.target.checked)}>
-              可能影响采购结果，答复以前暂停签约
-            </Checkbox>
-          )}
           <Button type="primary" loading={register.isPending} onClick={submit}>
             {l.question ? "登记询问" : "登记质疑"}
           </Button>

@@ -49,11 +49,11 @@ export function useLetters(number: string) {
 export function useRegister(number: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ letter, holds }: { letter: string; holds: boolean }) =>
+    mutationFn: (letter: string) =>
       data(
         api.POST("/api/v1/cases/{number}/letters/{letter}", {
           params: { path: { number, letter }, header: once() },
-          body: { holds },
+          body: {},
         }),
       ),
     onSettled: () => client.invalidateQueries({ queryKey: keys.case(number) }),

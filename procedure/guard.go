@@ -1,0 +1,12 @@
+package procedure
+
+import (
+	"context"
+	"time"
+)
+
+// AnswerGuard is an Intake some of whose answers depend on records outside the case, such as another case or a supplier's letter.
+type AnswerGuard interface {
+	// RefusedAnswers are the answers of an open stage that cannot be given now, each with the reason and the way on.
+	RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
+}

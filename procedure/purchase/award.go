@@ -1,0 +1,93 @@
+package purchase
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// currentRule reads the figures in force.
+func currentRule() (rules.PurchaseRule, rules.Pack, error) {
+	pack, err := rules.Load(PackID)
+	if err != nil {
+		return rules.PurchaseRule{}, pack, err
+	}
+	rule, err := rules.NewPurchaseRule(pack.Values())
+	return rule, pack, err
+}
+
+// awardText starts the notice of the result. Recorded notices are matched against it, so its wording must not change.
+func (f Form) awardText(o Offer) string {
+	return fmt.Sprintf("供应商：%s；成交价：%s 元", f.label(o), rules.Yuan(o.Price))
+}
+
+// candidate is the offer at a place of the ranking, from 1.
+func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
+	ranked, err := f.Ranked(rule)
+	if err != nil || place < 1 || place > len(ranked) {
+		return Offer{}, false
+	}
+	return f.offerOf(ranked[place-1].Bidder), true
+}
+
+// winner is the offer that the last notice of the result names. The notice decides, so that a signed contract keeps its supplier when a later
+// release ranks differently.
+func (f Form) winner(rule rules.PurchaseRule, h History) (Offer, bool) {
+	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return strings.HasPrefix(h.AwardNotice, f.awardText(o)) }); i >= 0 {
+		return f.Offers[i], true
+	}
+	return f.candidate(rule, h.Award)
+}
+
+// awardedFirm is the announced winner, with the credit code of its sealed offer where the form has none.
+func (i intake) awardedFirm(ctx context.Context, number string, raw []byte, events []procedure.Event) (firm identity.Firm, found bool, err error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return firm, false, err
+	}
+	h, err := HistoryOf(events)
+	if err != nil {
+		return firm, false, err
+	}
+	rule, _, err := currentRule()
+	if err != nil {
+		return firm, false, err
+	}
+	won, found := f.winner(rule, h)
+	if firm = f.firmOf(won); !found || firm.Code != "" {
+		return firm, found, nil
+	}
+	tender, err := i.Tender(raw, events)
+	if last := tender.Last(); err != nil || last == nil || !last.Opened {
+		return firm, err == nil, err
+	}
+	sealed, err := i.OpenedOffers(ctx, number, tender)
+	if at := firm.Find(sealedFirms(sealed)); len(at) == 1 {
+		firm.Code = sealed[at[0]].Code
+	}
+	return firm, true, err
+}
+
+// signingDay is the day on the contract, or else the day on which the signing was recorded. It is zero before that.
+func (f Form) signingDay(h History) calendar.Date {
+	if recorded := h.Days[Signed]; recorded.IsZero() || f.SignedOn.IsZero() {
+		return recorded
+	}
+	return f.SignedOn
+}
+
+// HasNextCandidate reports whether somebody is ranked after the candidate that the purchase has come to.
+func (f Form) HasNextCandidate(h History) (bool, error) {
+	rule, pack, err := currentRule()
+	if err != nil || h.Candidate == 0 || f.failed(rule, pack) {
+		return false, err
+	}
+	_, found := f.candidate(rule, h.Candidate+1)
+	return found, nil
+}

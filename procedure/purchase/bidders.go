@@ -1,0 +1,151 @@
+package purchase
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Bidder is a supplier that has handed in an offer.
+type Bidder struct {
+	Name   string `json:"name"`
+	Code   string `json:"code,omitempty"`   // 统一社会信用代码
+	Price  int64  `json:"price,omitempty"`  // fen, as read out at the opening
+	Passed bool   `json:"passed,omitempty"` // 资格审查
+}
+
+func (b Bidder) firm() identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} }
+
+func (f Form) bidderFirms() (all []identity.Firm) {
+	for _, b := range f.Bidders {
+		all = append(all, b.firm())
+	}
+	return all
+}
+
+func sealedFirms(offers []procedure.OpenedOffer) (all []identity.Firm) {
+	for _, o := range offers {
+		all = append(all, identity.Firm{Name: o.Name, Code: o.Code})
+	}
+	return all
+}
+
+// firmOf is the bidder that made an offer, under the name recorded at the opening.
+func (f Form) firmOf(o Offer) identity.Firm {
+	ref := identity.Firm{Name: o.Name, Code: o.Code}
+	if at := ref.Find(f.bidderFirms()); len(at) == 1 {
+		b := f.Bidders[at[0]]
+		ref = identity.Firm{Name: b.Name, Code: cmp.Or(b.Code, o.Code)}
+	}
+	ref.Code, _ = identity.CreditCode(ref.Code)
+	return ref
+}
+
+// label names the supplier of an offer in the ranking and in notices. Namesakes are told apart by their credit codes.
+func (f Form) label(o Offer) string {
+	firm, namesakes := f.firmOf(o), 0
+	for _, b := range f.Bidders {
+		if identity.SameName(b.Name, firm.Name) {
+			namesakes++
+		}
+	}
+	if namesakes > 1 && firm.Code != "" {
+		return withCode(firm)
+	}
+	return firm.Name
+}
+
+func withCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
+
+// offerOf finds an offer by its label.
+func (f Form) offerOf(label string) Offer {
+	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == label }); i >= 0 {
+		return f.Offers[i]
+	}
+	return Offer{Name: label}
+}
+
+// TookPart reports whether a supplier is among the bidders recorded at the opening.
+func (f Form) TookPart(supplier identity.Firm) bool { return len(supplier.Find(f.bidderFirms())) > 0 }
+
+// opening checks the list of bidders against the sealed offers.
+func (k *checker) opening() {
+	f := k.form
+	if k.Today.Before(f.Open) {
+		k.block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[window[f.Channel]].Source).Text)
+	}
+	listed := make([]bool, len(k.Offered))
+	for i, b := range f.Bidders {
+		k.creditCode("bidders", b.firm())
+		if b.Price != 0 {
+			k.ruled("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
+		}
+		twice := slices.ContainsFunc(f.Bidders[:i], func(o Bidder) bool { return o.firm().Same(b.firm()) })
+		if strings.TrimSpace(b.Name) == "" || twice {
+			k.block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
+		}
+		if at, found := k.sealedOffer("bidders", b.firm()); found {
+			listed[at] = true
+			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed {
+				k.block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
+			}
+		} else if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
+			k.add(procedure.Warn, "purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
+		}
+	}
+	for i, firm := range sealedFirms(k.Offered) {
+		if !listed[i] {
+			k.block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", withCode(firm))
+		}
+	}
+	if err := f.tooFew(k.rule, k.Pack, f.passed()); err != nil {
+		k.add(procedure.Warn, rules.CodeSuppliers, "bidders", "%s", saidBy(err))
+	}
+}
+
+func (k *checker) creditCode(field string, firm identity.Firm) {
+	if _, valid := identity.CreditCode(firm.Code); firm.Code != "" && !valid {
+		k.block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
+	}
+}
+
+// sealedOffer finds the offer that a supplier handed in online. It blocks a reference that is ambiguous or contradicts the record.
+func (k *checker) sealedOffer(field string, firm identity.Firm) (index int, found bool) {
+	all := sealedFirms(k.Offered)
+	return k.resolve(field, firm, all, firm.Find(all))
+}
+
+// resolve returns the only match of a reference.
+func (k *checker) resolve(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
+	switch {
+	case len(matches) == 0:
+		return 0, false
+	case len(matches) > 1:
+		k.block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
+		return 0, false
+	}
+	if known := among[matches[0]]; !identity.SameName(known.Name, firm.Name) {
+		k.block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
+	}
+	return matches[0], true
+}
+
+// bidderProposals lists the suppliers who handed in an offer online.
+func (k *checker) bidderProposals() (all []Bidder) {
+	for _, o := range k.Offered {
+		all = append(all, Bidder{Name: o.Name, Code: o.Code, Price: o.Fen})
+	}
+	return all
+}
+
+// recorded is a bidder completed with the credit code and the price of its sealed offer.
+func (k *checker) recorded(b Bidder) Bidder {
+	if at := b.firm().Find(sealedFirms(k.Offered)); len(at) == 1 {
+		b.Code, b.Price = k.Offered[at[0]].Code, k.Offered[at[0]].Fen
+	}
+	return b
+}

@@ -1,0 +1,141 @@
+package purchase
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// ChallengeDeadline is the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
+func (f Form) ChallengeDeadline(about procedure.LetterAbout, h History, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
+	from, begun := h.Days[Start]
+	if !begun {
+		return calendar.Date{}, nil
+	}
+	switch about {
+	case procedure.AboutOutcome:
+		return f.resultChallengeEnd(h, cal, pack), nil
+	case procedure.AboutDocuments:
+		plan, err := f.plan(cal, pack, h.Days, calendar.Date{}, today)
+		if step, planned := plan.Step("documents_challenge"); planned || err != nil {
+			return step.Day, err
+		}
+	default:
+		for _, step := range []string{Open, Reported, Decided} {
+			if d, done := h.Days[step]; done && d.After(from) {
+				from = d
+			}
+		}
+	}
+	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))
+	return day, nil
+}
+
+// resultChallengeEnd is the last day on which the result can be challenged: below the limit, the last day of its display. It is zero until
+// the result is announced.
+func (f Form) resultChallengeEnd(h History, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
+	announced, done := h.Days[Result]
+	if !done {
+		return calendar.Date{}
+	}
+	days := pack.Figures["display"].Value
+	if Lawful(f.Channel) {
+		days = pack.Figures["result_notice"].Value + pack.Figures["challenge"].Value
+	}
+	day, _ := cal.AddWorkdays(announced, int(days))
+	return day
+}
+
+// RefusedAnswers implements procedure.AnswerGuard: no contract is signed on an unlawful result, or while a timely 质疑 is unanswered. The
+// workflow holds the signing too, but only for the challenges that have told it to.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	if stage != Signature.Name {
+		return nil, nil
+	}
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	events, err := i.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	h, err := HistoryOf(events)
+	if err != nil {
+		return nil, err
+	}
+	refusal, err := f.unlawfulAward(h)
+	if refusal == nil && err == nil {
+		refusal, err = i.unansweredChallenge(ctx, *filed, f, h, calendar.DateOf(now))
+	}
+	if refusal == nil {
+		return nil, err
+	}
+	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
+}
+
+// unlawfulAward finds an announced result that the report does not support. Earlier releases announced such results.
+func (f Form) unlawfulAward(h History) (*procedure.Error, error) {
+	rule, pack, err := currentRule()
+	if err != nil {
+		return nil, err
+	}
+	const wayOn = "请选择「供应商拒绝签订，改由下一名」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
+	switch won, found := f.winner(rule, h); {
+	case !found || won.Void:
+		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn), nil
+	case f.failed(rule, pack):
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", saidBy(f.tooFew(rule, pack, f.valid())), wayOn), nil
+	}
+	return nil, nil
+}
+
+// unansweredChallenge finds a timely 质疑 that is still a letter, or a case that has not ended.
+func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, h History, today calendar.Date) (*procedure.Error, error) {
+	pack, cal, err := procedure.Law(ctx, i, PackID)
+	if err != nil {
+		return nil, err
+	}
+	letters, err := i.UnregisteredLetters(ctx, filed.Number)
+	if err != nil {
+		return nil, err
+	}
+	letters = slices.DeleteFunc(letters, func(l procedure.Letter) bool { return l.About == procedure.AboutQuestion })
+	wayOn := slices.Repeat([]string{"请在「供应商的来函」里登记，答复以后再签订"}, len(letters))
+	running, err := i.Running(ctx, filed.District, Challenge)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range running {
+		var form struct {
+			Purchase, By string
+			Received     calendar.Date
+			About        procedure.LetterAbout
+		}
+		if err := json.Unmarshal(c.Form, &form); err != nil {
+			return nil, err
+		}
+		if form.Purchase == filed.Number {
+			letters, wayOn = append(letters, procedure.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
+		}
+	}
+	for n, l := range letters {
+		deadline, err := f.ChallengeDeadline(l.About, h, cal, pack, today)
+		if err != nil {
+			return nil, err
+		}
+		if !l.Received.After(deadline) {
+			return procedure.Errorf(procedure.Conflict, "purchase.challenged", "%s在%s提出的质疑还没有答复，不能签订合同（%s第五十四条）。%s。", l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
+		}
+	}
+	return nil, nil
+}

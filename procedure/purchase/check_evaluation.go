@@ -1,0 +1,201 @@
+package purchase
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// evaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
+func (k *checker) evaluation() {
+	f := k.form
+	k.committee()
+	if len(f.Offers) == 0 {
+		k.add(procedure.Warn, "purchase.nobody", "offers", "没有有效的响应：登记后废标")
+		return
+	}
+	if !k.offers() || !k.lowOffers() {
+		return
+	}
+	if err := f.tooFew(k.rule, k.Pack, f.valid()); err != nil {
+		if f.failed(k.rule, k.Pack) {
+			k.add(procedure.Warn, rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", saidBy(err))
+			return
+		}
+		k.add(procedure.Warn, rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.valid())
+	}
+	k.declarations()
+	if !k.scoringAsPublished() {
+		return
+	}
+	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && scored(f.Channel) {
+		k.block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
+		return
+	}
+	if _, err := ReadSheets(f.Sheets); err != nil {
+		k.ruled("sheets", err)
+		return
+	}
+	ranked, err := f.Ranked(k.rule)
+	if k.ruled("offers", err); err != nil {
+		return
+	}
+	k.ties(ranked)
+	k.lateScoring()
+	if want := f.order(k.rule, ranked); f.Ranking != "" && f.Ranking != want {
+		k.block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
+	}
+}
+
+// committee checks its size, and that nobody judges a bidder to whom he is tied.
+func (k *checker) committee() {
+	f := k.form
+	limits, err := rules.FindLimits(k.Limits, "", rules.CountyLevel, rules.Services, k.Today.String())
+	k.ruled("", err)
+	var names []string
+	codes := map[string]string{} // names by credit code
+	for _, b := range f.Bidders {
+		names = append(names, b.Name)
+		code, _ := identity.CreditCode(k.recorded(b).Code)
+		codes[code] = b.Name
+	}
+	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= limits.Tender*100, Members: f.Judges}, names) {
+		k.block(fault.Code, "judges", "%s", fault.Text)
+	}
+	for _, judge := range f.Judges {
+		for _, tie := range judge.Ties {
+			code, valid := identity.CreditCode(tie)
+			switch {
+			case valid && codes[code] != "":
+				k.block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
+			case valid && codes[""] != "":
+				k.add(procedure.Warn, rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
+			}
+		}
+		if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
+			k.add(procedure.Warn, rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
+		}
+	}
+}
+
+// offers checks that each offer belongs to a qualified bidder and has the price on record. It reports whether nothing was blocked.
+func (k *checker) offers() bool {
+	f, before := k.form, len(k.findings)
+	bidders := f.bidderFirms()
+	listed := make([]bool, len(bidders))
+	for _, o := range f.Offers {
+		ref := identity.Firm{Name: o.Name, Code: o.Code}
+		k.creditCode("offers", ref)
+		matches := ref.Find(bidders)
+		at, found := k.resolve("offers", ref, bidders, matches)
+		switch {
+		case len(matches) > 1:
+		case !found || !f.Bidders[at].Passed:
+			k.block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
+		default:
+			listed[at] = true
+			k.offer(o, f.Bidders[at])
+		}
+	}
+	for i, b := range f.Bidders {
+		if b.Passed && !listed[i] {
+			k.add(procedure.Warn, "purchase.offer_left_out", "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", b.Name)
+		}
+	}
+	return !slices.ContainsFunc(k.findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+}
+
+// offer checks one offer against what its bidder submitted.
+func (k *checker) offer(o Offer, b Bidder) {
+	f, name, submitted := k.form, k.form.label(o), b.Price
+	if at, found := k.sealedOffer("offers", f.firmOf(o)); found {
+		submitted = k.Offered[at].Fen
+	} else if sealed := k.recorded(b); b.Code == "" && sealed.Code != "" {
+		k.block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
+	}
+	switch {
+	case o.Void && strings.TrimSpace(o.Proof) == "":
+		k.block(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+	case !o.Void && o.Price > f.Budget:
+		k.block(rules.CodeOffer, "offers", "%s的报价 %s 元高于最高限价 %s 元：请勾选「响应无效」并写明理由（%s第六十三条）", name, rules.Yuan(o.Price), rules.Yuan(f.Budget), lawTender)
+	}
+	switch corrected := corrections[o.Correction] != ""; {
+	case corrected && submitted == o.Price:
+		k.block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
+	case submitted == 0 && priceIsFinal(f.Channel):
+		k.add(procedure.Warn, "purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
+	case submitted == 0 || submitted == o.Price:
+	case !priceIsFinal(f.Channel):
+		k.add(procedure.Fine, "purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
+	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
+		k.block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
+			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
+	default:
+		k.add(procedure.Warn, "purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), corrections[o.Correction])
+	}
+}
+
+// lowOffers requires that an abnormally low offer is explained before anybody is ranked. It reports whether all are.
+func (k *checker) lowOffers() bool {
+	low, err := k.form.low(k.rule)
+	if k.ruled("offers", err); err != nil {
+		return false
+	}
+	for _, l := range low {
+		if strings.TrimSpace(k.form.offerOf(l.Bidder).Proof) == "" {
+			k.block(rules.CodeLowReview, "offers", "%s", l.Text)
+			return false
+		}
+	}
+	return true
+}
+
+// offerProposals lists the qualified bidders, with their prices where these cannot be negotiated.
+func (k *checker) offerProposals() []map[string]any {
+	offers := []map[string]any{}
+	for _, b := range k.form.Bidders {
+		if !b.Passed {
+			continue
+		}
+		known := k.recorded(b)
+		offer := map[string]any{"name": b.Name}
+		if code := cmp.Or(b.Code, known.Code); code != "" {
+			offer["code"] = code
+		}
+		if known.Price > 0 && priceIsFinal(k.form.Channel) {
+			offer["price"] = known.Price
+		}
+		offers = append(offers, offer)
+	}
+	return offers
+}
+
+// evaluationProposals are the offers to be judged, a blank sheet for each member and valid offer, and the ranking.
+func (k *checker) evaluationProposals() map[string]any {
+	f, proposed := k.form, map[string]any{}
+	if !f.statesScoring() {
+		proposed = k.scoringProposals(Evaluation.Name)
+	}
+	if len(f.Offers) == 0 && len(f.Judges) == 0 { // with a committee, an empty list is an answer
+		proposed["offers"] = k.offerProposals()
+		return proposed
+	}
+	if f.failed(k.rule, k.Pack) {
+		proposed["ranking"] = failedRanking
+		return proposed
+	}
+	if len(f.Criteria) > 0 && scored(f.Channel) && len(f.Judges) > 0 {
+		proposed["sheets"] = BlankSheets(f.experts(), names(f.prices(func(o Offer) bool { return !o.Void })))
+	}
+	if ranked, err := f.Ranked(k.rule); err == nil {
+		proposed["ranking"] = f.order(k.rule, ranked)
+	}
+	return proposed
+}
+
+// failedRanking stands in place of the ranking when too few offers are valid.
+const failedRanking = "有效的响应不足，不排名"

@@ -1,0 +1,277 @@
+package purchase
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+const (
+	codeA = "91350100M000100Y43"
+	codeB = "52110108MJ01234562"
+)
+
+// trial is a form with what it is checked against.
+type trial struct {
+	t *testing.T
+	Form
+	c Context
+}
+
+// reported is a purchase at its report: 甲, 乙 and 丙 offer 500,000, 900,000 and 950,000 yuan under published rules, and five members score them.
+func reported(t *testing.T, channel rules.Channel) *trial {
+	t.Helper()
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-10-12")}
+	r.Channel, r.c.ScoringPublished = channel, true
+	r.Offers = []Offer{{Name: "甲", Price: 500_000_00, Points: "350"}, {Name: "乙", Price: 900_000_00, Points: "350"}, {Name: "丙", Price: 950_000_00, Points: "330"}}
+	r.c.Stored = r.Form
+	return r
+}
+
+// found returns the codes of the findings of a level, and their messages.
+func (r *trial) found(stage string, level procedure.Weight) (codes []string, text string) {
+	for _, f := range Check(r.Form, stage, r.c) {
+		if f.Level == level {
+			codes, text = append(codes, f.Code), text+f.Message
+		}
+	}
+	return codes, text
+}
+
+func (r *trial) passes(stage string) {
+	r.t.Helper()
+	codes, text := r.found(stage, procedure.Block)
+	require.Empty(r.t, codes, text)
+}
+
+func (r *trial) finds(stage string, level procedure.Weight, code, words string) {
+	r.t.Helper()
+	codes, text := r.found(stage, level)
+	require.Contains(r.t, codes, code, text)
+	require.Contains(r.t, text, words)
+}
+
+func (r *trial) ranking() any { return proposals(r.Form, Reported, r.c)["ranking"] }
+
+func (r *trial) candidates() int {
+	facts, err := r.Facts("")
+	require.NoError(r.t, err)
+	return facts.Ranked
+}
+
+func TestInvalidOfferIsStruckOut(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Talks)
+	require.Contains(t, r.ranking(), "1. 甲 500,000.00 元，90.00 分")
+	r.Offers[0].Void = true
+	r.finds(Reported, procedure.Block, rules.CodeLowReview, "为什么无效")
+	r.Offers[0].Proof = "低于成本，不能说明"
+	r.passes(Reported)
+	require.Equal(t, "1. 乙 900,000.00 元，90.00 分\n2. 丙 950,000.00 元，84.95 分", r.ranking(), "it sets no price base either")
+
+	r.Offers[0].Price, r.Offers[0].Points, r.Offers[0].Small = r.Budget+1, "", true
+	r.passes(Reported)
+	r.Offers[0].Void = false
+	r.finds(Reported, procedure.Block, rules.CodeOffer, "响应无效")
+
+	r.Form = sheeted(t)
+	r.c.Stored = r.Form
+	r.Offers[2].Void, r.Offers[2].Proof = true, "没有盖章"
+	r.passes(Reported) // its sheets are ignored
+	require.NotContains(t, r.ranking(), "丙")
+}
+
+func TestTooFewValidOffers(t *testing.T) {
+	t.Parallel()
+	for channel, least := range map[rules.Channel]int{rules.Tender: 3, rules.Negotiation: 3, rules.Talks: 2, rules.BelowLimit: 1} {
+		r := reported(t, channel)
+		r.Offers = r.Offers[:least]
+		r.passes(Reported)
+		require.Equal(t, least, r.candidates(), channel)
+		r.Offers[0].Void, r.Offers[0].Proof = true, "没有盖章"
+		r.passes(Reported)
+		r.finds(Reported, procedure.Warn, rules.CodeSuppliers, "废标")
+		require.Zero(t, r.candidates(), channel)
+		r.Offers = r.Offers[1:]
+		require.Zero(t, r.candidates(), channel)
+	}
+	r := reported(t, rules.Talks)
+	r.Reserve, r.Offers = KeptWhole, r.Offers[:2]
+	require.Zero(t, r.candidates(), "a reserved purchase needs three")
+	r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙")
+}
+
+func TestSubmittedPrice(t *testing.T) {
+	t.Parallel()
+	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit} {
+		r := reported(t, channel)
+		r.c.Offered = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 900_000_00}}
+		r.Bidders[2].Price = 950_000_00
+		r.passes(Reported)
+		r.finds(Reported, procedure.Warn, "purchase.price_unrecorded", "甲")
+		r.Offers[2].Price--
+		r.finds(Reported, procedure.Block, "purchase.price", "950,000.00")
+		r.Offers[2].Price++
+		r.Offers[1].Correction = "words"
+		r.finds(Reported, procedure.Block, "purchase.price", "与递交的相同")
+		r.Offers[1] = Offer{Name: "乙 ", Code: codeB, Price: 800_000_00, Points: "350"}
+		r.finds(Reported, procedure.Block, "purchase.code", codeA) // another code does not detach it from the sealed offer
+		r.Offers[1].Code = ""
+		r.finds(Reported, procedure.Block, "purchase.price", "第五十九条")
+		r.Offers[1].Correction, r.Offers[1].CorrectionNote = "none", "大写是捌拾万元，供应商已书面确认"
+		r.finds(Reported, procedure.Block, "purchase.price", "第五十九条")
+		r.Offers[1].Correction = "words"
+		r.passes(Reported)
+		require.Contains(t, r.ranking(), "报价经修正：以大写金额为准")
+	}
+	for _, channel := range []rules.Channel{rules.Talks, rules.Negotiation} {
+		r := reported(t, channel)
+		r.c.Offered = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 880_000_00}}
+		r.passes(Reported)
+		r.finds(Reported, procedure.Fine, "purchase.final_price", "首次报价是 880,000.00 元")
+	}
+}
+
+// dependsOnWeight is a report in which 甲 wins with 20 or 30 points for the price, and 乙 with 10.
+func dependsOnWeight(t *testing.T) *trial {
+	r := reported(t, rules.Talks)
+	r.Offers = []Offer{{Name: "甲", Price: 700_000_00, Points: "325"}, {Name: "乙", Price: 950_000_00, Points: "345"}}
+	return r
+}
+
+func TestScoringIsFixedByTheNotice(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*Form){
+		"weight": func(f *Form) { f.Weight = 10 }, "deduction": func(f *Form) { f.Deduction = 20 },
+		"criteria": func(f *Form) { f.Criteria = []Criterion{{Name: "服务方案", Most: 80}} },
+	} {
+		t.Log(name)
+		r := dependsOnWeight(t)
+		r.passes(Reported)
+		change(&r.Form)
+		r.finds(Reported, procedure.Block, "purchase.scoring_fixed", "价格 20 分")
+	}
+	r := reported(t, rules.Talks)
+	r.c.Today, r.Weight = day(t, "2026-09-24"), 50
+	r.finds(Start, procedure.Block, rules.CodeScoring, "第二十四条")
+	r.finds(Change.Name, procedure.Block, rules.CodeScoring, "第二十四条")
+	r.Weight, r.Deduction = 0, 0
+	r.passes(Start)
+	r.finds(Start, procedure.Warn, "purchase.scoring_default", "价格 20 分")
+
+	r = reported(t, rules.BelowLimit)
+	r.Offers[1].Price, r.Offers[1].Small, r.Deduction = 510_000_00, true, 20
+	require.Contains(t, r.ranking(), "1. 甲", "nothing is deducted where nothing was published")
+}
+
+func TestScoringEnteredWithTheReport(t *testing.T) {
+	t.Parallel()
+	r := dependsOnWeight(t)
+	r.c.Stored.Weight, r.c.Stored.Deduction = 0, 0
+	for _, r.Weight = range []int64{20, 30} {
+		r.passes(Reported)
+		require.Contains(t, r.ranking(), "1. 甲")
+	}
+	r.Weight = 10
+	require.Contains(t, r.ranking(), "1. 乙")
+	r.finds(Reported, procedure.Block, "purchase.scoring_late", "1. 甲，2. 乙")
+
+	r.c.ScoringPublished = false // the notice is one of an earlier release
+	r.passes(Reported)
+	r.finds(Reported, procedure.Warn, "purchase.scoring_late", "须与采购文件一致")
+}
+
+func TestTies(t *testing.T) {
+	t.Parallel()
+	for channel, c := range map[rules.Channel]struct {
+		allowed, refused TieBreak
+		article          string
+	}{rules.Tender: {ByLot, ByMerit, "第六十八条"}, rules.Talks: {ByMerit, ByLot, "第二十五条"}, rules.Negotiation: {ByDocuments, "", "本平台设定"}} {
+		r := reported(t, channel)
+		r.Offers[0].Price = r.Offers[1].Price
+		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")
+		require.Contains(t, r.ranking(), "\n1. 乙")
+		r.TieBy, r.TieNote, r.Offers[0].Tie, r.Offers[1].Tie = c.allowed, "全体评审人员在场", 1, 1
+		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")
+		r.TieBy, r.Offers[0].Tie = c.refused, 2
+		r.finds(Reported, procedure.Block, "purchase.tie", c.article)
+		r.TieBy = c.allowed
+		r.passes(Reported)
+		require.Regexp(t, "^1. 乙.*并列.*\n2. 甲.*并列.*\n3. 丙[^（]*$", r.ranking())
+		rule, _, err := currentRule()
+		require.NoError(t, err)
+		require.Contains(t, r.result(rule, 1), "供应商：乙；成交价：900,000.00 元；与其他供应商并列，"+tieBreakTitles[c.allowed])
+		r.TieNote = ""
+		r.finds(Reported, procedure.Block, "purchase.tie", "经过和理由")
+	}
+}
+
+func TestNamesakes(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Tender)
+	r.c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00}, {Name: "甲", Code: codeB, Fen: 900_000_00}}
+	r.finds(Open, procedure.Block, "purchase.ambiguous", "统一社会信用代码")
+	r.Bidders[0].Code = codeA
+	r.finds(Open, procedure.Block, "purchase.bidder_left_out", codeB)
+	r.Bidders[1].Code = codeB
+	r.finds(Open, procedure.Block, "purchase.code", "是甲的，不是乙的")
+	r.Bidders[1].Name, r.Bidders[1].Price = "甲", 1
+	r.finds(Open, procedure.Block, "purchase.price", "900,000.00")
+	r.Bidders[1].Price, r.Bidders[2].Code = 0, "91350100M000100Y44"
+	r.finds(Open, procedure.Block, "purchase.code", "代码有误")
+	r.Bidders[2].Code = ""
+	r.passes(Open)
+
+	r.Offers[1].Name = "甲"
+	r.finds(Reported, procedure.Block, "purchase.ambiguous", "都叫“甲”")
+	r.Offers[0].Code, r.Offers[1].Code = codeB, codeA
+	r.finds(Reported, procedure.Block, "purchase.price", "900,000.00")
+	r.Offers[0].Code, r.Offers[1].Code = codeA, codeB
+	r.passes(Reported)
+	require.Contains(t, r.ranking(), "1. 甲（"+codeA+"） 500,000.00 元")
+
+	r.Criteria = []Criterion{{Name: "服务方案", Most: 80}}
+	r.c.Stored = r.Form
+	for _, judge := range r.Judges {
+		for _, bidder := range []string{codeA, "甲（" + codeB + "）", " 丙"} {
+			r.Sheets = append(r.Sheets, Sheet{Expert: judge.Name + " ", Bidder: bidder, Marks: "70", Total: "70"})
+		}
+	}
+	r.passes(Reported)
+	r.Sheets[0].Bidder = "甲"
+	r.finds(Reported, procedure.Block, rules.CodeScoreSheet, "评分表无效")
+}
+
+func TestEvaluatorTiedToABidder(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Talks)
+	r.Bidders[0].Name, r.Offers[0].Name = "示例-安康养老", "示例-安康养老"
+	r.c.Offered = []procedure.OpenedOffer{{Name: "示例-安康养老", Code: codeA, Contact: "二", Fen: 500_000_00}}
+	for _, tie := range []string{"示例－安康 养老", "安康养老", "安康养老有限公司", codeA} {
+		r.Judges[0].Ties = []string{tie}
+		r.finds(Reported, procedure.Block, rules.CodeConflict, "第九条")
+	}
+	r.Judges[0].Ties = []string{"和顺养老", codeB}
+	r.passes(Reported)
+	r.finds(Reported, procedure.Warn, rules.CodeConflict, "联系人同名")
+	r.Judges[1].Name = "一 "
+	r.finds(Reported, procedure.Block, rules.CodeCommittee, "写了两次")
+}
+
+func TestSplitByAnotherSpelling(t *testing.T) {
+	t.Parallel()
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
+	r.Channel, r.Budget = rules.BelowLimit, 290_000_00
+	r.c.Earlier = []rules.Bought{{Number: "XW-CG-2026-001", Item: "助浴服务", Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	for _, r.Item = range []string{"助浴", "助浴 服务", "助浴服务项目"} {
+		r.finds("", procedure.Block, rules.CodePurchaseSplit, "580,000.00")
+	}
+	r.Item = "老年助浴"
+	r.passes("")
+	r.finds("", procedure.Warn, rules.CodePurchaseSplit, "品目相近")
+	r.Item = "助餐服务"
+	require.Empty(t, Check(r.Form, "", r.c))
+}

@@ -1,0 +1,112 @@
+package purchase
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+const contractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
+
+// termAfterNotice blocks a service that would begin before suppliers are invited, and warns of one that begins before the planned signing.
+func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
+	f := k.form
+	if notice.Before(k.Today) {
+		notice = k.Today
+	}
+	if f.From.IsZero() {
+		return
+	}
+	signing := notice
+	if plan, err := Make(k.Calendar, Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
+		step, _ := plan.Step(Signed)
+		signing = step.Day
+	}
+	switch {
+	case !f.From.After(notice):
+		k.block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", contractFirst, signing.Long())
+	case f.From.Before(signing):
+		k.add(procedure.Warn, "purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), contractFirst)
+	}
+}
+
+// signature checks that the contract says what was announced and offered, and was signed on a day on which it could be.
+func (k *checker) signature() {
+	f := k.form
+	k.term()
+	k.signingDay()
+	k.movedTerm()
+	var sum int64
+	last := f.From.AddDays(-1)
+	for i, p := range f.Parts {
+		if rules.CheckMoney("", p.Price) != nil || !p.Day.After(last) || p.Day.After(f.Until) {
+			k.block("purchase.part", "parts", "第 %d 期的金额须大于 0，日期须在服务期限内、晚于上一期", i+1)
+			return
+		}
+		sum, last = sum+p.Price, p.Day
+	}
+	won, found := f.winner(k.rule, k.History)
+	switch {
+	case !found:
+		k.block("purchase.award", "parts", "还没有确定供应商")
+	case sum != won.Price:
+		k.block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
+			rules.Yuan(sum), f.label(won), rules.Yuan(won.Price), lawBuy)
+	}
+}
+
+// signingDay bounds the day on the paper; without one the contract is signed today.
+func (k *checker) signingDay() {
+	f, day := k.form, k.form.SignedOn
+	if day.IsZero() {
+		day = k.Today
+	}
+	if day.After(k.Today) {
+		k.block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
+		return
+	}
+	if day.Before(k.Today) {
+		if end := f.resultChallengeEnd(k.History, k.Calendar, k.Pack); !day.After(end) {
+			k.block("purchase.signed_on", "signed_on", "%s以前还可以对采购结果提出异议，不能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署", end.AddDays(1).Long(), Protests.Text)
+			return
+		}
+	}
+	for _, hold := range k.Holds {
+		if day.After(hold.From) && day.Before(hold.Until) {
+			k.block("purchase.signed_on", "signed_on", "%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
+				hold.From.Long(), hold.Until.Long(), lawDetail)
+			return
+		}
+	}
+	if !f.From.IsZero() && f.From.Before(day) {
+		k.block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期",
+			day.Long(), contractFirst, day.Long(), k.Stored.termEndFrom(day).Long())
+	}
+}
+
+// movedTerm lets the announced term move or shrink, but not grow: its length is what suppliers priced.
+func (k *checker) movedTerm() {
+	f, announced := k.form, k.Stored
+	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
+		return
+	}
+	end := announced.termEndFrom(f.From)
+	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
+	case f.Until.After(end) && f.Until.After(sameDays):
+		k.block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）", f.From.Long(), end.Long(), lawBuy)
+	case f.Until.Before(end) && f.Until.Before(sameDays):
+		k.add(procedure.Warn, "purchase.term_shorter", "until", "服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
+	default:
+		k.add(procedure.Fine, "purchase.term_moved", "from", "服务期限原定%s至%s，长短不变", announced.From.Long(), announced.Until.Long())
+	}
+}
+
+// termEndFrom is the last day of a term of the same length, in months and days, that starts on another day.
+func (f Form) termEndFrom(from calendar.Date) calendar.Date {
+	after := f.Until.AddDays(1)
+	months := (after.Year-f.From.Year)*12 + int(after.Month-f.From.Month)
+	if f.From.AddMonths(months).After(after) {
+		months--
+	}
+	return from.AddMonths(months).AddDays(f.From.AddMonths(months).DaysUntil(after) - 1)
+}

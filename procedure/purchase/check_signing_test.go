@@ -1,0 +1,170 @@
+package purchase
+
+import (
+	"context"
+	"encoding/json"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+func TestServiceBeginsAfterTheNotice(t *testing.T) {
+	t.Parallel()
+	for stage, today := range map[string]string{"": "2026-08-20", Need.Name: "2026-08-20", Again.Name: "2026-09-24", Start: "2026-09-24"} {
+		r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
+		codes, _ := r.found(stage, procedure.Warn)
+		require.Empty(t, codes, stage)
+		for _, from := range []string{"2025-01-01", "2026-01-01", "2026-09-24"} {
+			r.From, r.Until = day(t, from), day(t, from).AddDays(360)
+			r.finds(stage, procedure.Block, "purchase.term_early", "第四十六条")
+		}
+		r.From = day(t, "2026-10-01")
+		r.passes(stage)
+		r.finds(stage, procedure.Warn, "purchase.term_early", "顺延")
+	}
+}
+
+// atSigning is a purchase whose result was announced on 2026-10-23 and could be challenged until 2026-11-04.
+func atSigning(t *testing.T, today string) *trial {
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
+	r.c.Days[Result] = day(t, "2026-10-23")
+	return r
+}
+
+func TestSigningDay(t *testing.T) {
+	t.Parallel()
+	r := atSigning(t, "2026-11-20")
+	r.c.Holds = []Pause{{day(t, "2026-11-09"), day(t, "2026-11-12")}}
+	for _, good := range []string{"2026-11-05", "2026-11-12", "2026-11-20"} {
+		r.SignedOn = day(t, good)
+		r.passes(Signed)
+	}
+	for bad, words := range map[string]string{"2026-11-04": "11月5日", "2026-11-10": "第五十四条", "2026-11-21": "晚于今天"} {
+		r.SignedOn = day(t, bad)
+		r.finds(Signed, procedure.Block, "purchase.signed_on", words)
+	}
+	r.SignedOn, r.c.Days[Signed] = day(t, "2026-11-05"), day(t, "2026-11-20")
+	plan, err := r.plan(r.c.Calendar, r.c.Pack, r.c.Days, calendar.Date{}, r.c.Today)
+	require.NoError(t, err)
+	notice, _ := plan.Step("contract_notice")
+	require.Equal(t, "2026-11-09", notice.Day.String(), "two working days after the day on the paper")
+}
+
+func TestTermMovesAtTheSigning(t *testing.T) {
+	t.Parallel()
+	r := atSigning(t, "2026-12-10")
+	r.finds(Signed, procedure.Block, "purchase.term_early", "2027年12月9日")
+	r.SignedOn = day(t, "2026-12-01")
+	r.passes(Signed)
+	r.SignedOn, r.Steady, r.From, r.Until = calendar.Date{}, true, day(t, "2027-03-01"), day(t, "2028-02-29")
+	r.passes(Signed)
+	r.Until = day(t, "2028-03-01")
+	r.finds(Signed, procedure.Block, "purchase.term_longer", "2028年2月29日")
+	r.Until = day(t, "2027-11-30")
+	r.passes(Signed)
+	r.finds(Signed, procedure.Warn, "purchase.term_shorter", "成交价不变")
+}
+
+// signingRecord answers the reads of a purchase that waits for its signing.
+type signingRecord struct {
+	procedure.Reads
+	t          *testing.T
+	form       Form
+	announced  string // of the winner
+	signed     bool
+	letters    []procedure.Letter
+	challenges []procedure.Filed
+}
+
+func (w signingRecord) Calendar(context.Context, string) (*calendar.Calendar, error) {
+	return calendar.Official(), nil
+}
+
+func (w signingRecord) Filed(_ context.Context, number string) (*procedure.Filed, error) {
+	raw, err := json.Marshal(w.form)
+	return &procedure.Filed{Number: number, Form: raw}, err
+}
+
+func (w signingRecord) Events(context.Context, string, int64, int) ([]procedure.Event, error) {
+	left := func(stage, on string) procedure.Event {
+		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
+	}
+	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: PaperResult + "-1"})
+	notice.Note = w.announced
+	events := []procedure.Event{procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", procedure.Answered{Stage: Start, Answer: procedure.Publish}),
+		procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: Open}), left(Start, "2026-09-24"), left(Result, "2026-10-23"), notice}
+	if w.signed {
+		events = append(events, left(Signed, "2026-11-20"))
+	}
+	return events, nil
+}
+
+func (w signingRecord) UnregisteredLetters(context.Context, string) ([]procedure.Letter, error) {
+	return w.letters, nil
+}
+
+func (w signingRecord) Running(context.Context, string, procedure.Kind) ([]procedure.Filed, error) {
+	return w.challenges, nil
+}
+
+func (w signingRecord) OpenedOffers(context.Context, string, procedure.Tender) ([]procedure.OpenedOffer, error) {
+	return []procedure.OpenedOffer{{Name: "丙", Code: codeA}}, nil
+}
+
+func TestSigningIsRefused(t *testing.T) {
+	t.Parallel()
+	letter := func(about procedure.LetterAbout, received string) func(*signingRecord) {
+		return func(w *signingRecord) {
+			w.letters = []procedure.Letter{{By: "乙", About: about, Received: day(t, received)}}
+		}
+	}
+	open := func(purchase, received string) func(*signingRecord) {
+		return func(w *signingRecord) {
+			w.challenges = []procedure.Filed{{Number: "XW-ZY-1", Form: []byte(`{"purchase":"` + purchase + `","by":"乙","about":"outcome","received":"` + received + `"}`)}}
+		}
+	}
+	for name, c := range map[string]struct {
+		change func(*signingRecord)
+		code   string
+	}{
+		"nothing stands against it":      {func(*signingRecord) {}, ""},
+		"a letter of the last day":       {letter(procedure.AboutOutcome, "2026-11-04"), "purchase.challenged"},
+		"a late letter":                  {letter(procedure.AboutOutcome, "2026-11-05"), ""},
+		"a question":                     {letter(procedure.AboutQuestion, "2026-09-25"), ""},
+		"an open challenge":              {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
+		"a late one":                     {open("XW-CG-1", "2026-11-05"), ""},
+		"one of another purchase":        {open("XW-CG-2", "2026-11-04"), ""},
+		"an invalid offer was announced": {func(w *signingRecord) { w.form.Offers[2].Void = true }, "purchase.award"},
+		"one valid offer was not enough": {func(w *signingRecord) { w.form.Offers = w.form.Offers[2:] }, rules.CodeSuppliers},
+	} {
+		w := signingRecord{t: t, form: homeCare(t), announced: "供应商：丙；成交价：912,000.00 元"}
+		c.change(&w)
+		refused, err := intake{w}.RefusedAnswers(t.Context(), "XW-CG-1", Signed, day(t, "2026-11-05").Start())
+		require.NoError(t, err)
+		if c.code == "" {
+			require.Empty(t, refused, name)
+			continue
+		}
+		require.Len(t, refused, 1, name)
+		require.Equal(t, c.code, refused[procedure.Submit].Code, name)
+	}
+}
+
+// The contract is with whoever was announced, on the day of the paper.
+func TestSignedContractReadsTheRecord(t *testing.T) {
+	t.Parallel()
+	w := signingRecord{t: t, form: homeCare(t), announced: "供应商：丙；成交价：912,000.00 元；评审人员：一", signed: true}
+	w.form.Offers[2].Void = true // an earlier release ranked it first all the same
+	contract, err := intake{w}.SignedContract(t.Context(), "XW-CG-1")
+	require.NoError(t, err)
+	require.Equal(t, []string{"丙", "2026-11-20"}, []string{contract.Provider, contract.Signed.String()})
+	w.form.SignedOn = day(t, "2026-11-18")
+	contract, err = intake{w}.SignedContract(t.Context(), "XW-CG-1")
+	require.NoError(t, err)
+	require.Equal(t, "2026-11-18", contract.Signed.String())
+}

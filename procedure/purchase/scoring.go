@@ -1,0 +1,188 @@
+package purchase
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// The scoring rules (评审办法) are published with the notice and can be corrected until offers close. A notice that states none publishes the
+// default of the rule pack; rules entered with the report are then accepted only if they rank the offers as that default does.
+
+// scoringHeading starts the scoring rules in a notice. Notices of earlier releases lack it: it is how the record tells them apart.
+const scoringHeading = "【评审办法】"
+
+const scoringLaw = lawDetail + "第三十四条：采购文件没有规定的评审标准，不得作为评审的依据"
+
+// scoringFields are the fields of the form that hold the scoring rules.
+var scoringFields = []string{"weight", "deduction", "criteria"}
+
+// statesScoring reports whether the form has scoring rules of its own.
+func (f Form) statesScoring() bool {
+	if scored(f.Channel) {
+		return f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0
+	}
+	return f.competes() && (f.Deduction != 0 || f.Reserve == KeptWhole || f.Reserve == KeptPart)
+}
+
+// withDefaultScoring is the form with the scoring rules of a notice that states none.
+func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form {
+	f.Weight, f.Deduction, f.Criteria = pack.Figures["price_weight"].Value, 0, nil
+	if f.Reserve == KeptOpen {
+		f.Deduction = rule.SmallLeast
+	}
+	return f
+}
+
+// scoringText is the scoring rules in words.
+func (f Form) scoringText() string {
+	text := "符合要求的供应商中，报价最低的成交"
+	if scored(f.Channel) {
+		text = fmt.Sprintf("综合评分，满分 100 分，其中价格 %d 分", f.Weight)
+		for _, c := range f.Criteria {
+			text += fmt.Sprintf("，%s %d 分", c.Name, c.Most)
+		}
+	}
+	if f.Deduction > 0 {
+		text += fmt.Sprintf("；小微企业的报价扣除 %d%% 后参加评审", f.Deduction)
+	}
+	return text
+}
+
+// scoringNotice is the paragraph of a notice that publishes the scoring rules; empty where suppliers do not compete under the law.
+func (f Form) scoringNotice(rule rules.PurchaseRule, pack rules.Pack) string {
+	switch {
+	case !f.competes():
+		return ""
+	case f.statesScoring():
+		return scoringHeading + f.scoringText() + "。"
+	}
+	return scoringHeading + "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(rule, pack).scoringText() + "。"
+}
+
+// scoringToPublish checks the scoring rules of a notice or of its correction.
+func (k *checker) scoringToPublish() {
+	switch f := k.form; {
+	case f.statesScoring():
+		k.lawfulScoring()
+	case f.competes():
+		k.add(procedure.Warn, "purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
+			f.withDefaultScoring(k.rule, k.Pack).scoringText())
+	}
+}
+
+func (k *checker) scoringField() string {
+	if scored(k.form.Channel) {
+		return "weight"
+	}
+	return "deduction"
+}
+
+func (k *checker) lawfulScoring() {
+	switch f := k.form; {
+	case scored(f.Channel):
+		k.ruled("weight", k.rule.CheckScoring(f.scoring(k.rule)))
+	case f.competes():
+		k.ruled("deduction", k.rule.CheckDeduction(f.scoring(k.rule)))
+	}
+}
+
+// scoringAsPublished checks the scoring rules of the report. It reports false when they differ from the published ones.
+func (k *checker) scoringAsPublished() bool {
+	f, published := k.form, k.Stored
+	k.lawfulScoring()
+	if !k.ScoringPublished || !published.statesScoring() {
+		return true
+	}
+	sameCriterion := func(a, b Criterion) bool {
+		return identity.SameName(a.Name, b.Name) && a.Most == b.Most && a.Objective == b.Objective
+	}
+	field := ""
+	switch {
+	case scored(f.Channel) && f.Weight != published.Weight:
+		field = "weight"
+	case f.Deduction != published.Deduction:
+		field = "deduction"
+	case scored(f.Channel) && !slices.EqualFunc(f.Criteria, published.Criteria, sameCriterion):
+		field = "criteria"
+	default:
+		return true
+	}
+	k.block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
+		scoringLaw, published.scoringText())
+	return false
+}
+
+// lateScoring checks rules that were entered after the prices were known.
+func (k *checker) lateScoring() {
+	f := k.form
+	switch {
+	case !f.competes() || k.ScoringPublished && k.Stored.statesScoring():
+		return
+	case !k.ScoringPublished:
+		k.add(procedure.Warn, "purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
+		return
+	}
+	fallback := f.withDefaultScoring(k.rule, k.Pack)
+	entered, err := f.score(k.rule)
+	if k.ruled("offers", err); err != nil {
+		return
+	}
+	published, err := f.rescore(k.rule, fallback.scoring(k.rule))
+	if k.ruled("offers", err); err != nil {
+		return
+	}
+	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool { return a.Bidder == b.Bidder && a.Rank == b.Rank }) {
+		var order []string
+		for _, r := range published {
+			order = append(order, fmt.Sprintf("%d. %s", r.Rank, r.Bidder))
+		}
+		k.block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
+			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), strings.Join(order, "，"))
+	}
+}
+
+// rescore ranks the valid offers under other rules. Marks keep their share of the points beside the price.
+func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Scored, error) {
+	own := f.scoring(rule)
+	valid := f.prices(func(o Offer) bool { return !o.Void })
+	marks, err := f.beside(own, valid)
+	if err != nil {
+		return nil, err
+	}
+	if own.Price < fullMarks {
+		for _, mark := range marks {
+			if mark != nil {
+				mark.Mul(mark, big.NewRat(fullMarks-under.Price, fullMarks-own.Price))
+			}
+		}
+	}
+	return under.Rank(valid, marks)
+}
+
+// scoringProposals are the rules of the previous round for a new notice, and the published default for a report that has none.
+func (k *checker) scoringProposals(stage string) map[string]any {
+	source := k.Stored
+	switch {
+	case !k.form.competes():
+		return map[string]any{}
+	case stage == Evaluation.Name && k.ScoringPublished && !source.statesScoring():
+		source = k.form.withDefaultScoring(k.rule, k.Pack)
+	}
+	proposed := map[string]any{}
+	if source.Deduction > 0 && k.form.Reserve != KeptWhole && k.form.Reserve != KeptPart {
+		proposed["deduction"] = source.Deduction
+	}
+	if source.Weight > 0 && scored(k.form.Channel) {
+		proposed["weight"] = source.Weight
+	}
+	if len(source.Criteria) > 0 && scored(k.form.Channel) {
+		proposed["criteria"] = source.Criteria
+	}
+	return proposed
+}

@@ -1,0 +1,78 @@
+package purchase
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// TieBreak is how offers with equal scores and equal prices were put in order.
+type TieBreak string
+
+// The ways of breaking a tie.
+const (
+	ByDocuments TieBreak = "documents" // by the rule that the documents state
+	ByLot       TieBreak = "lot"
+	ByMerit     TieBreak = "merit"     // by technical merit
+	ByMeritLot  TieBreak = "merit_lot" // by lot, because the technical merit is equal too
+)
+
+var tieBreakTitles = map[TieBreak]string{ByDocuments: "按采购文件规定的办法", ByLot: "随机抽取", ByMerit: "按技术指标优劣", ByMeritLot: "技术指标也相同，随机抽取"}
+
+// tieRule returns the ways in which a channel may break a tie, and the rule in words.
+func tieRule(c rules.Channel) (allowed []TieBreak, text string) {
+	switch c {
+	case rules.Tender:
+		return []TieBreak{ByDocuments, ByLot}, "公开招标按招标文件规定的办法确定，没有规定的随机抽取（" + lawTender + "第五十七条、第六十八条）"
+	case rules.Talks:
+		return []TieBreak{ByMerit, ByMeritLot}, "竞争性磋商按技术指标优劣排序（" + lawTalks + "第二十五条）"
+	}
+	return []TieBreak{ByDocuments, ByLot, ByMerit, ByMeritLot}, "按采购文件规定的办法确定，没有规定的由评审人员商定办法（本平台设定）"
+}
+
+// breakTies orders each group of equal offers by the places entered for them. A group without distinct places stays tied.
+func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
+	place := func(label string) int64 { return f.offerOf(label).Tie }
+	for _, group := range rules.Tied(ranked) {
+		slices.SortFunc(group, func(a, b string) int { return cmp.Compare(place(a), place(b)) })
+		distinct := slices.CompactFunc(slices.Clone(group), func(a, b string) bool { return place(a) == place(b) })
+		if place(group[0]) < 1 || len(distinct) < len(group) {
+			continue
+		}
+		var err error
+		if ranked, err = rules.Settle(ranked, group); err != nil {
+			return nil, err
+		}
+	}
+	return ranked, nil
+}
+
+// tied returns the labels of the offers whose place depends on a tie-break.
+func (f Form) tied(rule rules.PurchaseRule) []string {
+	ranked, _ := f.score(rule) // offers that cannot be ranked are not tied
+	return slices.Concat(rules.Tied(ranked)...)
+}
+
+// ties requires an order for equal offers, found in a way that the channel allows.
+func (k *checker) ties(ranked []rules.Scored) {
+	f := k.form
+	tied := f.tied(k.rule)
+	if len(tied) == 0 {
+		return
+	}
+	allowed, rule := tieRule(f.Channel)
+	for _, group := range rules.Tied(ranked) {
+		k.block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
+	}
+	switch {
+	case !slices.Contains(allowed, f.TieBy):
+		k.block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
+	case strings.TrimSpace(f.TieNote) == "":
+		k.block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
+	default:
+		k.add(procedure.Fine, "purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
+	}
+}

@@ -1,0 +1,206 @@
+package sim
+
+import (
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// scriptedTender plays one tender through the API, step by step.
+type scriptedTender struct {
+	*testing.T
+	w      *World
+	c      *Case
+	street string
+	firms  []*Client
+}
+
+var scriptedFirms = []struct {
+	name, code, price string
+	fen               int64
+}{{"示例-安康养老", "91350100M000100Y43", "2480000", 248_000_000}, {"示例-安康养老", "52110108MJ01234562", "2390000", 239_000_000}}
+
+func playTender(t *testing.T, script func(s *scriptedTender)) {
+	t.Helper()
+	finished := false
+	r, err := onSQLite(t.Context(), 1, Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge"}, Rounds: 1, File: func(w *World) {
+		w.Calm = true
+		script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code})
+		finished = true
+		panic(abort{})
+	}})
+	requireSound(t, r, err)
+	require.True(t, finished)
+}
+
+func (s *scriptedTender) clerk() *Actor { return s.w.Actor(s.street, procedure.StreetOffice) }
+
+// task waits, day by day, until a stage of a case is open.
+func (s *scriptedTender) task(c *Case, stage string) server.TaskView {
+	s.Helper()
+	for range 60 {
+		s.w.Observe()
+		if at := slices.IndexFunc(c.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage }); at >= 0 {
+			return c.OpenTasks()[at]
+		}
+		s.w.Advance(s.w.Today().End().Add(9 * time.Hour))
+	}
+	s.Fatalf("%s never came to %s", c.Number, stage)
+	return server.TaskView{}
+}
+
+// answer sends an answer; with fields, it sends the whole form too.
+func (s *scriptedTender) answer(c *Case, stage, answer string, fields Object) *Response {
+	s.Helper()
+	t := s.task(c, stage)
+	by := s.w.Actor(t.Holder.Unit, t.Holder.Role)
+	body := Object{"action": "answer", "answer": answer, "opinion": "意见见附件。", "files": []string{by.Attach()}}
+	if fields != nil {
+		form := c.Form()
+		maps.Copy(form, fields)
+		body["form"] = form
+	}
+	r := by.Post("/tasks/"+t.ID+"/actions", body)
+	s.w.Observe()
+	return r
+}
+
+func (s *scriptedTender) refused(r *Response, code string) {
+	s.Helper()
+	require.True(s, r.Says(code), "%s", r)
+}
+
+// open goes from the filing to the opening: two namesakes bid online, and a third supplier on paper.
+func (s *scriptedTender) open(scoring Object) {
+	w, today := s.w, s.w.Today()
+	for unit, roles := range map[string][]procedure.Role{s.street: {procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview}, departmentsWith(procedure.PurchaseOffice)[0]: {procedure.PurchaseOffice}} {
+		for _, role := range roles {
+			w.Actor(unit, role)
+		}
+	}
+	form := Object{"title": "居家养老服务", "item": "养老服务", "nature": "service", "communities": []string{w.CommunitiesOf(s.street)[0].Code}, "need": "送餐、助浴。",
+		"from": today.AddDays(-200).String(), "until": today.AddDays(100).String(), "budget": 260_000_000, "budget_line": "居家养老", "channel": "tender",
+		"start": today.AddDays(45).String(), "reserve": "open", "kept_why": "优先由社会组织承接"}
+	_, r := w.File(s.clerk(), "purchase", form)
+	s.refused(r, "purchase.term_early")
+	form["from"], form["until"] = today.AddDays(50).String(), today.AddDays(350).String()
+	s.c, r = w.File(s.clerk(), "purchase", form)
+	r.Must()
+	s.answer(s.c, "need", "submit", Object{"survey": today.String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
+	for _, step := range [][2]string{{"funding", "accept"}, {"counsel", "agree"}, {"intent", "publish"}, {"general", "agree"}, {"focused", "agree"}} {
+		s.answer(s.c, step[0], step[1], nil).Must()
+	}
+	s.task(s.c, "start")
+	scoring["open"] = w.Today().AddDays(30).String()
+	s.answer(s.c, "start", "publish", scoring).Must()
+	for _, f := range scriptedFirms {
+		firm := w.Stranger(f.code)
+		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {"示例-岑联"}, "phone": {"010-5550100"}, "password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
+		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
+		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": f.price, "statement": "每日送餐。"}).Must()
+		s.firms = append(s.firms, firm)
+	}
+	paper := Object{"name": "示例-邻里家政", "price": 256_000_000, "passed": true}
+	s.refused(s.answer(s.c, "open", "submit", Object{"bidders": []Object{{"name": "示例-安康养老", "passed": true}, paper}}), "purchase.ambiguous")
+	s.answer(s.c, "open", "submit", Object{"bidders": []Object{
+		{"name": "示例-安康养老", "code": scriptedFirms[0].code, "passed": true}, {"name": "示例-安康养老", "code": scriptedFirms[1].code, "passed": true}, paper}}).Must()
+}
+
+func scriptedReport(change func(report Object, offers []Object)) Object {
+	offers := []Object{{"name": "示例-邻里家政", "price": 256_000_000, "points": "380"}}
+	for _, f := range scriptedFirms {
+		offers = append(offers, Object{"name": f.name, "code": f.code, "price": f.fen, "points": "380"})
+	}
+	report := Object{"offers": offers, "judges": []Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三", "expert": true}, {"name": "评四", "expert": true}, {"name": "评五"}}}
+	change(report, offers)
+	return report
+}
+
+func (s *scriptedTender) page(firm int) string {
+	return string(s.firms[firm].Get("//gys/cg/" + s.c.Number).Must().Body)
+}
+
+// challenge sends a 质疑 of the result, and returns its case.
+func (s *scriptedTender) challenge(points string) (server.SupplierLetter, *Case) {
+	require.Equal(s, http.StatusSeeOther, s.firms[0].PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"outcome"}, "points": {points}}).Status)
+	s.w.Observe()
+	var letters []server.SupplierLetter
+	s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)
+	last := letters[len(letters)-1]
+	require.Contains(s, string(s.clerk().Get("/tasks").Must().Body), last.Case+".", "it is on the clerk's desk")
+	return last, s.w.Case(last.Case)
+}
+
+func TestTenderFromTheNoticeToTheContract(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		s.open(Object{"weight": 15, "deduction": 10})
+		require.Contains(t, s.page(0), "价格 15 分")
+		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[1]["price"] = 230_000_000 })), "purchase.price")
+		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r Object, _ []Object) { r["weight"] = 20 })), "purchase.scoring_fixed")
+		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
+		s.answer(s.c, "decide", "agree", nil).Must()
+		s.answer(s.c, "result", "publish", nil).Must()
+
+		lastDay, _ := calendar.Official().AddWorkdays(s.w.Today(), 8)
+		s.w.Advance(lastDay.End().Add(-time.Hour))
+		letter, timely := s.challenge("评分有误。")
+		s.w.Advance(lastDay.End().Add(10 * time.Hour))
+		require.False(t, s.c.At("signed"), "nobody has pressed anything")
+		s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, Object{"holds": false}).Must()
+		s.w.Observe()
+		require.True(t, timely.At("answer"))
+		require.False(t, s.c.At("signed"))
+		s.refused(s.answer(timely, "answer", "compensate", nil), "remedy.ruling")
+		s.answer(timely, "answer", "object", nil).Must()
+		answered := s.w.Today()
+
+		s.w.Advance(answered.AddDays(2).Start().Add(9 * time.Hour))
+		letter, late := s.challenge("还有一点。")
+		require.Len(t, letter.Notes, 1)
+		s.refused(s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, Object{}), "remedy.late")
+		signing := Object{"signed_on": answered.String(), "parts": []Object{{"day": s.c.Form()["until"], "price": 239_000_000}}}
+		s.refused(s.answer(s.c, "signed", "submit", signing), "purchase.term_early")
+		signing["from"] = answered.AddDays(20).String()
+		s.answer(s.c, "signed", "submit", signing).Must() // a late letter holds nothing
+		s.answer(late, "dismissal", "refuse", nil).Must()
+		require.Contains(t, s.page(0), "答复：意见见附件。")
+		require.NotContains(t, s.page(1), "意见见附件。")
+
+		s.answer(s.c, "contract_notice", "publish", nil).Must()
+		require.Contains(t, s.page(1), "供应商：示例-安康养老（52110108MJ01234562）；成交价：2,390,000.00 元；签订日期："+answered.Long())
+	})
+}
+
+// A client of an earlier release sends the scoring rules with the report.
+func TestTenderWithScoringSentLate(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		s.open(Object{})
+		require.Contains(t, s.page(0), "采购文件没有写明的：综合评分，满分 100 分，其中价格 20 分")
+		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r Object, o []Object) {
+			r["weight"], r["deduction"], o[1]["points"] = 10, 10, "383" // enough to win only while the price counts so little
+		})), "purchase.scoring_late")
+		s.answer(s.c, "report", "submit", scriptedReport(func(r Object, _ []Object) { r["weight"], r["deduction"] = 10, 10 })).Must()
+		require.True(t, s.c.At("decide"))
+	})
+}
+
+func TestTenderWithTwoValidOffersFails(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		s.open(Object{"weight": 15, "deduction": 10})
+		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[2]["void"], o[2]["proof"] = true, "没有盖章" })).Must()
+		require.True(t, s.c.At("again"))
+		require.Contains(t, s.page(0), "终止公告")
+	})
+}

@@ -4,5 +4,11 @@ package sim
 func Models() []Model {
 	return []Model{
 		admissionModel(),
+		electionModel(),
+		byElectionModel(),
+		recallModel(),
+		departureModel(),
+		partyModel(),
+		programmeModel(),
 	}
 }

@@ -1,0 +1,96 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// byElectionModel drives 补选. From its scheme on it is an election: see electionRun.
+func byElectionModel() Model {
+	return Model{Name: "by-election", Kinds: []procedure.Kind{"by-election"}, Weight: 1, MaxCalmSteps: maxElectionSteps, File: fileByElection, Drive: driveElection}
+}
+
+// fileByElection fills a vacancy. Where there is none, a member leaves first.
+func fileByElection(w *World) {
+	m := sittingCommittee(w)
+	if m.vacancies() == 0 {
+		fileDepartureOf(w, m, Pick(w, m.members).Name, "death")
+		if len(m.members) == minCommittee { // the by-election opens by itself
+			return
+		}
+		w.PlayOut()
+	}
+	_, r := w.File(m.filer(w), "by-election", Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))})
+	r.Must()
+}
+
+// sittingCommittee is a community with a committee: elected in this world, or before the product was used there.
+func sittingCommittee(w *World) *electionCommunity {
+	const key = "election sitting"
+	if m, ok := w.Memory[key].(*electionCommunity); ok && len(m.members) >= minCommittee {
+		return m
+	}
+	m := electionCommunityOf(w, Pick(w, w.Communities).Code)
+	w.Memory[key] = m
+	if m.members != nil || w.Chance(70) {
+		fileElection(w, m.code)
+		w.PlayOut()
+		return m
+	}
+	m.mode, m.seats = Pick(w, electionModes), map[string]int{officeChair: 1, officeVice: 1, officeMember: Pick(w, []int{3, 3, 4, 5})}
+	for _, p := range Shuffled(w, m.residents) {
+		i := slices.IndexFunc(committeeOffices, func(office string) bool { return m.vacant(office) > 0 })
+		if i >= 0 && !m.sits(p.name) && (p.woman || len(m.members) > 0) {
+			m.members, m.women[p.name] = append(m.members, committeeSeat{Name: p.name, Office: committeeOffices[i]}), p.woman
+		}
+	}
+	return m
+}
+
+func (m *electionCommunity) vacancies() int {
+	return m.vacant(officeChair) + m.vacant(officeVice) + m.vacant(officeMember)
+}
+
+// filer is who files a case between two elections: the street or the community.
+func (m *electionCommunity) filer(w *World) *Actor {
+	if w.Chance(50) {
+		return w.Actor(m.code, procedure.CommunityDirector)
+	}
+	return w.Actor(w.StreetOf(m.code), procedure.StreetOffice)
+}
+
+// scheme says who stays, which seats are filled, by whom and when.
+func (e *electionRun) scheme(t *Turn) {
+	w, m := e.W, e.community
+	var sitting []Object
+	for _, s := range m.members {
+		sitting = append(sitting, Object{"name": s.Name, "office": s.Office, "sex": (&elector{woman: m.women[plainName(s.Name)]}).sex()})
+	}
+	for _, office := range committeeOffices {
+		t.Form[seatFields[office]] = m.vacant(office)
+	}
+	day := w.Today().AddDays(w.Between(40, 55))
+	if last := e.form().Since.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 35 { // 四川 art. 43
+		day, t.Doubtful = last, true
+	}
+	switch {
+	case w.Upset(6):
+		t.Form["members"], t.Doubtful = m.vacant(officeMember)+1, true
+	case w.Upset(6) && m.electedHere:
+		sitting, t.Doubtful = sitting[1:], true
+	case w.Upset(6):
+		sitting[0]["name"], t.Doubtful = mistypedName(w, m.members[0].Name), true
+	}
+	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] = Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
+	t.Done = func(r *Response) {
+		if !r.OK() {
+			return
+		}
+		for _, office := range committeeOffices {
+			if asked, _ := t.Form[seatFields[office]].(int); asked > m.vacant(office) {
+				e.Failf("by-election.seats", "%d seats of %s are to be filled, and %d are vacant", asked, office, m.vacant(office))
+			}
+		}
+	}
+}

@@ -1,0 +1,241 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// maxElectionSteps is more than twice the answers that an election takes.
+const maxElectionSteps = 80
+
+// electionModel drives 居民委员会换届选举.
+func electionModel() Model {
+	return Model{Name: "election", Kinds: []procedure.Kind{"election"}, Weight: 4, MaxCalmSteps: maxElectionSteps, Drive: driveElection,
+		File: func(w *World) { fileElection(w, Pick(w, w.Communities).Code) }}
+}
+
+func fileElection(w *World, community string) {
+	form := Object{"community": community, "term": w.Between(2, 12), "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"})}
+	_, r := w.File(w.Actor(w.StreetOf(community), procedure.StreetOffice), "election", form)
+	r.Must()
+}
+
+// electionForm is what the model reads of the form of an election or a by-election.
+type electionForm struct {
+	Community              string
+	Day, Since             calendar.Date
+	Mode                   string
+	Chairs, Vices, Members int
+	Voters                 int
+	People                 []electionNominee
+	Sitting                []committeeSeat
+	Withdrawn, Barred      []string
+	Stations               []struct{ Name string }
+}
+
+// electionRun is one election or by-election.
+type electionRun struct {
+	*Case
+	community *electionCommunity
+	poll      *paperPoll
+	audit     electionAudit
+
+	roll       []*elector          // nil: none was imported
+	numbers    map[*elector]string // on the roll
+	objections []string            // that have no answer yet
+	nominees   map[string]*elector // by plain name
+	onDuty     map[string]bool     // names of staff and agents
+	nominating string              // the stage that a further nomination follows
+	added      []string            // by that nomination
+	replace    bool                // the street has objected to a nominee
+	late       bool                // a step was refused because its day has passed
+	badDays    int                 // new election days that were refused in a row
+}
+
+func driveElection(c *Case) Driver {
+	e := &electionRun{Case: c, nominees: map[string]*elector{}, onDuty: map[string]bool{}}
+	e.community = electionCommunityOf(c.W, e.form().Community)
+	e.poll = newPaperPoll(c, e.community)
+	e.audit = newElectionAudit(e)
+	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check}
+}
+
+func (e *electionRun) form() (f electionForm) {
+	e.Decode(e.Filing.Form, &f)
+	return f
+}
+
+func (e *electionRun) hasStage(name string) bool { return e.stage(name).Name != "" }
+
+func (e *electionRun) street() *Actor {
+	return e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetOffice)
+}
+
+// step lets residents object to the roll, and the street move the election day.
+func (e *electionRun) step() {
+	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
+		e.objectToRoll()
+	}
+	if e.hasStage("move_day") && !e.At("move_day") && (e.late || e.audit.ballots == 0 && e.W.Upset(1)) {
+		e.Act(e.street(), Object{"action": "amend", "stage": "move_day"})
+	}
+}
+
+func (e *electionRun) answer(t *Turn) {
+	w := e.W
+	fill := map[string]func(*Turn){
+		"scheme": e.scheme, "committee": e.committee, "method": e.method, "roll": e.publishRoll, "decision": e.answerObjections,
+		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.shortlist, "final": e.shortlist,
+		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
+		"arrange": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
+	}[t.Task.Stage]
+	if fill != nil {
+		fill(t)
+	}
+	if t.Skip {
+		return
+	}
+	corrects := e.stage(t.Task.Stage).Corrects
+	switch {
+	case corrects && e.late && !e.hasStage("move_day"): // without the amendment the day is an ordinary field
+		e.newDay(t)
+	case corrects && e.audit.seats != nil && w.Upset(3):
+		e.overtype(t)
+	}
+	done := t.Done
+	t.Done = func(r *Response) {
+		if done != nil {
+			done(r)
+		}
+		moves := slices.Contains([]string{"scheme", "new_day", "move_day"}, t.Task.Stage)
+		if !moves && (r.Says("election.passed") || r.Says("election.late") || r.Says("election.order")) {
+			e.late, t.Doubtful = true, true
+		}
+	}
+}
+
+// overtype changes what an earlier stage has established.
+func (e *electionRun) overtype(t *Turn) {
+	w, f := e.W, e.form()
+	t.Doubtful = true
+	switch w.Between(1, 3) {
+	case 1:
+		t.Form["day"] = f.Day.AddDays(Pick(w, []int{-7, -1, 1, 7, 63}))
+	case 2:
+		t.Form["members"] = f.Members + 1
+	case 3:
+		if e.roll != nil {
+			t.Form["voters"] = mistypedCount(w, f.Voters)
+		}
+	}
+}
+
+// others are residents with different names who neither stand nor sit.
+func (e *electionRun) others(from []*elector, n int) (out []*elector) {
+	var names []string
+	for _, p := range Shuffled(e.W, from) {
+		if len(out) < n && e.nominees[p.name] == nil && !slices.Contains(names, p.name) && !(e.audit.partial && e.community.sits(p.name)) {
+			out, names = append(out, p), append(names, p.name)
+		}
+	}
+	return out
+}
+
+func electorNames(people []*elector) (names []string) {
+	for _, p := range people {
+		names = append(names, p.name)
+	}
+	return names
+}
+
+func (e *electionRun) committee(t *Turn) {
+	names := electorNames(e.others(e.community.residents, 10))
+	if chair := e.W.Actor(e.community.code, procedure.ElectionCommittee).Name; !slices.Contains(names, chair) {
+		names[0] = chair
+	}
+	n := Pick(e.W, []int{3, 5, 5, 7})
+	t.Form["organisers"], t.Form["reserves"] = names[:n], names[n:n+e.W.Between(0, 3)]
+}
+
+func (e *electionRun) method(t *Turn) {
+	w := e.W
+	size, vices := Pick(w, []int{5, 5, 5, 6, 7, 9}), w.Between(0, 2)
+	if w.Upset(5) {
+		size, t.Doubtful = Pick(w, []int{4, 10}), true
+	}
+	t.Form["mode"], t.Form["chairs"], t.Form["vices"], t.Form["members"] = Pick(w, electionModes), 1, vices, size-1-vices
+}
+
+func (e *electionRun) arrange(t *Turn) {
+	w := e.W
+	t.Form["next"] = w.Today().AddDays(w.Between(0, 7))
+	if w.Upset(5) {
+		t.Form["next"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)), true
+	}
+	e.offerRenomination(t, 60)
+}
+
+// newDay chooses another election day. Whether it leaves enough time is for the product to say; after a refusal a later one is tried.
+func (e *electionRun) newDay(t *Turn) {
+	w, old := e.W, e.form().Day
+	day := laterDay(old, w.Today()).AddDays(Pick(w, []int{3, 7, 7, 14, 14, 21, 35}) + 10*e.badDays)
+	if w.Upset(10) {
+		day = old.AddDays(-w.Between(1, 14))
+	}
+	t.Form["day"], t.Skip, t.Doubtful = day, false, e.badDays < 8
+	if t.Task.Stage == "move_day" && (e.late || w.Calm) {
+		t.Answer = procedure.Submit
+	}
+	t.Done = func(r *Response) {
+		if e.badDays++; r.OK() {
+			e.late, e.badDays = false, 0
+		}
+	}
+}
+
+func (e *electionRun) review(t *Turn) {
+	if len(e.audit.elected()) > 0 && e.W.Upset(30) {
+		t.Answer = procedure.Object
+	}
+}
+
+// bar names somebody whose election is void.
+func (e *electionRun) bar(t *Turn) {
+	w, elected := e.W, e.audit.elected()
+	if len(elected) == 0 {
+		t.Answer = procedure.Abandon
+		return
+	}
+	name := Pick(w, elected).Name
+	switch {
+	case w.Upset(10):
+		name, t.Doubtful = mistypedName(w, name), true
+	case w.Upset(8):
+		name, t.Doubtful = Pick(w, e.form().People).Name, true
+	}
+	t.Form["barred"] = append(e.form().Barred, name)
+}
+
+func (e *electionRun) leaders(t *Turn) {
+	free := slices.DeleteFunc(electorNames(e.others(e.community.residents, 12)), e.community.sits)
+	t.Form["supervisors"] = free[:3]
+}
+
+// pollingStations are one to three stations, the last of which may be a mobile box.
+func pollingStations(w *World, mode string, voters int) []Object {
+	n := w.Between(1, 3)
+	if mode == modeDelegates {
+		n = 1
+	}
+	stations := make([]Object, n)
+	for i := range stations {
+		stations[i] = Object{"name": fmt.Sprintf("第 %d 投票站", i+1), "place": "党群服务中心"}
+	}
+	if n > 1 && w.Chance(35) {
+		stations[n-1] = Object{"name": "流动票箱", "place": "各楼栋", "mobile": min(w.Between(2, 8), voters)}
+	}
+	return stations
+}

@@ -1,0 +1,230 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/server"
+)
+
+// electionNominee is a row of the list of nominees, and later of candidates.
+type electionNominee struct {
+	Name     string `json:"name"`
+	No       string `json:"no,omitempty"`
+	Office   string `json:"office"`
+	Sex      string `json:"sex"`
+	By       string `json:"by"`
+	Signed   int    `json:"signed,omitempty"`
+	Relative string `json:"relative,omitempty"`
+}
+
+// candidateMargin is how many more candidates than seats may stand (四川 art. 20).
+func candidateMargin(office string) int {
+	if office == officeMember {
+		return 3
+	}
+	return 1
+}
+
+// standing are those on the list who have not withdrawn.
+func (f electionForm) standing() []electionNominee {
+	return slices.DeleteFunc(slices.Clone(f.People), func(p electionNominee) bool { return hasPerson(f.Withdrawn, p.Name) })
+}
+
+func (f electionForm) seats() map[string]int {
+	return map[string]int{officeChair: f.Chairs, officeVice: f.Vices, officeMember: f.Members}
+}
+
+func nomineesFor(people []electionNominee, office string) []electionNominee {
+	return slices.DeleteFunc(slices.Clone(people), func(p electionNominee) bool { return p.Office != office })
+}
+
+func nomineeNames(people []electionNominee) (names []string) {
+	for _, p := range people {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+func (e *electionRun) stands(p *elector) bool {
+	return e.nominees[p.name] == p && hasPerson(nomineeNames(e.form().standing()), p.name)
+}
+
+// anyCandidate is somebody who stands, or a resident when the list names nobody whom the model knows.
+func (e *electionRun) anyCandidate() *elector {
+	for _, p := range Shuffled(e.W, e.form().standing()) {
+		if known := e.nominees[plainName(p.Name)]; known != nil {
+			return known
+		}
+	}
+	return Pick(e.W, e.voters())
+}
+
+// newNominee nominates a voter who has not been named in this election.
+func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee {
+	w := e.W
+	free := slices.DeleteFunc(e.others(e.voters(), len(e.voters())), func(p *elector) bool { return e.poll.writtenIn[p.name] || e.onDuty[p.name] })
+	i := slices.IndexFunc(free, func(p *elector) bool { return p.woman || !womanOnly })
+	if i < 0 { // a small roll of representatives: any resident can stand
+		free, i = []*elector{e.community.add(w, w.PersonName()+"新")}, 0
+		free[0].woman = true
+	}
+	p := free[i]
+	e.nominees[p.name], e.community.women[p.name] = p, p.woman
+	row := electionNominee{Name: p.name, Office: office, Sex: p.sex(), By: "party"}
+	row.No, _ = e.named(Object{}, "name", "no", p)["no"].(string)
+	if w.Chance(30) {
+		row.By, row.Signed = "voters", w.Between(10, 25)
+	}
+	return row
+}
+
+func (e *electionRun) nominate(t *Turn) {
+	w, f := e.W, e.form()
+	people := f.People
+	switch {
+	case len(people) == 0:
+		people = e.firstNominees(f)
+	case e.replace:
+		i := w.Rand.IntN(len(people))
+		gone := people[i]
+		people[i] = e.newNominee(gone.Office, gone.Sex == "female")
+		for i := range people {
+			if samePerson(people[i].Relative, gone.Name) {
+				people[i].Relative = ""
+			}
+		}
+	case t.Task.Due == nil && !w.Upset(10): // the list is in, and the window is still open
+		t.Skip = true
+		return
+	default:
+		people = append(people, e.newNominee(Pick(w, people).Office, false))
+	}
+	if w.Upset(8) {
+		t.Doubtful = true
+		switch p := &people[w.Rand.IntN(len(people))]; w.Between(1, 3) {
+		case 1:
+			p.By, p.Signed = "voters", 9
+		case 2:
+			p.Name = mistypedName(w, p.Name)
+		case 3:
+			twice := *p
+			twice.Name = mistypedName(w, p.Name)
+			people = append(people, twice)
+		}
+	}
+	t.Form["people"] = people
+	t.Done = func(r *Response) { e.replace = e.replace && !r.OK() }
+}
+
+func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
+	w := e.W
+	clear(e.nominees) // of a list that was refused
+	for _, office := range committeeOffices {
+		seats := f.seats()[office]
+		if seats == 0 {
+			continue
+		}
+		n := seats + w.Between(1, candidateMargin(office))
+		if w.Chance(12) {
+			n = seats + candidateMargin(office) + 1
+		}
+		for range n {
+			people = append(people, e.newNominee(office, false))
+		}
+	}
+	if pair := w.Rand.Perm(len(people)); w.Chance(15) {
+		people[pair[0]].Relative = people[pair[1]].Name
+	}
+	return people
+}
+
+func (e *electionRun) vet(t *Turn) {
+	if e.W.Upset(10) {
+		t.Answer = "replace"
+	}
+	t.Done = func(r *Response) { e.replace = r.OK() && t.Answer == "replace" && t.Task.Stage == "vetting" }
+}
+
+// shortlist keeps as many nominees as may stand.
+func (e *electionRun) shortlist(t *Turn) {
+	w, f := e.W, e.form()
+	var people []electionNominee
+	for _, office := range committeeOffices {
+		of := Shuffled(w, nomineesFor(f.standing(), office))
+		people = append(people, of[:min(len(of), f.seats()[office]+candidateMargin(office))]...)
+	}
+	if w.Upset(10) {
+		t.Doubtful = true
+		switch p := &people[w.Rand.IntN(len(people))]; w.Between(1, 3) {
+		case 1:
+			*p = e.newNominee(p.Office, false)
+		case 2:
+			p.Name = mistypedName(w, p.Name)
+		case 3:
+			other := &people[w.Rand.IntN(len(people))]
+			p.Office, other.Office = other.Office, p.Office
+		}
+	}
+	t.Form["people"] = people
+	e.offerRenomination(t, 5)
+}
+
+// standDown lets a candidate withdraw. Somebody who lost the pre-selection steps in where there is one.
+func (e *electionRun) standDown(t *Turn) {
+	w, f := e.W, e.form()
+	if t.Skip {
+		return
+	}
+	gone := Pick(w, f.standing())
+	e.nominating, e.added = t.Task.Stage, nil
+	t.Form["withdrawn"] = append(f.Withdrawn, gone.Name)
+	t.Doubtful = true // it may leave too few, or a successor may hold a proxy
+	for _, next := range nomineesFor(e.audit.vetted, gone.Office) {
+		if !hasPerson(nomineeNames(f.People), next.Name) {
+			t.Form["people"] = append(f.People, next)
+			return
+		}
+	}
+	if w.Upset(15) {
+		t.Form["people"] = append(f.People, e.newNominee(gone.Office, false))
+	}
+}
+
+// offerRenomination asks for a further nomination now and then, where the stage offers one.
+func (e *electionRun) offerRenomination(t *Turn, percent int) {
+	offered := slices.ContainsFunc(t.Offers, func(o server.ActionOffer) bool { return o.Answer == "nominate" })
+	if offered && e.W.Upset(percent) {
+		t.Answer = "nominate"
+	}
+	e.nominating, e.added = t.Task.Stage, nil
+}
+
+// renominate adds people where too few stand, in the place of those to whom the street has objected.
+func (e *electionRun) renominate(t *Turn) {
+	w, f := e.W, e.form()
+	f.People = slices.DeleteFunc(f.People, func(p electionNominee) bool { return slices.Contains(e.added, p.Name) })
+	var added []electionNominee
+	for _, office := range committeeOffices {
+		seats, missing := f.seats()[office], 0
+		switch {
+		case seats == 0:
+		case e.nominating == "arrange": // for open seats only; whether enough stand for them already is for the product to say
+			if seatsTaken(e.audit.elected(), office) < seats && w.Chance(60) {
+				missing, t.Doubtful = 1, true
+			}
+		case e.nominating == "final" && w.Chance(40):
+			missing = 1
+		default:
+			missing = seats + 1 - len(nomineesFor(f.standing(), office))
+		}
+		for range missing {
+			added = append(added, e.newNominee(office, e.nominating == "arrange"))
+		}
+	}
+	t.Form["people"] = append(f.People, added...)
+	t.Done = func(r *Response) {
+		if r.OK() {
+			e.added = nomineeNames(added)
+		}
+	}
+}

@@ -1,0 +1,160 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+func (e *electionRun) rollPath() string { return "/elections/" + e.Number + "/roll" }
+
+// publishRoll imports the roll, or takes the last one over, and publishes its size. A few communities keep it on paper.
+func (e *electionRun) publishRoll(t *Turn) {
+	w, mode := e.W, e.form().Mode
+	eligible := e.community.eligible(mode)
+	switch {
+	case e.roll != nil && w.Chance(40):
+		e.correctRoll()
+	case e.roll != nil, e.audit.voters > 0, w.Chance(10):
+	case e.audit.partial && w.Chance(60) && e.street().Post(e.rollPath()+"/former", nil).OK():
+		e.readRoll()
+	default:
+		var table strings.Builder
+		table.WriteString("姓名,身份证号,居民小组,楼栋,单元,房号,类别\n")
+		for _, p := range eligible {
+			fmt.Fprintf(&table, "%s,%s,1组,%s,本地户籍\n", p.name, p.id, strings.ReplaceAll(p.home, "-", ","))
+		}
+		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"}, File{"file", "选民名单.csv", []byte(table.String())}).Must()
+		if e.readRoll(); len(e.roll) != len(eligible) {
+			e.Failf("election.roll.size", "%d eligible residents were imported, and the roll has %d", len(eligible), len(e.roll))
+		}
+	}
+	t.Form["voters"] = len(e.voters())
+	if e.roll != nil && w.Upset(6) {
+		t.Form["voters"], t.Doubtful = mistypedCount(w, len(e.roll)), true
+	}
+}
+
+// voters are those who may vote.
+func (e *electionRun) voters() []*elector {
+	if e.roll != nil {
+		return e.roll
+	}
+	return e.community.eligible(e.form().Mode)
+}
+
+// readRoll looks up who is on the roll, under which number.
+func (e *electionRun) readRoll() {
+	var page struct{ Items []struct{ No, Home string } }
+	e.street().Get(e.rollPath() + "/voters?limit=200").Into(&page)
+	e.roll, e.numbers = nil, map[*elector]string{}
+	for _, line := range page.Items {
+		i := slices.IndexFunc(e.community.residents, func(p *elector) bool { return p.home == line.Home })
+		if i < 0 {
+			e.W.Fatalf("election.roll.stranger", e.Number, "nobody lives at %s, the home of voter %s", line.Home, line.No)
+		}
+		e.roll, e.numbers[e.community.residents[i]] = append(e.roll, e.community.residents[i]), line.No
+	}
+}
+
+// correctRoll enrols a newcomer, or strikes off somebody who has moved away.
+func (e *electionRun) correctRoll() {
+	w, body := e.W, Object{"why": "经核实更正"}
+	if w.Chance(60) {
+		p := e.community.add(w, w.PersonName())
+		body["add"] = []Object{{"name": p.name, "id": p.id, "group": "1组", "home": p.home, "kind": "local"}}
+	} else {
+		body["strike"] = []string{e.numbers[e.others(e.roll, 1)[0]]}
+	}
+	e.street().Post(e.rollPath()+"/corrections", body).Must()
+	e.readRoll()
+	e.community.rolls[e.form().Mode] = len(e.roll)
+}
+
+func (e *electionRun) objectToRoll() {
+	var objection struct{ ID string }
+	e.street().Post(e.rollPath()+"/objections", Object{"who": Pick(e.W, e.roll).name, "text": "名单有误，请核实。"}).Into(&objection)
+	e.objections = append(e.objections, objection.ID)
+}
+
+// answerObjections answers what was said against the roll, and corrects it for those who are right.
+func (e *electionRun) answerObjections(t *Turn) {
+	w := e.W
+	if len(e.objections) > 0 && w.Upset(10) { // forgotten
+		t.Doubtful = true
+		return
+	}
+	for _, id := range e.objections {
+		upheld := w.Chance(60)
+		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", Object{"answer": "已经核实。", "upheld": upheld}).Must()
+		if upheld {
+			e.correctRoll()
+			t.Answer = Pick(w, []procedure.Answer{procedure.Publish, procedure.Publish, procedure.Submit})
+		}
+	}
+	e.objections = nil
+}
+
+// named adds a person to a row of a form: by name and, where the form takes one, by his number on the roll. A clerk may leave the number out
+// when nobody else has the name.
+func (e *electionRun) named(row Object, nameField, numberField string, p *elector) Object {
+	row[nameField] = p.name
+	namesake := slices.ContainsFunc(e.roll, func(o *elector) bool { return o != p && o.name == p.name })
+	if no := e.numbers[p]; no != "" && strings.Contains(string(e.Filing.Schema), `"agent_no"`) && (namesake || e.W.Chance(50)) {
+		row[numberField] = no
+	}
+	return row
+}
+
+func (e *electionRun) place(t *Turn) {
+	w, f := e.W, e.form()
+	if len(f.Stations) == 0 {
+		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", pollingStations(w, f.Mode, f.Voters)
+	}
+	people := e.others(e.voters(), w.Between(0, 5))
+	if len(people) > 0 && w.Upset(8) {
+		people[0], t.Doubtful = e.anyCandidate(), true
+	}
+	staff := []Object{}
+	for _, p := range people {
+		e.onDuty[p.name] = true
+		staff = append(staff, e.named(Object{"duty": Pick(w, []string{"scrutineer", "issuer", "caller", "counter", "writer"})}, "name", "no", p))
+	}
+	t.Form["staff"] = staff
+	t.Done = func(r *Response) {
+		if i := slices.IndexFunc(people, e.stands); r.OK() && i >= 0 {
+			e.Failf("election.staff.candidate", "the candidate %s works at the poll", people[i].name)
+		}
+	}
+}
+
+// proxies lists who votes for whom: nobody for more than three, and no candidate for anybody (art. 19).
+func (e *electionRun) proxies(t *Turn) {
+	const maxProxies = 3
+	w := e.W
+	people := e.others(e.voters(), 1+Pick(w, []int{0, 0, 1, 2, 3, 3}))
+	agent, away := people[0], people[1:]
+	switch {
+	case w.Upset(8):
+		agent, t.Doubtful = e.anyCandidate(), true
+	case w.Upset(8):
+		away, t.Doubtful = e.others(e.voters(), maxProxies+1), true
+	}
+	rows := []Object{}
+	e.onDuty[agent.name] = true
+	for _, p := range away {
+		row := e.named(e.named(Object{}, "voter", "voter_no", p), "agent", "agent_no", agent)
+		if w.Upset(12) {
+			row["agent"], t.Doubtful = mistypedName(w, agent.name), true
+		}
+		rows = append(rows, row)
+	}
+	t.Form["proxies"] = rows
+	t.Done = func(r *Response) {
+		if r.OK() && (len(away) > maxProxies || len(away) > 0 && e.stands(agent)) {
+			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
+		}
+	}
+}

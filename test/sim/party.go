@@ -1,0 +1,207 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// partyModel drives 社区党组织换届选举.
+func partyModel() Model {
+	return Model{Name: "party", Kinds: []procedure.Kind{"party"}, Weight: 2, Rounds: 4, File: fileParty, Drive: driveParty}
+}
+
+func fileParty(w *World) {
+	form := Object{"term": w.Between(2, 9), "day": w.Today().AddDays(w.Between(20, 60)), "seats": Pick(w, []int{3, 5, 5, 7})}
+	_, r := w.File(w.Actor(Pick(w, w.Communities).Code, procedure.PartySecretary), "party", form)
+	r.Must()
+}
+
+type partyVote struct {
+	Name string `json:"name"`
+	For  int    `json:"for"`
+}
+
+// partyMeeting is the part of the form that a members' meeting fills in.
+type partyMeeting struct {
+	Held                           calendar.Date
+	Due, Present, Issued, Returned int
+	Votes, Again, More             []partyVote
+	Fewer                          int
+}
+
+type partyForm struct {
+	Community string
+	Seats     int
+	People    []string
+	partyMeeting
+	Secretary string
+	Deputies  []string
+}
+
+// partyRun is one election of a Party committee.
+type partyRun struct {
+	*Case
+	officials map[string]string // the account of a candidate who holds a post in the community, by his name
+	audit     partyAudit
+}
+
+func driveParty(c *Case) Driver {
+	p := &partyRun{Case: c, officials: map[string]string{}}
+	p.audit.run = p
+	return Driver{Answer: p.answer, Check: p.audit.check}
+}
+
+func (p *partyRun) form() (f partyForm) {
+	p.Decode(p.Filing.Form, &f)
+	return f
+}
+
+func (p *partyRun) answer(t *Turn) {
+	w := p.W
+	switch t.Task.Stage {
+	case "request":
+		t.Form["day"], t.Form["seats"] = w.Today().AddDays(w.Between(20, 40)), Pick(w, []int{3, 5, 7})
+	case "reply":
+		t.Form["departments"] = Shuffled(w, departmentsWith(procedure.AdmissionMember))[:w.Between(1, 2)]
+	case "vetting", "approve", "approval":
+		if w.Upset(8) {
+			t.Answer = procedure.Object
+		}
+	case "recommend":
+		p.recommend(t)
+	case "meeting":
+		p.meet(t)
+	case "base":
+		t.Answer = Pick(w, []procedure.Answer{procedure.Agree, procedure.Agree, procedure.Object})
+	case "runoff":
+		f := p.form()
+		t.Form["again"] = p.runoff(f.count(true).tied, f.count(true).free, f.Present)
+	case "session":
+		p.session(t)
+	}
+}
+
+// recommend names a fifth more people than seats. The outgoing secretary usually stands again.
+func (p *partyRun) recommend(t *Turn) {
+	w, seats := p.W, p.form().Seats
+	var names []string
+	if t.By.Role == procedure.PartySecretary && w.Chance(60) {
+		names, p.officials[t.By.Name] = []string{t.By.Name}, t.By.User
+	}
+	for n := seats + (seats+4)/5 + w.Between(0, 1); len(names) < n; {
+		if name := w.PersonName(); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	switch {
+	case w.Upset(5):
+		names, t.Doubtful = names[:seats], true
+	case w.Upset(5):
+		names[1], t.Doubtful = mistypedName(w, names[0]), true
+	}
+	t.Form["people"] = names
+}
+
+// meet holds a members' meeting: the first vote, and whatever votes it makes necessary.
+func (p *partyRun) meet(t *Turn) {
+	w, f := p.W, p.form()
+	if end := p.audit.displayEnd; !w.Today().After(end) { // the names are on display again
+		w.Advance(end.End().Add(9 * time.Hour))
+	}
+	f.partyMeeting = partyMeeting{Held: w.Today(), Due: w.Between(15, 60)}
+	quorum := (4*f.Due + 4) / 5
+	if f.Present = w.Between(quorum, Pick(w, []int{quorum, f.Due})); w.Upset(10) {
+		f.Present = quorum - 1
+	}
+	f.Issued, f.Returned = f.Present, f.Present
+	if w.Upset(10) {
+		f.Returned += Pick(w, []int{-1, 1})
+	}
+	names := slices.Clone(f.People)
+	if name := w.PersonName(); w.Upset(10) && !hasPerson(names, name) {
+		names = append(names, name)
+	}
+	f.Votes = p.vote(f, names, f.Seats)
+	if c := f.count(true); f.valid() && len(c.tied) == 0 && c.free > 0 {
+		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
+		if w.Chance(70) {
+			f.More = p.vote(f, rest, c.free)
+		}
+		f.Fewer = w.Between((f.Present+1)/2, f.Present)
+	}
+	// A tie that matters only if the street counts those present may be left for later.
+	if c := f.count(true); f.valid() && len(c.tied) > 0 && (len(f.count(false).tied) > 0 || w.Chance(40)) {
+		f.Again = p.runoff(c.tied, c.free, f.Present)
+	}
+	if w.Upset(20) {
+		t.Doubtful = true
+		switch v := &f.Votes[w.Rand.IntN(len(f.Votes))]; w.Between(1, 5) {
+		case 1:
+			v.For = mistypedCount(w, v.For)
+		case 2:
+			v.Name = mistypedName(w, v.Name)
+		case 3:
+			v.Name = Pick(w, []string{w.PersonName(), mistypedName(w, f.Votes[0].Name)})
+		case 4:
+			f.Held = f.Held.AddDays(-w.Between(1, 40))
+		case 5:
+			f.Again, f.More, f.Fewer = nil, nil, 0
+		}
+	}
+	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] = f.Held, f.Due, f.Present, f.Issued, f.Returned
+	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] = f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
+}
+
+// vote gives out the marks of one vote. The last seats are often close to one of the two thresholds.
+func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
+	w := p.W
+	votes, marks := make([]partyVote, len(names)), seats*f.Returned
+	contested := 0
+	if !w.Calm {
+		contested = min(Pick(w, []int{0, 1, 1, 2, seats}), seats)
+	}
+	for rank, i := range w.Rand.Perm(len(names)) {
+		n := w.Between(0, f.Present/3)
+		switch {
+		case rank < seats-contested:
+			n = w.Between(f.Due/2+1, f.Returned*9/10)
+		case contested > 0 && rank <= seats:
+			n = Pick(w, []int{f.Present / 2, f.Present/2 + 1, f.Present/2 + 1, f.Due / 2, f.Due/2 + 1})
+		}
+		n = min(n, marks)
+		votes[i], marks = partyVote{names[i], n}, marks-n
+	}
+	return votes
+}
+
+// runoff is a vote among equals that decides.
+func (p *partyRun) runoff(tied []string, seats, voters int) (votes []partyVote) {
+	for rank, name := range Shuffled(p.W, tied) {
+		n := 0
+		if rank < seats {
+			n = p.W.Between(voters/2+1, voters)
+		}
+		votes = append(votes, partyVote{name, n})
+	}
+	return votes
+}
+
+// session names secretary and deputy. Somebody who was not elected may hope that nobody notices.
+func (p *partyRun) session(t *Turn) {
+	w, f := p.W, p.form()
+	members := Shuffled(w, f.count(p.audit.byPresent).members)
+	if len(members) == 0 {
+		w.Fatalf("party.no-committee", p.Number, "a secretary is to be elected by a committee without members")
+	}
+	leaders := members[:min(len(members), w.Between(1, 2))]
+	switch {
+	case w.Upset(25):
+		leaders[w.Rand.IntN(len(leaders))], t.Doubtful = Pick(w, f.People), true
+	case w.Upset(8):
+		leaders[0], t.Doubtful = mistypedName(w, leaders[0]), true
+	}
+	t.Form["secretary"], t.Form["deputies"] = leaders[0], leaders[1:]
+}

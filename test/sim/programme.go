@@ -1,0 +1,59 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// programmeModel drives 换届工作. The elections that it opens are driven by their own models.
+func programmeModel() Model {
+	return Model{Name: "programme", Kinds: []procedure.Kind{"election-programme"}, Weight: 1, Rounds: 1, File: fileProgramme,
+		Drive: func(c *Case) Driver { return Driver{Check: func() { checkProgramme(c) }} }}
+}
+
+func fileProgramme(w *World) {
+	street := Pick(w, w.Streets).Code
+	var communities []string
+	for _, u := range Shuffled(w, w.CommunitiesOf(street))[:w.Between(1, 2)] {
+		communities = append(communities, u.Code)
+	}
+	form := Object{"term": 7, "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"}), "parts": "committee"}
+	if w.Chance(70) {
+		form["parts"], form["party_term"], form["party_day"], form["party_seats"] = "both", 5, w.Today().AddDays(w.Between(1, 40)), Pick(w, []int{3, 5, 7})
+	}
+	office := w.Actor(street, procedure.StreetOffice)
+	if w.Upset(20) { // the wrong row: any community of the district
+		form["communities"] = append(slices.Clone(communities), Pick(w, w.Communities).Code)
+		if c, _ := w.File(office, "election-programme", form); c != nil {
+			return
+		}
+	}
+	form["communities"] = communities
+	_, r := w.File(office, "election-programme", form)
+	r.Must()
+}
+
+// checkProgramme: it elects only in its own street, once in each community; it is summed up after all elections have ended, with their number.
+func checkProgramme(c *Case) {
+	if c.Case.State != procedure.Completed {
+		return
+	}
+	var elected []string
+	for _, e := range EventsOf[procedure.Child](c, procedure.ChildOpened) {
+		child := c.W.Case(e.Value.Case)
+		community, _ := child.Form()["community"].(string)
+		if child.Open() || c.W.StreetOf(community) != c.Case.Unit {
+			c.Failf("programme.child", "%s in %s is open, or in another street", child.Number, community)
+		}
+		if child.Case.Kind == "election" && child.Case.State == procedure.Completed {
+			elected = append(elected, community)
+		}
+	}
+	slices.Sort(elected)
+	if want := fmt.Sprintf("%d 个社区选出了新一届居民委员会", len(slices.Compact(elected))); !strings.Contains(c.Case.Result, want) {
+		c.Failf("programme.result", "%s: %s", want, c.Case.Result)
+	}
+}

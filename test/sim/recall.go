@@ -1,0 +1,172 @@
+package sim
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// recallModel drives 罢免居民委员会成员.
+func recallModel() Model {
+	return Model{Name: "recall", Kinds: []procedure.Kind{"recall"}, Weight: 1, Rounds: 4, MaxCalmSteps: maxElectionSteps, File: fileRecall, Drive: driveRecall}
+}
+
+// minSignatures is a tenth of the voters or households, or a third of the representatives (art. 20).
+func minSignatures(mode string, all int) int {
+	if mode == modeDelegates {
+		return (all + 2) / 3
+	}
+	return (all + 9) / 10
+}
+
+func fileRecall(w *World) {
+	m := sittingCommittee(w)
+	var people []Object
+	for _, s := range Shuffled(w, m.members)[:Pick(w, []int{1, 1, 1, 2})] {
+		people = append(people, Object{"name": s.Name, "office": s.Office})
+	}
+	by := Pick(w, []string{m.mode, m.mode, Pick(w, electionModes)})
+	all := m.electorate(by)
+	form := Object{"community": m.code, "received": w.Today().AddDays(-Pick(w, []int{0, 2, 10, 75})), "by": by, "people": people, "serving": len(m.members),
+		"reasons": "分管的账目没有公开。", "fresh": "此后又有新的事实。"}
+	if w.Upset(25) { // too few have signed, or the whole is understated
+		typed := Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
+		form["all"], form["signed"] = typed, minSignatures(by, typed)-w.Between(0, 1)
+		if c, _ := w.File(m.filer(w), "recall", form); c != nil {
+			if signed, _ := form["signed"].(int); signed < minSignatures(by, max(typed, m.rolls[by])) {
+				c.Failf("recall.petition", "%d signatures are enough; the form says %d in all, the last roll %d", signed, typed, m.rolls[by])
+			}
+			return
+		}
+	}
+	form["all"], form["signed"] = all, minSignatures(by, all)+w.Between(0, 3)
+	_, r := w.File(m.filer(w), "recall", form)
+	r.Must()
+	if m.electedHere && w.Chance(15) {
+		fileDepartureOf(w, m, Pick(w, m.members).Name, "resignation")
+	}
+}
+
+type recallForm struct {
+	Community, Mode string
+	Received, Day   calendar.Date
+	Voters          int
+	People          []committeeSeat
+}
+
+// recallRun is one recall.
+type recallRun struct {
+	*Case
+	community *electionCommunity
+	poll      *paperPoll
+	accused   []string
+
+	seen      int
+	voters    int           // by the last roll, when the vote was called
+	announced calendar.Date // of the next vote
+	recalled  []string
+}
+
+func driveRecall(c *Case) Driver {
+	r := &recallRun{Case: c}
+	r.community = electionCommunityOf(c.W, r.form().Community)
+	for _, p := range r.form().People {
+		r.accused = append(r.accused, p.Name)
+	}
+	r.poll = newPaperPoll(c, r.community)
+	r.poll.recused = func(a *Actor) bool { return r.community.isOneOf(c.W, a.User, r.accused) }
+	return Driver{Answer: r.answer, Check: r.check}
+}
+
+func (r *recallRun) form() (f recallForm) {
+	r.Decode(r.Filing.Form, &f)
+	return f
+}
+
+func (r *recallRun) answer(t *Turn) {
+	w, m := r.W, r.community
+	switch t.Task.Stage {
+	case "defence":
+		t.Form["defence"] = Pick(w, []string{"", "账目已经补公开。"})
+	case "call":
+		day, voters := w.Today().AddDays(w.Between(10, 20)), m.electorate(m.mode)
+		if last := r.form().Received.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 10 {
+			day = last
+		}
+		t.Form["mode"], t.Form["day"], t.Form["hours"], t.Form["stations"] = m.mode, day, "8:00 至 17:00", pollingStations(w, m.mode, voters)
+		switch t.Form["voters"] = voters; {
+		case w.Upset(15):
+			t.Form["voters"], t.Doubtful = mistypedCount(w, voters), true
+		case w.Upset(5) && m.electedHere:
+			t.Form["mode"], t.Doubtful = Pick(w, electionModes), true
+		}
+	case "count":
+		r.poll.enterSheets(t)
+	case "witness":
+		r.poll.witness(t)
+	case "again":
+		t.Form["next"] = w.Today().AddDays(w.Between(1, 10))
+	}
+}
+
+func (r *recallRun) check() {
+	m := r.community
+	for ; r.seen < len(r.Events); r.seen++ {
+		e := r.Events[r.seen].Event
+		m.checkRecusal(r.Case, e, r.accused)
+		switch e.Type {
+		case procedure.NoticePosted:
+			r.posted(e)
+		case procedure.BallotCounted:
+			r.counted(e)
+		case procedure.CaseClosed:
+			if state := r.Case.Case.State; state == procedure.Completed && len(r.recalled) == 0 || state == procedure.Rejected && len(r.recalled) > 0 {
+				r.Failf("recall.result", "%v are recalled, and the case says: %s", r.recalled, r.Case.Case.Result)
+			}
+			m.checkByElection(r.Case)
+		}
+	}
+}
+
+func (r *recallRun) posted(e procedure.Event) {
+	var n procedure.Posted
+	r.Decode(e.Data, &n)
+	switch m, f := r.community, r.form(); n.What {
+	case "vote":
+		if r.voters = m.rolls[m.mode]; r.voters == 0 {
+			r.voters = f.Voters
+		}
+		if f.Mode != m.mode || f.Voters != r.voters {
+			r.Failf("recall.electorate", "%d of %s are called to vote; the committee was elected by %s, and the last roll has %d", f.Voters, f.Mode, m.mode, r.voters)
+		}
+		r.announced = datesInNotice(n.Text)[0]
+	case "again":
+		r.announced = datesInNotice(n.Text)[0]
+	case "change":
+		m.checkVacancy(r.Case, e, r.recalled)
+	}
+}
+
+// counted: a member is recalled by more than half of the ballots of a valid vote, and by nothing else (art. 20).
+func (r *recallRun) counted(e procedure.Event) {
+	b, result := r.poll.counted(e)
+	tally := r.poll.tally(b)
+	if b.Day != r.announced || calendar.DateOf(e.At).Before(b.Day) {
+		r.Failf("recall.day", "the vote is held on %s and counted on %s; announced was %s", b.Day, calendar.DateOf(e.At), r.announced)
+	}
+	valid := tally.state(r.community.mode, r.voters) == "valid"
+	want := slices.DeleteFunc(slices.Clone(r.accused), func(name string) bool {
+		return !valid || 2*tally.votes[officeRecalled][plainName(name)] <= tally.returned
+	})
+	r.recalled = nil
+	for _, o := range result.Offices {
+		r.recalled = append(r.recalled, o.Elected...)
+	}
+	if len(want) != len(r.recalled) || slices.ContainsFunc(want, func(name string) bool { return !hasPerson(r.recalled, name) }) {
+		r.Failf("recall.count", "%v are recalled, and should be %v: %+v of %d voters", r.recalled, want, tally, r.voters)
+	}
+	for _, name := range r.recalled {
+		r.community.leave(name)
+	}
+}

@@ -49,6 +49,12 @@ type DayPlanner interface {
 	PlanDays(cal *calendar.Calendar, form []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date) (DayPlan, error)
 }
 
+// RecordPlanner is an Intake whose cases are planned from one day and from their record: what was announced keeps its days.
+type RecordPlanner interface {
+	// PlanFrom plans the application as it stands. Another day than that of the form can be tried.
+	PlanFrom(cal *calendar.Calendar, form []byte, events []Event, other, today calendar.Date) (DayPlan, error)
+}
+
 // BasisOf says where a figure comes from as an official form may state it: what is our own proposal says so.
 func BasisOf(s rules.Source) Basis {
 	if s.Tag == rules.Default {

@@ -20,6 +20,9 @@ const OnSheets Stand = "sheets"
 // community too.
 const OnElectorate Stand = "electorate"
 
+// OnDays is what a publication without a form stands on: the last day that the law leaves for it has not passed.
+const OnDays Stand = "days"
+
 // PaperResult is the code of the notice that says what a ballot came to: it is published as soon as the witness has confirmed the count.
 const PaperResult = "result"
 
@@ -58,8 +61,9 @@ type Profile struct {
 
 // Reporter is an Intake whose applications say what is reported of an election beside its result (统计).
 type Reporter interface {
-	// Reported are those figures, always under the same titles. done are the days on which stages ended.
-	Reported(form []byte, done map[string]calendar.Date) ([]Reported, error)
+	// Reported are those figures, always under the same titles. done are the days on which stages ended. voters is the size of the
+	// imported roll; 0: there is none, and the form says it.
+	Reported(form []byte, done map[string]calendar.Date, voters int64) ([]Reported, error)
 }
 
 // Reported is one figure of a report: a number, a day or a word.
@@ -104,6 +108,8 @@ type Counted struct {
 	Seats    int64               `json:"seats"`
 	Filled   int64               `json:"filled"`  // seats that somebody has for certain
 	Sitting  int64               `json:"sitting"` // on the committee, earlier ballots included
+	// Short: the next ballot has too few candidates for an office.
+	Short bool `json:"short,omitempty"`
 	// Recall: it was voted on a recall. Seats are those who were voted on, Filled those who are recalled.
 	Recall bool `json:"recall,omitempty"`
 }
@@ -145,8 +151,11 @@ type Franchise struct {
 	Partial   bool               // it fills vacant seats only: the last roll may be taken over, and corrected
 }
 
-// Proxy is a voter who is away, and who votes for him (委托投票), by name.
+// Proxy is a voter who is away, and who votes for him (委托投票).
 type Proxy struct {
 	Voter string
 	Agent string
+	// Their numbers on the roll, where the form gives them.
+	VoterNo string
+	AgentNo string
 }

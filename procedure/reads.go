@@ -132,8 +132,8 @@ type Numbers interface {
 type Electorates interface {
 	// VotersOn is how many stand on the newest roll of a case; 0: none was brought.
 	VotersOn(ctx context.Context, number string) (int64, error)
-	// Unlisted are those of some names that nobody on it has.
-	Unlisted(ctx context.Context, number string, names []string) ([]string, error)
+	// Namesakes are the lines of that roll that have one of some names, however it is spaced and whatever remark follows it.
+	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
 }
 
 // Books reads the books of contracts (合同台账).

@@ -175,7 +175,7 @@ func (s *Server) getCase(ctx context.Context, in *CasePath) (*rest.Reply[CaseDet
 func (s *Server) procedureHead(m matter) ProcedureHead {
 	_, lists := s.Intakes[m.kase.Kind].(procedure.Publisher)
 	_, compares := s.Intakes[m.kase.Kind].(procedure.Comparer)
-	_, planned := s.Intakes[m.kase.Kind].(procedure.DayPlanner)
+	planned := plansDays(s.Intakes[m.kase.Kind])
 	_, tenders := s.Intakes[m.kase.Kind].(procedure.Tenderer)
 	return ProcedureHead{Kind: m.kase.Kind, Name: m.kase.KindName, Stages: m.kind.Described().Stages, Board: m.kind.Board, Lists: lists, Compares: compares,
 		Refuses: m.kind.Refuses, Planned: planned && m.kind.Board == "", Tenders: tenders}

@@ -139,7 +139,7 @@ func (s *Server) amending(ctx context.Context, m matter, t record.Task, o offer,
 		if stage, _ := m.kind.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 || stage.Amends != nil && len(stage.Writes) > 0) {
 			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
 		}
-		return correction{}, nil
+		return correction{}, s.checkUnchanged(ctx, m, t, o)
 	}
 	if !o.Needs.Form {
 		return correction{}, errNoCorrection
@@ -149,4 +149,22 @@ func (s *Server) amending(ctx context.Context, m matter, t record.Task, o offer,
 		err = refused(c.check)
 	}
 	return c, err
+}
+
+// checkUnchanged judges the form in force for an answer that brings none, at a stage that settles some fields: leaving the form out is no
+// way round its check.
+func (s *Server) checkUnchanged(ctx context.Context, m matter, t record.Task, o offer) error {
+	stage, _ := m.kind.Stage(t.Stage)
+	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.kind.Definition != "" {
+		return nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, m.kase.Number)
+	if err != nil {
+		return err
+	}
+	c, err := s.corrected(ctx, m, t, filing.Form)
+	if err == nil && !c.check.OK {
+		err = refused(c.check)
+	}
+	return err
 }

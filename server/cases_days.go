@@ -23,7 +23,7 @@ func (s *Server) caseDays(ctx context.Context, in *CasePath) (*rest.Reply[CaseDa
 	if err != nil {
 		return nil, err
 	}
-	if _, ok := s.Intakes[kase.Kind].(procedure.DayPlanner); !ok {
+	if !plansDays(s.Intakes[kase.Kind]) {
 		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "这个办件没有按日期排定的计划。")
 	}
 	p, err := s.planned(ctx, kase)

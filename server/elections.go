@@ -145,7 +145,7 @@ func (s *Server) countLacks(ctx context.Context, kind procedure.Procedure, numbe
 			continue
 		}
 		for _, option := range stage.Options {
-			hindrance, first, err := s.hindrance(ctx, number, option.Stands)
+			hindrance, first, err := s.hindrance(ctx, number, t.Stage, option.Stands)
 			if err != nil {
 				return nil, err
 			}
@@ -161,11 +161,14 @@ func (s *Server) countLacks(ctx context.Context, kind procedure.Procedure, numbe
 }
 
 // hindrance is why an answer that stands on something cannot be given yet, and where people do that first.
-func (s *Server) hindrance(ctx context.Context, number string, on procedure.Stand) (h procedure.Hindrance, first *polls.FirstStep, err error) {
+func (s *Server) hindrance(ctx context.Context, number, stage string, on procedure.Stand) (h procedure.Hindrance, first *polls.FirstStep, err error) {
 	switch on {
 	case procedure.OnSheets:
 		h, err = procedure.Mendable(count.Ready(ctx, s.Counting, number))
 		return h, &polls.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
+	case procedure.OnDays:
+		h, err = s.overdue(ctx, number, stage)
+		return h, &polls.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}, err
 	case procedure.OnElectorate:
 		f, err := s.franchise(ctx, number)
 		if err != nil {

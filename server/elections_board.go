@@ -174,8 +174,8 @@ func (s *Server) plannedAll(ctx context.Context, cases []record.Case) ([]planned
 // plannedBy reckons the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
 func (s *Server) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []DayMark{}, Parts: []ElectionPart{}}}
-	planner, ok := s.Intakes[c.Kind].(procedure.DayPlanner)
-	if !ok {
+	planner := s.Intakes[c.Kind]
+	if !plansDays(planner) {
 		return empty, nil
 	}
 	today := calendar.DateOf(s.now())
@@ -186,17 +186,13 @@ func (s *Server) plannedBy(ctx context.Context, cal *calendar.Calendar, c record
 	if err != nil {
 		return empty, err
 	}
-	p := plannedElection{row: empty.row, done: map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}}
-	for _, stage := range desk.Stages { // the last round says whether it is done
-		if delete(p.done, stage.Stage); stage.Left != nil {
-			p.done[stage.Stage] = calendar.DateOf(*stage.Left)
-		}
-	}
+	kind, _ := s.catalogued(c.Kind)
+	p := plannedElection{row: empty.row, done: stagesDone(kind, c, desk.Stages)}
 	filed, form, err := s.filedForm(ctx, c.Number)
 	if err != nil {
 		return empty, err
 	}
-	if p.plan, err = planner.PlanDays(cal, form, filed.Figures, p.done, calendar.Date{}, today); err != nil {
+	if p.plan, err = s.planDays(ctx, cal, c, form, filed.Figures, p.done, calendar.Date{}); err != nil {
 		return empty, err
 	}
 	if who, ok := planner.(procedure.Profiler); ok {
@@ -204,7 +200,6 @@ func (s *Server) plannedBy(ctx context.Context, cal *calendar.Calendar, c record
 			return empty, err
 		}
 	}
-	kind, _ := s.catalogued(c.Kind)
 	p.findings, p.row.Line = p.plan.Findings, marks(p.plan, p.done, today)
 	p.row.Parts = parts(kind, p.row.Line)
 	for _, m := range p.row.Line {
@@ -300,8 +295,7 @@ func (s *Server) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Electi
 	if err != nil {
 		return nil, err
 	}
-	planner, ok := s.Intakes[kase.Kind].(procedure.DayPlanner)
-	if !ok {
+	if !plansDays(s.Intakes[kase.Kind]) {
 		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
 	}
 	now, err := s.planned(ctx, kase)
@@ -317,7 +311,7 @@ func (s *Server) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Electi
 		return nil, err
 	}
 	today := calendar.DateOf(s.now())
-	plan, err := planner.PlanDays(cal, form, filed.Figures, now.done, day, today)
+	plan, err := s.planDays(ctx, cal, kase, form, filed.Figures, now.done, day)
 	if err != nil {
 		return nil, err
 	}

@@ -98,10 +98,15 @@ func (s *Server) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.R
 		}
 	}
 	found = found[:min(len(found), mostAtTable)]
-	numbers := make([]string, len(found))
+	numbers, names := make([]string, len(found)), make([]string, len(found))
 	for i, v := range found {
-		numbers[i] = v.No
+		numbers[i], names[i] = v.No, v.Name
 	}
+	namesakes, err := s.Electorates.Namesakes(ctx, in.Number, names)
+	if err != nil {
+		return nil, err
+	}
+	roll := procedure.IndexRoll(namesakes)
 	papers, err := s.Electorates.Handouts(ctx, in.Number, in.Ballot, numbers)
 	if err != nil {
 		return nil, err
@@ -109,19 +114,28 @@ func (s *Server) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.R
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home}
-		for _, p := range f.of.Proxies {
-			switch electorate.Called(v.Name) {
-			case electorate.Called(p.Voter):
-				list[i].Agent = p.Agent
-			case electorate.Called(p.Agent):
-				list[i].For = append(list[i].For, p.Voter)
-			}
-		}
+		list[i].Agent, list[i].For = proxiesOf(v, f.of.Proxies, roll)
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
 		}
 	}
 	return rest.Answer(list), nil
+}
+
+// proxiesOf finds a voter in the published list of proxies: who votes for him, and for whom he votes. roll has his namesakes.
+func proxiesOf(v electorate.Elector, proxies []procedure.Proxy, roll procedure.RollIndex) (agent string, principals []string) {
+	means := func(name, no string) bool {
+		return slices.ContainsFunc(roll.Find(name, no), func(l procedure.RollLine) bool { return l.No == v.No })
+	}
+	for _, p := range proxies {
+		switch {
+		case means(p.Voter, p.VoterNo):
+			agent = procedure.WithRollNumber(p.Agent, p.AgentNo)
+		case means(p.Agent, p.AgentNo):
+			principals = append(principals, procedure.WithRollNumber(p.Voter, p.VoterNo))
+		}
+	}
+	return agent, principals
 }
 
 // searched are the texts to look for, the surest first: 12 is number 00012 before it is a part of anything else.

@@ -24,7 +24,7 @@ func (s *Server) reported(ctx context.Context, cases []record.Case, planned []pl
 		if err != nil {
 			return all, err
 		}
-		figures, err := reporter.Reported(form, planned[i].done)
+		figures, err := reporter.Reported(form, planned[i].done, int64(voters[c.Number].Voters))
 		if err != nil {
 			return all, err
 		}

@@ -111,7 +111,9 @@ func (place) Calendar(context.Context, string) (*calendar.Calendar, error) {
 func (place) UnitNames(context.Context, ...string) ([]string, error) {
 	return []string{"槐荫社区", "梧桐里街道"}, nil
 }
-func (place) NoticeNumbers() map[string]string { return nil }
+func (place) NoticeNumbers() map[string]string                                      { return nil }
+func (place) Events(context.Context, string, int64, int) ([]procedure.Event, error) { return nil, nil }
+func (place) VotersOn(context.Context, string) (int64, error)                       { return 0, nil }
 
 // Whoever is about to publish sees the notices as they will hang, with what he is filling in.
 func TestNoticesAreShownBeforeTheyArePublished(t *testing.T) {

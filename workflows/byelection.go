@@ -7,7 +7,6 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
 )
@@ -27,16 +26,14 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	})
 
 	c.hang(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	moved := func() {}
 	if byelection.Enrols(filing.Figures) && c.since("by-election roll") {
 		c.register()
 		c.stand()
-		moved = c.renewal()
 	} else {
 		c.nominate()
-		c.hang(election.Final.Name, c.by(election.Final, election.Final.Name))
+		c.finalList()
 	}
-	elected := c.hold(moved)
+	elected := c.hold()
 	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", elected.Sitting))
 }
 

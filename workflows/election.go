@@ -4,20 +4,17 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/rules"
 )
-
-// voters names the activities of a voters' roll by method; its value is never used.
-var voters *electorate.Conductor
 
 // Election carries the election of a residents' committee from the announcement of its day to the handover.
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
@@ -39,80 +36,55 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	c.register()
 	c.Forbid() // from here on nobody takes the election back
 	c.stand()
-	elected := c.hold(c.renewal())
+	elected := c.hold()
 	c.handOver()
 	return c.Close(procedure.Completed, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", matter.Chairs+matter.Vices+matter.Members, elected.Sitting))
 }
 
-// hold has people vote, on another day when too few took part. moved is called when there is one.
-func (c electionCase) hold(moved func()) (elected procedure.Counted) {
-	for n := 1; !c.over(); {
-		c.ready(n == 1) // on another day the same people stand
-		if elected, n = c.elect(n); elected.State != rules.ElectionTooFew {
-			break
+// hold has people vote, on another day when too few took part or the day was missed.
+func (c electionCase) hold() (elected procedure.Counted) {
+	for n, first := 1, true; !c.over(); first = false {
+		if c.ready(first) { // on another day the same people stand
+			if elected, n = c.elect(n); elected.State != rules.ElectionTooFew {
+				break
+			}
 		}
+		c.poll.arranged = false
 		c.hang(election.NewDay.Name, c.Decide(election.NewDay))
-		moved()
+		c.ageRoll()
+		c.renewRoll()
 	}
 	return elected
 }
 
-// ready prepares the vote. Meanwhile residents meet the candidates, and candidates may still withdraw.
-func (c electionCase) ready(meet bool) {
-	work := []func(Case){func(k Case) { c.on(k).arrange() }}
-	if meet && election.Meets(c.filing.Figures) && c.since("candidates' meeting") {
-		work = slices.Insert(work, 0, func(k Case) { c.on(k).by(election.Meeting, election.Meeting.Name) })
-	}
-	if _, may := c.filing.Figures[election.StandDownFigure]; may {
-		work = append(work, func(k Case) { c.on(k).standDown() })
-	}
-	if len(work) == 1 {
-		c.arrange()
-		return
-	}
-	c.Together(work...)
-}
-
-// standDown has every candidate who withdraws replaced by the next in order, until it is too late for that.
-func (c electionCase) standDown() {
-	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
-	if c.day().After(last) {
-		return
-	}
-	c.Together(
-		func(k Case) {
-			c.on(k).until(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
-			late = true
-		},
-		func(k Case) {
-			for !late && k.Decide(election.StandDown, Until(func() bool { return late })) == procedure.Submit {
-				c.on(k).hang(election.StandDown.Name, procedure.Submit)
-			}
-		})
-}
-
-// renewal has the roll verified and published again when the election is put off for so long that it is old.
-func (c electionCase) renewal() func() {
-	rollFor := c.matter.Day
-	return func() {
-		if c.matter.Day.After(rollFor.AddDays(int(c.filing.Figures["postponement"]))) {
-			c.rollUp()
-			rollFor = c.matter.Day
-		}
-	}
-}
-
-// electionCase is an election or a by-election.
+// electionCase is an election or a by-election. Its lanes share what the pointers point to.
 type electionCase struct {
 	onPaper
 	matter *election.Facts
+	roll   *rollState
+	poll   *pollState
+}
+
+// rollState is where the voters' roll stands.
+type rollState struct {
+	published time.Time
+	madeFor   calendar.Date // the election day at its publication; zero: there is none
+	outdated  bool          // it must be published again
+	hearing   bool          // objections to it are awaited or being answered
+	renewing  bool
+}
+
+// pollState is how far the poll is prepared.
+type pollState struct {
+	arranged bool // place and proxies are published
+	pending  int  // further nominations, and consequences of a moved day, that the poll waits for
+	unmet    bool // nobody has recorded the candidates' meeting
 }
 
 func electing(k Case, matter *election.Facts) electionCase {
-	c := electionCase{onPaper{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter}
-	c.tell = func(result string) {
-		electionCase{onPaper{Case: k}, matter}.hangResult(election.Witnessing.Name, procedure.Agree, result)
-	}
+	c := electionCase{onPaper{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
+	c.tell = func(result string) { c.hangResult(election.Witnessing.Name, procedure.Agree, result) }
+	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
 	return c
 }
 
@@ -134,93 +106,88 @@ func (c electionCase) hangResult(stage string, answer procedure.Answer, result s
 }
 
 // by asks for a stage on its day of the plan.
-func (c electionCase) by(s procedure.Stage, step string) procedure.Answer {
-	return c.Decide(s, DueOn(c.matter.Days[step]))
+func (c electionCase) by(s procedure.Stage, how ...Option) procedure.Answer {
+	return c.Decide(s, append(how, DueOn(c.matter.Due(s.Name)))...)
 }
 
 // prepare has the audit of the outgoing chair published, and then the election committee chosen, which settles how the election is held.
 func (c electionCase) prepare() {
 	pieces := []func(Case){func(k Case) {
-		c.on(k).hang(election.Audit.Name, c.on(k).by(election.Audit, election.Audit.Name))
+		c.on(k).hang(election.Audit.Name, c.on(k).by(election.Audit))
 	}}
 	if c.matter.Chooser == election.Assembly {
 		pieces = append(pieces, func(k Case) {
-			c.on(k).hang(election.MeetingNotice.Name, c.on(k).by(election.MeetingNotice, election.MeetingNotice.Name))
+			c.on(k).hang(election.MeetingNotice.Name, c.on(k).by(election.MeetingNotice))
 		})
 	}
 	c.Together(pieces...)
-	c.hang(election.Committee.Name, c.by(election.Committee, election.Committee.Name))
-	c.hang(election.Method.Name, c.by(election.Method, election.Method.Name))
-}
-
-// register waits for the voters to register, and publishes the roll.
-func (c electionCase) register() {
-	c.until("registration", "选民登记", c.matter.Days["registration_to"].End(), election.Roll.Basis)
-	c.hang(election.Roll.Name, c.by(election.Roll, election.Roll.Name))
-}
-
-// rollUp verifies and publishes the roll anew.
-func (c electionCase) rollUp() {
-	kept := c.since("voters' roll")
-	if kept {
-		c.lasting("重新核实选民名单", voters.ReopenElectorate, nil, c.filing.Case)
-	}
-	c.hang(election.Roll.Name, c.by(election.Roll, election.Roll.Name))
-	if c.since("objections to a renewed roll") { // whoever is missing now has the same right as the first time
-		c.object()
-		return
-	}
-	if kept {
-		c.lasting("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
-	}
-}
-
-// object leaves the voters their days to object to the roll, and has the objections answered.
-func (c electionCase) object() {
-	c.until("objections", "对选民名单提出申诉", c.matter.Days["objection"].End(), election.Objections.Basis)
-	c.hear()
-}
-
-// hear has the objections to the roll answered. From then on it is settled who may vote.
-func (c electionCase) hear() {
-	kept, how := c.since("voters' roll"), []Option{DueOn(c.matter.Days["decision"])}
-	if kept {
-		how = append(how, Provided(c.rollReady))
-	}
-	c.hang(election.Objections.Name, c.Decide(election.Objections, how...))
-	if kept {
-		c.lasting("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
-	}
-}
-
-// rollReady refuses to settle the roll while an objection has no answer, or somebody is on the roll of another community too.
-func (c electionCase) rollReady(k Case, _ string, _ procedure.Answer) error {
-	var h procedure.Hindrance
-	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	if err := effect(k.ctx, "核对选民名单", voters.ReadyElectorate, &h, c.filing.Case, at); err != nil || h.Why == "" {
-		return err
-	}
-	return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)
+	c.hang(election.Committee.Name, c.by(election.Committee))
+	c.hang(election.Method.Name, c.by(election.Method))
 }
 
 // stand finds the candidates, while objections to the roll are answered beside it.
 func (c electionCase) stand() {
 	c.hang(election.Registered, procedure.NoAnswer)
 	c.Together(func(k Case) { c.on(k).object() }, func(k Case) { c.on(k).nominate() })
-	c.hang(election.Final.Name, c.by(election.Final, election.Final.Name))
+	c.finalList()
+	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
+		c.roll.madeFor = c.matter.Day
+	}
 }
 
 // nominate finds those who are fit to stand, and of too many those whom people want.
 func (c electionCase) nominate() {
-	for fit := false; !fit && !c.over(); {
-		c.Decide(election.Nomination, DueOn(c.matter.Days["nomination_to"]), About(c.partyFirst()))
-		fit = c.by(election.Vetting, election.Vetting.Name) == procedure.Agree
+	for fit, step := false, election.Nomination.Name; !fit && !c.over(); step = election.Vetting.Name { // a replacement has as long as the vetting
+		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(c.partyFirst()))
+		c.awaitNominations()
+		fit = c.by(election.Vetting) == procedure.Agree
 	}
 	c.hang(election.Vetting.Name, procedure.Agree)
-	c.hang(election.Nominees.Name, c.by(election.Nominees, election.Nominees.Name))
-	if c.matter.Crowded {
-		c.hang(election.Preselection.Name, c.by(election.Preselection, election.Preselection.Name))
+	c.hang(election.Nominees.Name, c.by(election.Nominees))
+	c.preselect()
+}
+
+// awaitNominations keeps the nominations open until the last day that their notice has announced.
+func (c electionCase) awaitNominations() {
+	last, closed := c.matter.Due(election.Nomination.Name), false
+	if !c.matter.Timed || c.day().After(last) || !c.since("nomination window") {
+		return
 	}
+	c.Together(
+		func(k Case) {
+			c.on(k).until(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
+			closed = true
+		},
+		func(k Case) {
+			about := About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
+			for more := true; more && !closed; {
+				more = k.Decide(election.Nomination, about, Until(func() bool { return closed })) == procedure.Submit
+			}
+		})
+}
+
+func (c electionCase) preselect() {
+	if c.matter.Crowded {
+		c.hang(election.Preselection.Name, c.by(election.Preselection))
+	}
+}
+
+// finalList publishes the candidates, after a further nomination where too few are left.
+func (c electionCase) finalList() {
+	for c.by(election.Final) == election.Nominate {
+		c.renominate()
+		c.preselect()
+	}
+	c.hang(election.Final.Name, procedure.Submit)
+}
+
+// renominate has further people nominated and vetted.
+func (c electionCase) renominate() {
+	for again := true; again; {
+		c.Decide(election.Renomination)
+		again = c.Decide(election.Revetting) == election.Replace
+	}
+	c.hang(election.Revetting.Name, procedure.Agree)
 }
 
 // partyFirst waits for the Party organisation of the community, which by custom elects first, and says what there is to know about it. The
@@ -245,26 +212,20 @@ func (c electionCase) partyFirst() string {
 	}
 }
 
-// arrange publishes where and how people vote, and who votes for whom.
-func (c electionCase) arrange() {
-	c.hang(election.Place.Name, c.by(election.Place, election.Place.Name))
-	if c.matter.Mode != rules.ResidentReps { // representatives vote themselves (art. 19)
-		c.hang(election.Proxies.Name, c.by(election.Proxies, election.Proxies.Name))
-	}
-}
-
 // elect holds ballots until the committee is there, beginning with the n-th of the case, and has the result filed. It ends early when too
-// few took part: then there is another election day.
+// few took part: then there is another election day, on which the same seats are voted on.
 func (c electionCase) elect(n int) (procedure.Counted, int) {
 	day := c.matter.Day
 	for kind := count.First; !c.over(); n++ {
-		t := c.vote(n, kind, day)
+		t := c.cast(n, kind, day)
 		for !c.over() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
-			if c.Decide(election.Review) != procedure.Object {
+			if c.review() != procedure.Object {
 				return t, n
 			}
-			c.hang(election.Bar.Name, c.Decide(election.Bar))
-			t = c.announce(c.judge(n, kind, day))
+			if c.Decide(election.Bar) == procedure.Submit {
+				c.hang(election.Bar.Name, procedure.Submit)
+				t = c.announce(c.judge(n, kind, day))
+			}
 		}
 		switch {
 		case t.State == rules.ElectionTooFew && kind != count.Second:
@@ -276,10 +237,35 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 		default:
 			kind = count.Second
 		}
-		c.hang(election.Arrange.Name, c.Decide(election.Arrange, DueOn(day.AddDays(int(c.filing.Figures["second_ballot"])))))
+		c.arrangeAgain(day, t.Short)
 		day = c.matter.Next
+		what := election.WaitPolling
+		if c.since("wait for another ballot") { // the election day cannot be moved during this one
+			what = "next_ballot"
+		}
+		c.until(what, "投票日", day.Start(), c.counting.Basis)
 	}
 	return procedure.Counted{}, n
+}
+
+// review asks the street to file the result, and tells it of a meeting that is not on record.
+func (c electionCase) review() procedure.Answer {
+	if c.poll.unmet {
+		return c.Decide(election.Review, About("候选人见面会没有登记，请核实是否召开"))
+	}
+	return c.Decide(election.Review)
+}
+
+// arrangeAgain publishes the day of another ballot. Where it has too few candidates, people can be nominated first.
+func (c electionCase) arrangeAgain(last calendar.Date, short bool) {
+	stage := election.Arrange
+	if !short {
+		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })
+	}
+	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"])))) == election.Nominate {
+		c.renominate()
+	}
+	c.hang(stage.Name, procedure.Submit)
 }
 
 // handOver ends the old term and begins the new one: within ten days the work, within fifteen the group leaders and supervisors.

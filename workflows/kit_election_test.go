@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -65,6 +66,10 @@ func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Pla
 	return procedure.Hindrance{}, nil
 }
 
+func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, int64) (electorate.Changes, error) {
+	return electorate.Changes{}, nil
+}
+
 func (f *fakeElectorate) SettleElectorate(context.Context, string) error {
 	f.did = append(f.did, "settle")
 	return nil
@@ -109,6 +114,11 @@ var organiser = person("池选", "0201", procedure.ElectionCommittee)
 func brings(moment, stage string, by procedure.Actor, change func(*election.Form)) scene {
 	return does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit,
 		Amended: &procedure.Amended{Title: "潮声社区第 7 届居民委员会换届选举", Facts: electionForm(change)}})
+}
+
+// movesDay is a scene in which somebody opens the amendment that moves the election day.
+func movesDay(moment string, by procedure.Actor) scene {
+	return does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: election.MoveDay.Name, Actor: by})
 }
 
 func programmeFiling(form programme.Form) procedure.Filing {
@@ -176,7 +186,7 @@ func electionScripts() []script {
 			passes("2026-10-28 01:00"),
 			brings("2026-10-28 10:00", "roll", organiser, listed),
 			brings("2026-10-30 10:00", "nomination", organiser, many),
-			says("2026-10-30 15:00", "vetting", election.Replace, office),
+			says("2026-11-02 09:00", "vetting", election.Replace, office),
 			brings("2026-11-02 10:00", "nomination", organiser, many),
 			says("2026-11-03 09:00", "decision", procedure.Submit, organiser),
 			says("2026-11-04 10:00", "vetting", procedure.Agree, office),
@@ -190,6 +200,11 @@ func electionScripts() []script {
 		}
 	}
 	first := until("")[:5]
+	moved := func(day string) func(*election.Form) { return func(f *election.Form) { listed(f); f.Day = date(day) } }
+	short := func(f *election.Form) {
+		moved("2026-11-29")(f)
+		f.People = []election.Person{{Name: "甲", Office: rules.Chair}}
+	}
 	return append(programmeScripts(), []script{
 		{name: "election-after-party", start: start, filing: partyFirst(election.OrderWaits), state: procedure.Terminated, street: "XW-02", scenes: append(first[:5:5],
 			ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
@@ -199,8 +214,19 @@ func electionScripts() []script {
 		{name: "election-stand-down", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Terminated, street: "XW-02", scenes: append(until("")[:14:14],
 			brings("2026-11-17 12:00", "stand_down", organiser, listed),
 			brings("2026-11-18 12:00", "stand_down", organiser, listed),
-			passes("2026-11-20 01:00"), // too late for a third
+			brings("2026-11-20 10:00", "stand_down", organiser, listed), // the ballots are printed again
 			does("2026-11-20 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
+		)},
+		{name: "election-moved", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Terminated, street: "XW-02", scenes: append(until("")[:15:15],
+			movesDay("2026-11-21 09:00", office), // a typhoon is coming
+			brings("2026-11-21 10:00", "move_day", office, moved("2026-11-29")),
+			brings("2026-11-23 10:00", "place", organiser, moved("2026-11-29")),
+			brings("2026-11-25 10:00", "proxies", organiser, moved("2026-11-29")),
+			brings("2026-11-27 10:00", "stand_down", organiser, short), // nobody is left to step in
+			brings("2026-11-27 15:00", "renomination", organiser, moved("2026-11-29")),
+			says("2026-11-28 10:00", "revetting", procedure.Agree, office),
+			passes("2026-11-29 01:00"), // the candidates' meeting is not on record
+			does("2026-11-29 07:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
 		)},
 		{name: "election-plain", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Completed, street: "XW-02",
 			count: fakeCount{judged: []count.Judged{valid(rules.NextCompleted, 5, 5, 5)}},

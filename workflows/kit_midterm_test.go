@@ -157,6 +157,9 @@ func byElectionScripts() []script {
 		says("2027-05-06 10:00", "vetting", procedure.Agree, office),
 		says("2027-05-07 09:00", "nominees", procedure.Publish, organiser),
 		says("2027-05-07 10:00", "decision", procedure.Submit, organiser),
+		says("2027-05-12 10:00", "final", election.Nominate, organiser), // a nominee has dropped out
+		takes("2027-05-13 10:00", "renomination", organiser, soon),
+		says("2027-05-14 10:00", "revetting", procedure.Agree, office),
 		takes("2027-05-17 10:00", "final", organiser, soon),
 		says("2027-05-17 20:00", "candidates_meeting", procedure.Submit, organiser),
 		takes("2027-05-18 10:00", "place", organiser, soon),
@@ -168,7 +171,15 @@ func byElectionScripts() []script {
 		takes("2027-06-21 10:00", "place", organiser, late))
 	third = append(third, counted("2027-06-27")...)
 	third = append(third, says("2027-06-28 10:00", "review", procedure.Agree, office))
-	return []script{
+
+	// Put off by more than thirty days before anybody has voted.
+	putOff := play("-moved", nil, append(third[:6:6],
+		movesDay("2027-05-10 09:00", office), takes("2027-05-10 10:00", "move_day", office, late),
+		takes("2027-06-02 10:00", "roll", organiser, late), passes("2027-06-08 01:00"), says("2027-06-08 10:00", "decision", procedure.Submit, organiser),
+		movesDay("2027-06-09 09:00", office), says("2027-06-09 10:00", "move_day", procedure.Abandon, office),
+		does("2027-06-10 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))...)
+	putOff.state = procedure.Terminated
+	return []script{putOff,
 		play("", []count.Judged{valid(rules.NextSecond, 0, 4), valid(rules.NextCompleted, 1, 5)}, first...),
 		older,
 		play("-roll", []count.Judged{few, valid(rules.NextCompleted, 1, 5)}, third...),

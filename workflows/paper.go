@@ -20,12 +20,22 @@ type onPaper struct {
 
 // until waits for the end of a day of the plan, or for its beginning.
 func (c onPaper) until(what, title string, moment time.Time, basis procedure.Basis) {
-	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, never)
+	c.untilOr(what, title, moment, basis, never)
+}
+
+// untilOr is until for a wait that can lose its object.
+func (c onPaper) untilOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
+	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
 // vote waits for the day, has the ballots cast then, and tells what they came to.
 func (c onPaper) vote(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.until("polling", "投票日", day.Start(), c.counting.Basis)
+	return c.cast(n, kind, day)
+}
+
+// cast opens a ballot whose day has come, and tells what it came to.
+func (c onPaper) cast(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.lasting("准备计票单", tally.OpenBallot, nil, c.ballot(n, kind, day))
 	return c.count(n, kind, day)
 }

@@ -51,7 +51,8 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	}
 	err := play(all, races, []act{
 		{"2026-09-23 10:00", (*race).open}, {"2026-10-13 10:00", (*race).organise}, {"2026-10-28 10:00", (*race).register},
-		{"2026-10-30 10:00", (*race).nominate}, {"2026-11-03 09:00", (*race).settleRoll}, {"2026-11-03 10:00", (*race).hear}, {"2026-11-16 10:00", (*race).arrange},
+		{"2026-10-30 10:00", (*race).nominate}, {"2026-11-02 10:00", (*race).vet},
+		{"2026-11-03 09:00", (*race).settleRoll}, {"2026-11-03 10:00", (*race).hear}, {"2026-11-16 10:00", (*race).arrange},
 		{"2026-11-20 20:00", (*race).meet}, {"2026-11-22 20:00", (*race).count}, {"2026-11-24 10:00", func(r *race) error { return r.settle(r) }},
 	})
 	if err == nil {
@@ -250,9 +251,11 @@ func (r *race) nominate() error {
 			r.form.People = append(r.form.People, p)
 		}
 	}
-	if err := r.fill(r.organiser, election.Nomination.Name); err != nil {
-		return err
-	}
+	return r.fill(r.organiser, election.Nomination.Name)
+}
+
+// vet: the nominations have closed.
+func (r *race) vet() error {
 	if err := r.answer(r.street, election.Vetting.Name, procedure.Agree, ""); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package electorate
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/procedure"
 )
@@ -24,4 +25,20 @@ func (c *Conductor) SettleElectorate(ctx context.Context, number string) error {
 // ReopenElectorate lets a roll be verified anew.
 func (c *Conductor) ReopenElectorate(ctx context.Context, number string) error {
 	return c.Store.ReopenElectorate(ctx, number)
+}
+
+// Changes is how a roll stands against the one that was published.
+type Changes struct {
+	Voters    int64 `json:"voters"` // 0: no roll was brought
+	Corrected bool  `json:"corrected"`
+}
+
+// ElectorateChanges tells whether a roll was corrected after it was published with some number of voters.
+func (c *Conductor) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
+	versions, err := c.Store.ElectorateVersions(ctx, number)
+	if err != nil || len(versions) == 0 {
+		return Changes{}, err
+	}
+	newest := versions[0]
+	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || newest.Version > 1 && newest.At.After(published)}, nil
 }

@@ -146,8 +146,8 @@ type Reader interface {
 	RollVoters(ctx context.Context, number string, f Filter, after string, limit int) ([]Elector, error)
 	// OnRolls finds people on the newest rolls of other communities of the district that elect within a year of the same day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
-	// Unlisted are those of some names that nobody on the newest version has.
-	Unlisted(ctx context.Context, number string, names []string) ([]string, error)
+	// Namesakes are the voters of the newest version who have one of some names, as Called compares them, by number.
+	Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error)
 	// RollObjections are those to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
 	// FormerRoll is the one by which a community voted last before a day; the zero value: there is none here.

@@ -106,6 +106,8 @@ func (p *play) activity(name string, args []any) (any, error) {
 		}
 		p.suppose("表决通过")
 		return ballot.Tally{Passed: true}, nil
+	case "ElectorateChanges":
+		return map[string]bool{"corrected": recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "CountBallot":
 		return p.count(args[0].(count.Opening)), nil
 	case "OpenCase":

@@ -7,6 +7,12 @@ import (
 	"gongzhi/procedure"
 )
 
+// Codes of findings about a legal limit.
+const (
+	codeLate   = "election.late"   // the day of a step lies beyond it
+	codePassed = "election.passed" // it is over
+)
+
 func (k *planner) warn(code, key, format string, args ...any) {
 	k.find(procedure.Warn, code, key, format, args...)
 }
@@ -40,7 +46,7 @@ func (k *planner) check() {
 			k.passed(r, s)
 		}
 	}
-	if _, again := k.at[RollAgain]; again {
+	if i, again := k.at[RollAgain]; again && !k.steps[i].Chosen {
 		n, basis := k.figure("postponement")
 		k.warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。", n, basis.Text)
 	}
@@ -55,10 +61,25 @@ func (k *planner) check() {
 
 func (k *planner) late(r row, s Step) {
 	if r.usual {
-		k.warn("election.late", r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+		k.warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
 		return
 	}
-	k.block("election.late", r.key, "%s最迟%s（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+	switch {
+	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
+		k.passed(r, s)
+	case k.draft.Running && r.limit != "" && !s.Chosen:
+		k.block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
+	default:
+		k.block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+	}
+}
+
+// remedy says how the day of a running election is moved.
+func (k *planner) remedy() string {
+	if !k.draft.Running {
+		return ""
+	}
+	return "请在办件里办理「变更选举日」。"
 }
 
 func (k *planner) disorder(r row, s Step) {
@@ -77,11 +98,11 @@ func (k *planner) disorder(r row, s Step) {
 func (k *planner) passed(r row, s Step) {
 	switch {
 	case r.key == Vote:
-		k.block("election.passed", r.key, "选举日%s已经过去。", k.said(s.Day))
+		k.block(codePassed, r.key, "选举日%s已经过去。%s", k.said(s.Day), k.remedy())
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
-		k.block("election.passed", r.key, "%s最迟%s，已经过去：选举日须推后（%s）。", r.title, k.said(s.Latest), s.Basis.Text)
+		k.block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
 	default:
-		k.warn("election.passed", r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.said(s.Day))
+		k.warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.said(s.Day))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -29,15 +30,20 @@ func (k *checker) block(code, field, format string, args ...any) {
 // Check says what stands against a form at a stage; the empty stage is the filing. The plan of its days is judged apart.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
 	k := checker{form: f, figures: figures, today: today}
+	k.stage(stage)
+	return k.findings
+}
+
+// stage checks what can be judged from the form alone.
+func (k *checker) stage(stage string) {
 	at := map[string]func(){
 		"": k.filing, Committee.Name: k.committee, Method.Name: k.method, Roll.Name: k.roll, Nomination.Name: k.nomination,
 		Preselection.Name: k.candidates, Final.Name: k.candidates, StandDown.Name: k.standDown, Place.Name: k.place, Proxies.Name: k.proxies, Arrange.Name: k.next,
-		NewDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
+		NewDay.Name: k.newDay, MoveDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
 	}
 	if check := at[stage]; check != nil {
 		check()
 	}
-	return k.findings
 }
 
 func (k *checker) filing() {
@@ -58,7 +64,7 @@ func (k *checker) names(field, what string, list []string, least, most int64) {
 		switch {
 		case strings.TrimSpace(name) == "":
 			k.block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
-		case slices.Contains(list[:i], name):
+		case hasName(list[:i], name):
 			k.block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
 		}
 	}
@@ -71,7 +77,7 @@ func (k *checker) committee() {
 	k.names("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
 	k.names("reserves", "候补人员", k.form.Reserves, 0, 30)
 	for _, name := range k.form.Reserves {
-		if slices.Contains(k.form.Organisers, name) {
+		if hasName(k.form.Organisers, name) {
 			k.block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
 		}
 	}
@@ -100,7 +106,13 @@ func (k *checker) roll() {
 
 // nomination checks who nominated whom. Too many nominees are no fault: a pre-selection follows.
 func (k *checker) nomination() {
-	for _, p := range k.form.People {
+	k.nominees(k.form.People)
+	k.faults(anyMore)
+}
+
+// nominees checks how some people of the form were nominated.
+func (k *checker) nominees(people []Person) {
+	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
 			k.block("form.required", "people", "请选择%s的性别", p.Name)
 		}
@@ -110,9 +122,8 @@ func (k *checker) nomination() {
 		case p.By != ByVoters && p.By != ByParty:
 			k.block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
-		sits := slices.ContainsFunc(k.form.Sitting, func(m Member) bool { return m.Name == p.Relative })
-		if p.Relative != "" && !sits && !slices.ContainsFunc(k.form.People, func(o Person) bool { return o.Name == p.Relative && o.Name != p.Name }) {
-			k.block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属", p.Name, p.Relative)
+		if p.Relative != "" && k.form.relativeOf(p) == "" {
+			k.block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
 	next := k.form.successors()
@@ -123,26 +134,51 @@ func (k *checker) nomination() {
 		}
 		k.add(procedure.Warn, "election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, lawCommittee)
 	}
-	k.faults(true)
 }
 
 func (k *checker) candidates() {
 	k.roll()
-	k.faults(false)
+	k.faults(exactly)
 }
 
-// faults are what the law forbids in the candidates; many: more than may stand are let through.
-func (k *checker) faults(many bool) {
+// margin says which numbers of candidates a stage lets through.
+type margin int
+
+const (
+	exactly  margin = iota // more than seats, and no more than may stand
+	anyMore                // a pre-selection follows
+	anyFewer               // a further nomination follows
+)
+
+// distinct refuses two entries for one person.
+func (k *checker) distinct() {
+	for i, p := range k.form.People {
+		at := slices.IndexFunc(k.form.People[:i], func(o Person) bool {
+			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
+		})
+		if at >= 0 {
+			k.block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s第十九条、第二十条）。是两位同名选民的，请各自填写名单编号", p.Name, LikeSichuan)
+		}
+	}
+}
+
+// faults are what the law forbids in the candidates.
+func (k *checker) faults(allowed margin) {
+	k.distinct()
 	e, err := k.form.Election(k.figures)
 	if err != nil {
 		k.block("election.rule", "people", "%v", err)
 		return
 	}
-	if many {
+	if allowed != exactly {
 		e.Rule.MarginHead, e.Rule.MarginMembers = 1000, 1000
 	}
 	for _, f := range e.Faults() {
-		k.block(f.Code, "people", "%s", f.Text)
+		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
+		tooFew := f.Code == rules.CodeElection && f.Office != ""
+		if !twice && (!tooFew || allowed != anyFewer) {
+			k.block(f.Code, "people", "%s", f.Text)
+		}
 	}
 }
 
@@ -155,7 +191,7 @@ func (k *checker) place() {
 	}
 	var names []string
 	for _, s := range k.form.Stations {
-		if strings.TrimSpace(s.Name) == "" || slices.Contains(names, s.Name) {
+		if strings.TrimSpace(s.Name) == "" || hasName(names, s.Name) {
 			k.block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
 		}
 		if names = append(names, s.Name); s.Mobile < 0 || s.Mobile > k.form.Voters {
@@ -163,8 +199,8 @@ func (k *checker) place() {
 		}
 	}
 	for _, s := range k.form.Staff {
-		if slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Name == s.Name }) {
-			k.add(procedure.Warn, "election.staff", "staff", "%s是候选人，不宜担任选举工作人员或者代写人", s.Name)
+		if k.form.stands(s.Name, s.No) {
+			k.block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s第二十六条）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, LikeSichuan)
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
@@ -181,23 +217,24 @@ func (k *checker) proxies() {
 	most := int(k.figures["proxies_most"])
 	agents, voters := map[string]int{}, map[string]bool{}
 	for i, p := range k.form.Proxies {
+		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
-		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || p.Voter == p.Agent:
+		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
 			k.block("election.proxy", "proxies", "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
-		case voters[p.Voter]:
-			k.block("election.proxy", "proxies", "%s委托了两次", p.Voter)
+		case voters[voter]:
+			k.block("election.proxy", "proxies", "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
-		if slices.ContainsFunc(k.form.People, func(o Person) bool { return o.Name == p.Agent }) {
+		if k.form.stands(p.Agent, p.AgentNo) {
 			k.block("election.proxy", "proxies", "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
 		}
-		voters[p.Voter] = true
-		if agents[p.Agent]++; agents[p.Agent] == most+1 {
+		voters[voter] = true
+		if agents[agent]++; agents[agent] == most+1 {
 			k.block("election.proxy", "proxies", "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
 		}
 	}
 	for _, p := range k.form.Proxies {
-		if voters[p.Agent] {
+		if voters[voterKey(p.Agent, p.AgentNo)] {
 			k.block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, LikeSichuan)
 		}
 	}
@@ -221,14 +258,17 @@ func (k *checker) newDay() {
 	}
 }
 
+// maxBarred is the length of the list in the form. It grows with every ruling.
+const maxBarred = 60
+
 func (k *checker) barred() {
-	k.names("barred", "当选无效的人", k.form.Barred, 1, k.figures["committee_most"])
+	k.names("barred", "当选无效的人", k.form.Barred, 1, maxBarred)
 }
 
 func (k *checker) supervisors() {
 	k.names("supervisors", "居务监督委员会", k.form.Supervisors, 1, 99)
 	for _, name := range k.form.Supervisors {
-		if slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Name == name }) {
+		if k.form.stands(name, "") {
 			k.add(procedure.Warn, "election.supervisor", "supervisors", "%s是居民委员会候选人：当选的和他们的近亲属不能担任监督委员会成员（%s第三十六条）", name, lawCommittee)
 		}
 	}

@@ -4,7 +4,6 @@ package election
 
 import (
 	_ "embed"
-	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -35,8 +34,6 @@ const (
 // Replace is the answer to a list of people of whom some do not fulfil the conditions.
 const Replace procedure.Answer = "replace"
 
-func and(fields []string, more ...string) []string { return slices.Concat(fields, more) }
-
 func submit(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
@@ -47,15 +44,6 @@ func publish(label string) []procedure.Option {
 
 func law(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
 
-// What the stages that bring the form anew find settled.
-var (
-	filed    = []string{"community", "term", "chooser"}
-	chosen   = and(filed, "organisers", "reserves")
-	adopted  = and(chosen, "meetings", "mode", "chairs", "vices", "members", "delegates")
-	standing = and(adopted, "voters", "representatives", "women")
-	finished = and(standing, "day", "people", "withdrawn", "hours", "stations", "staff", "proxies")
-)
-
 // The stages, in the order in which people go through them.
 var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: planned,
@@ -64,74 +52,92 @@ var (
 		Basis: law(lawCommittee+"第三十八条", "T"), Seat: street,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: planned,
-		Basis: law(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"organisers", "reserves", "meetings"}, Settled: filed,
+		Basis: law(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"organisers", "reserves", "meetings"},
 		Options: submit("公布选举委员会名单")}
 	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: planned,
 		Basis: law(lawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street, Corrects: true,
-		Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}, Settled: chosen, Options: submit("办法已通过，公布选民登记公告")}
+		Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}, Options: submit("办法已通过，公布选民登记公告")}
 
 	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: planned,
-		Basis: law(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"voters", "representatives", "women"}, Settled: adopted,
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"voters", "representatives", "women"},
 		Options: submit("公布选民名单")}
 	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: planned,
-		Basis: law(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Stands: procedure.OnElectorate},
 			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Stands: procedure.OnElectorate},
 		}}
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: planned,
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"}, Settled: standing,
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
 		Options: submit("提交资格审查")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "都符合条件", Effect: procedure.Forward, Then: []string{"nominees"}},
 			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"nomination"}},
 		}}
 	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: planned,
-		Basis: Like("第二十一条"), Seat: organisers, EscalateTo: street, Options: publish("公布被提名人名单")}
+		Excludes: candidatesRecuse,
+		Basis:    Like("第二十一条"), Seat: organisers, EscalateTo: street,
+		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Stands: procedure.OnDays}}}
 	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，留下得票多的", Undated: planned,
-		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Settled: standing, Options: submit("登记预选结果")}
+		Writes: []string{"people"}, Excludes: candidatesRecuse,
+		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: submit("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: planned,
-		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Settled: adopted, Options: submit("公布正式候选人")}
+		Writes: []string{"people", "voters", "representatives", "women"}, Excludes: candidatesRecuse,
+		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: orNominate(submit("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: planned,
-		Basis: Like("第二十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"hours", "stations", "staff"},
-		Settled: and(standing, "people", "withdrawn"), Options: submit("公布投票时间和地点")}
+		Excludes: candidatesRecuse,
+		Basis:    Like("第二十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"hours", "stations", "staff"}, Options: submit("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: planned,
-		Basis: law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"proxies"},
-		Settled: and(standing, "day", "people", "withdrawn", "hours", "stations", "staff"), Options: submit("公布委托投票名单")}
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"proxies"}, Options: submit("公布委托投票名单")}
 	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
 	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: planned,
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: atOnce,
-		Basis: law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Stands: procedure.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: atOnce,
-		Basis: law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期", Undated: "另行选举最迟在选举日后 10 日",
-		Basis: Like("第三十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"}, Settled: finished,
-		Options: submit("公布再次投票的日期")}
+		Excludes: candidatesRecuse,
+		Basis:    Like("第三十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"},
+		Options: orNominate(submit("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
-		Basis: law(lawCommittee+"第十九条", "T"), Seat: street, Corrects: true, Settled: and(adopted, "people", "withdrawn"), Options: submit("公布新的选举日")}
+		Writes: []string{"day"}, Excludes: candidatesRecuse,
+		Basis: law(lawCommittee+"第十九条", "T"), Seat: street, Corrects: true, Options: submit("公布新的选举日")}
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
-		Basis: Like("第三十三条、第三十七条"), Seat: street, Options: []procedure.Option{
+		Excludes: candidatesRecuse,
+		Basis:    Like("第三十三条、第三十七条"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
-		Basis: law(lawCommittee+"第二十二条", "T"), Seat: street, Corrects: true, Asks: []string{"barred"}, Settled: and(finished, "next"),
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}}}}
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第二十二条", "T"), Seat: street, Corrects: true, Asks: []string{"barred"},
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}},
+			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
+		}}
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "主持新老居民委员会移交工作和选举档案", Undated: planned,
-		Basis: law(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submit("已移交，移交清单随附")}
+		Excludes: candidatesRecuse,
+		Basis:    law(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submit("已移交，移交清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布名单", Undated: planned,
-		Basis: Like("第三十八条"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"},
-		Settled: and(finished, "next", "barred"), Options: submit("公布名单")}
+		Basis: Like("第三十八条"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"}, Options: submit("公布名单")}
 )
 
 // Procedure is the definition as the catalogue shows it.
@@ -145,10 +151,10 @@ func Procedure() procedure.Procedure {
 		Voters:   "居民",
 		Prefix:   "XJ", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
 		Start:  "部署一个社区的选举",
-		Sealed: Roll.Name, SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，另定选举日。",
+		Sealed: Roll.Name, SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
-			StandDown, Place, Proxies, Meeting, Count, Witnessing, Arrange, NewDay, Review, Bar, Handover, Leaders},
+			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, Count, Witnessing, Arrange, NewDay, Review, Bar, Handover, Leaders},
 		Segments: []string{"筹备", "登记", "候选人", "投票", "交接"},
 		Schema:   schema, UI: ui,
 	}

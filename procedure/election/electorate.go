@@ -2,61 +2,146 @@ package election
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
-// OnRoll compares the form of a running election with its voters' roll: how many may vote, and whether those whom it names may.
-func (f Form) OnRoll(ctx context.Context, rolls procedure.Electorates, who procedure.Filer, check procedure.Check) (procedure.Check, error) {
+// mention is a place where the form names somebody who can be on the roll.
+type mention struct {
+	field string
+	name  string
+	no    *string
+}
+
+// mentions lists them. The form gets its own copies of the lists, so that numbers can be filled in.
+func (f *Form) mentions() (all []mention) {
+	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
+	for i, p := range f.People {
+		all = append(all, mention{"people", p.written(), &f.People[i].No})
+	}
+	for i, s := range f.Staff {
+		all = append(all, mention{"staff", s.Name, &f.Staff[i].No})
+	}
+	for i, p := range f.Proxies {
+		all = append(all, mention{"proxies", p.Voter, &f.Proxies[i].VoterNo}, mention{"proxies", p.Agent, &f.Proxies[i].AgentNo})
+	}
+	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
+}
+
+// listAt is the list of people that a stage enters.
+var listAt = map[string]string{
+	Nomination.Name: "people", Renomination.Name: "people", Preselection.Name: "people", Final.Name: "people", StandDown.Name: "people",
+	Place.Name: "staff", Proxies.Name: "proxies",
+}
+
+// onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. It returns values to propose.
+func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who procedure.Filer) (proposed map[string]any, err error) {
 	voters, err := rolls.VotersOn(ctx, who.Case)
 	if err != nil {
-		return check, err
-	}
-	find := func(level procedure.Weight, code, field, format string, args ...any) {
-		check.Findings = append(check.Findings, procedure.Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+		return nil, err
 	}
 	switch {
-	case who.Stage == Roll.Name && voters == 0:
-		find(procedure.Warn, "election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
-	case who.Stage == Roll.Name && f.Voters == 0:
-		check.Proposed = map[string]any{"voters": voters}
-	case who.Stage == Roll.Name && f.Voters != voters:
-		find(procedure.Block, "election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, f.Voters)
+	case who.Stage != Roll.Name:
+	case voters == 0:
+		k.add(procedure.Warn, "election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
+	case k.form.Voters == 0:
+		proposed = map[string]any{"voters": voters}
+	case k.form.Voters != voters:
+		k.block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, k.form.Voters)
 	}
-	if voters == 0 {
-		return check, nil
+	if voters > 0 && who.Stage != Roll.Name {
+		k.form.Voters = voters
 	}
-	var names []string
-	switch who.Stage {
-	case Nomination.Name:
-		for _, p := range f.People {
-			names = append(names, p.Name)
+	field := listAt[who.Stage]
+	if field == "" {
+		return proposed, nil
+	}
+	mentions := k.form.mentions()
+	lines := declared(mentions)
+	if voters > 0 {
+		names := make([]string, len(mentions))
+		for i, m := range mentions {
+			names[i] = m.name
 		}
-	case Proxies.Name:
-		for _, p := range f.Proxies {
-			names = append(names, p.Voter, p.Agent)
+		if lines, err = rolls.Namesakes(ctx, who.Case, names); err != nil {
+			return nil, err
 		}
 	}
-	strangers, err := rolls.Unlisted(ctx, who.Case, names)
-	if err != nil || len(strangers) == 0 {
-		return check, err
+	if strangers := k.identify(mentions, procedure.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
+		k.strangers(who.Stage, strangers)
 	}
-	slices.Sort(strangers)
-	strangers = slices.Compact(strangers)
-	said := strings.Join(strangers[:min(len(strangers), 5)], "、")
+	return proposed, nil
+}
+
+// declared stands for a roll that is kept on paper: the lines whose numbers the form gives.
+func declared(mentions []mention) (lines []procedure.RollLine) {
+	seen := map[string]bool{}
+	for _, m := range mentions {
+		if key := identity.BareName(m.name) + voterKey(m.name, *m.no); *m.no != "" && !seen[key] {
+			seen[key], lines = true, append(lines, procedure.RollLine{No: procedure.RollNumber(*m.no), Name: m.name})
+		}
+	}
+	return lines
+}
+
+// identify gives each mention the number of its line. In the list that the stage enters it refuses a wrong number, asks for the number of a
+// namesake, and returns the names that are on no line.
+func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field string, imported bool) (strangers []string) {
+	asked := map[string]bool{}
+	for _, m := range mentions {
+		_, remark := identity.SplitRemark(m.name)
+		lines := roll.Find(m.name, *m.no)
+		switch {
+		case *m.no == "" && remark != "" && (!imported || m.field == "staff" && len(lines) > 1):
+			// The remark tells the person apart: nothing is known of a roll on paper, and staff need not be voters.
+		case len(lines) == 1:
+			*m.no = lines[0].No
+		case m.field != field || asked[m.name+"#"+*m.no]:
+		case *m.no != "":
+			k.block("election.roll_number", field, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
+		case len(lines) > 1:
+			k.block("election.namesake", field, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
+		default:
+			strangers = append(strangers, m.name)
+		}
+		if m.field == field && len(lines) != 1 {
+			asked[m.name+"#"+*m.no] = true
+		}
+	}
+	return strangers
+}
+
+// choices lists the lines of namesakes after a prefix; empty without any.
+func choices(prefix string, lines []procedure.RollLine) string {
+	if len(lines) == 0 {
+		return ""
+	}
+	said := make([]string, len(lines))
+	for i, l := range lines {
+		if said[i] = l.No; l.Group+l.Home != "" {
+			said[i] += "（" + strings.TrimSpace(l.Group+" "+l.Home) + "）"
+		}
+	}
+	return prefix + strings.Join(said, "、")
+}
+
+// strangers says who is not on the roll.
+func (k *checker) strangers(stage string, names []string) {
+	slices.Sort(names)
+	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
-	case who.Stage == Nomination.Name:
-		find(procedure.Warn, "election.stranger", "people", "选民名单上没有%s，请核对", said)
-	case f.Mode == rules.AllVoters:
-		find(procedure.Block, "election.proxy", "proxies", "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", said, lawCommittee)
+	case stage == Nomination.Name || stage == Renomination.Name:
+		k.add(procedure.Warn, "election.stranger", "people", "选民名单上没有%s，请核对", said)
+	case stage != Proxies.Name:
+	case k.form.Mode == rules.AllVoters:
+		k.block("election.proxy", "proxies", "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", said, lawCommittee)
 	default: // the roll has one of each household
-		find(procedure.Warn, "election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
+		k.add(procedure.Warn, "election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
 	}
-	return check, nil
 }
 
 // Franchise implements procedure.Enroller.

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -73,7 +74,10 @@ func (c Chooser) Name() string {
 
 // Person is somebody who stands for an office.
 type Person struct {
-	Name     string       `json:"name"`
+	Name string `json:"name"`
+	No   string `json:"no,omitempty"` // on the voters' roll: it tells namesakes apart
+	// Typed is the name in the form, where Name has got the number added: see Form.Drop.
+	Typed    string       `json:"-"`
 	Office   rules.Office `json:"office"`
 	Sex      string       `json:"sex"` // female or male
 	By       Nominator    `json:"by"`
@@ -111,6 +115,7 @@ type Station struct {
 // Staffer is somebody who works at the election.
 type Staffer struct {
 	Name string `json:"name"`
+	No   string `json:"no,omitempty"` // on the voters' roll
 	Duty Duty   `json:"duty"`
 }
 
@@ -118,6 +123,9 @@ type Staffer struct {
 type Proxy struct {
 	Voter string `json:"voter"`
 	Agent string `json:"agent"`
+	// Their numbers on the voters' roll.
+	VoterNo string `json:"voter_no,omitempty"`
+	AgentNo string `json:"agent_no,omitempty"`
 }
 
 // Parse reads a form strictly.
@@ -179,20 +187,13 @@ func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
 // Election is what is on the ballot.
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
-	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.offices(), Barred: f.Barred}
-	for i := range e.Contests {
-		for _, p := range f.People {
-			if p.Office == e.Contests[i].Office {
-				e.Contests[i].Candidates = append(e.Contests[i].Candidates, p.Name)
-			}
-		}
-	}
+	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred, Withdrawn: f.Withdrawn}
 	for _, p := range f.People {
 		if p.Sex == female {
 			e.Women = append(e.Women, p.Name)
 		}
 		if p.Relative != "" {
-			e.Relatives = append(e.Relatives, [2]string{p.Name, p.Relative})
+			e.Relatives = append(e.Relatives, [2]string{p.Name, cmp.Or(f.relativeOf(p), p.Relative)})
 		}
 	}
 	for _, m := range f.Sitting {
@@ -206,20 +207,27 @@ func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 
 const female = "female"
 
-// crowded tells whether there are more nominees for an office than may stand: a pre-selection is needed.
-func (f Form) crowded(figures map[string]int64) bool {
-	return slices.ContainsFunc(f.offices(), func(c rules.Contest) bool {
-		n := int64(0)
+// contests are the offices with those who stand for them.
+func (f Form) contests() []rules.Contest {
+	all := f.offices()
+	for i := range all {
 		for _, p := range f.People {
-			if p.Office == c.Office {
-				n++
+			if p.Office == all[i].Office {
+				all[i].Candidates = append(all[i].Candidates, p.Name)
 			}
 		}
+	}
+	return all
+}
+
+// crowded tells whether there are more nominees for an office than may stand: a pre-selection is needed.
+func (f Form) crowded(figures map[string]int64) bool {
+	return slices.ContainsFunc(f.contests(), func(c rules.Contest) bool {
 		margin := figures["margin_members"]
 		if c.Office != rules.Member {
 			margin = figures["margin_head"]
 		}
-		return n > c.Seats+margin
+		return int64(len(c.Candidates)) > c.Seats+margin
 	})
 }
 
@@ -242,17 +250,23 @@ type Facts struct {
 	Crowded bool                     `json:"crowded,omitempty"` // a pre-selection is needed
 	Next    calendar.Date            `json:"next,omitzero"`
 	Replace int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
+	Short   bool                     `json:"short,omitempty"`   // an office has too few candidates
+	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
+	Timed bool `json:"timed,omitempty"`
 
 	// What notices there are.
-	Numbers   map[string]string `json:"numbers,omitempty"` // that the place gives them itself, by what they are
-	Nominated int               `json:"nominated,omitempty"`
-	Delegates int64             `json:"delegates,omitempty"`
-	Chosen    int               `json:"chosen,omitempty"` // representatives
-	Women     int64             `json:"women,omitempty"`  // among them
-	Staff     int               `json:"staff,omitempty"`  // without those who write for others
-	Writers   int               `json:"writers,omitempty"`
-	Mobile    int               `json:"mobile,omitempty"` // boxes
-	Partial   bool              `json:"partial,omitempty"`
+	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the imported roll, as corrected
+	Shifted         bool              `json:"shifted,omitempty"`          // the nominations begin later than the scheme of a by-election said
+	OrganisersMoved bool              `json:"organisers_moved,omitempty"` // the election committee has moved the day, not the street
+	Numbers         map[string]string `json:"numbers,omitempty"`          // that the place gives them itself, by what they are
+	Nominated       int               `json:"nominated,omitempty"`
+	Delegates       int64             `json:"delegates,omitempty"`
+	Chosen          int               `json:"chosen,omitempty"` // representatives
+	Women           int64             `json:"women,omitempty"`  // among them
+	Staff           int               `json:"staff,omitempty"`  // without those who write for others
+	Writers         int               `json:"writers,omitempty"`
+	Mobile          int               `json:"mobile,omitempty"` // boxes
+	Partial         bool              `json:"partial,omitempty"`
 }
 
 // title is the name of the case.
@@ -267,7 +281,7 @@ func (f Form) title(community string) string {
 func (f Form) stepping() []string {
 	var out []string
 	for _, name := range f.Organisers {
-		if slices.ContainsFunc(f.People, func(p Person) bool { return p.Name == name }) {
+		if f.stands(name, "") {
 			out = append(out, name)
 		}
 	}
@@ -276,8 +290,6 @@ func (f Form) stepping() []string {
 
 // successors are those who step in for them, as far as there are any.
 func (f Form) successors() []string {
-	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool {
-		return slices.ContainsFunc(f.People, func(p Person) bool { return p.Name == name })
-	})
+	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.stands(name, "") })
 	return free[:min(len(free), len(f.stepping()))]
 }

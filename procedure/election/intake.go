@@ -13,12 +13,10 @@ import (
 
 // reads is what an election is judged by.
 type reads interface {
-	procedure.Calendars
+	Records
 	procedure.Seats
 	procedure.Units
-	procedure.Cases
 	procedure.Numbers
-	procedure.Electorates
 }
 
 type intake struct{ reads }
@@ -31,6 +29,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	form, err := Parse(raw)
 	if err != nil {
 		return procedure.Check{}, err
+	}
+	if who.Case != "" {
+		return form.Review(ctx, i, who, now)
 	}
 	pack, err := rules.Load(PackID)
 	if err != nil {
@@ -51,12 +52,6 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return check, err
 	}
 	check.Findings = append(check.Findings, form.Ahead(plan, who.Stage, pack.Values())...)
-	if who.Case != "" {
-		if check, err = form.StoodDown(ctx, i, who, check); err != nil {
-			return check, err
-		}
-		return form.OnRoll(ctx, i, who, check)
-	}
 	for _, s := range plan.Steps {
 		if form.has(s.Key, pack.Values()) {
 			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{does(s.Key)}, DueDay: s.Day.String(),
@@ -168,7 +163,7 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today 
 }
 
 // File implements procedure.Intake.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -183,6 +178,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	}
 	facts, err := form.Facts(cal, names[0], names[1])
 	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if facts, err = form.Replan(ctx, i, who, now, facts); err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts.Numbers = i.NoticeNumbers()
@@ -202,78 +200,28 @@ func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, er
 	}
 	facts := Facts{
 		Title: f.title(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
-		Day: f.Day, Days: map[string]calendar.Date{}, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
+		Day: f.Day, Days: daysOf(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.crowded(pack.Values()), Next: f.Next, Replace: len(f.stepping()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.with(WriterFor)), Staff: len(f.Staff) - len(f.with(WriterFor)),
-		Partial: f.Partial,
+		Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {
 			facts.Mobile++
 		}
 	}
-	for _, s := range plan.Steps {
-		facts.Days[s.Key] = s.Day
-	}
 	return facts, nil
 }
 
-// PlanDays implements procedure.DayPlanner.
-func (intake) PlanDays(
-	cal *calendar.Calendar, raw []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date,
-) (procedure.DayPlan, error) {
+var _ procedure.RecordPlanner = intake{}
+
+// PlanFrom implements procedure.RecordPlanner.
+func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.PlanDays(cal, figures, done, other, today)
-}
-
-// PlanDays plans an election that is under way, or a by-election: see procedure.DayPlanner.
-func (f Form) PlanDays(
-	cal *calendar.Calendar, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date,
-) (procedure.DayPlan, error) {
-	pack, err := rules.Load(PackID)
-	if err != nil {
-		return procedure.DayPlan{}, err
-	}
-	d := Draft{Day: f.Day, Today: today, Chosen: map[string]calendar.Date{}, Partial: f.Partial, Enrolled: f.Enrolled}
-	if !other.IsZero() {
-		d.Day = other
-		if _, published := done[Roll.Name]; published {
-			d.RollFor = f.Day
-		}
-	}
-	for _, r := range rows(false) {
-		if day, ok := done[r.key]; ok && r.free() {
-			d.Chosen[r.key] = day
-		}
-	}
-	if day, ok := done[""]; ok && !f.Partial {
-		d.Chosen["programme"] = day
-	}
-	if day, ok := done[Nomination.Name]; ok {
-		d.Chosen["nomination_to"] = day
-	}
-	plan, err := Make(cal, d, pack.WithValues(figures))
-	last := -1 // what comes before a step that was taken is over, whether or not anybody noted its day
-	for i, s := range plan.Steps {
-		if s.Chosen {
-			last = i
-		}
-	}
-	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
-		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
-		if at <= last || !f.has(found.Field, figures) { // nobody changes the day of what is done
-			return true
-		}
-		return stageOf(found.Field) == "" && plan.Steps[at].Day.Before(today) // nor of what has passed by itself
-	})
-	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return !f.has(s.Key, figures) })
-	for i, s := range plan.Steps {
-		plan.Steps[i].Stage = stageOf(s.Key)
-	}
-	return plan, err
+	return f.PlanFrom(cal, events, other, today)
 }
 
 // Renews implements procedure.Renewer.

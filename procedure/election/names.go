@@ -1,8 +1,10 @@
 package election
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -56,8 +58,12 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 		return left, nil
 	case PaperNominees, PaperPreselected, PaperFinal:
 		return f.listed(), nil
+	case PaperNewDay:
+		return reason(before), nil
+	case PaperRenominated, PaperAgain:
+		return f.nextBallot(n.What, before)
 	case PaperStoodDown:
-		return "书面退出：" + strings.Join(f.Withdrawn, "、") + "\n" + f.listed(), nil
+		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + f.listed(), nil
 	case PaperPlace:
 		return Places(f.Hours, f.Stations), nil
 	case PaperStaff:
@@ -69,14 +75,14 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperProxies:
 		lines := []string{"委托人：受托人"}
 		for _, p := range f.Proxies {
-			lines = append(lines, p.Voter+"："+p.Agent)
+			lines = append(lines, procedure.WithRollNumber(p.Voter, p.VoterNo)+"："+procedure.WithRollNumber(p.Agent, p.AgentNo))
 		}
 		if len(f.Proxies) == 0 {
 			return "没有人委托他人投票。", nil
 		}
 		return strings.Join(lines, "\n"), nil
 	case PaperBarred:
-		return strings.Join(f.Barred, "、"), nil
+		return f.newlyBarred(before)
 	case PaperLeaders:
 		return strings.Join(f.Supervisors, "、"), nil
 	case PaperResult:
@@ -86,18 +92,51 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 }
 
 // listed are the people of the ballot, by office.
-func (f Form) listed() string {
-	var lines []string
-	for _, c := range f.offices() {
-		var names []string
-		for _, p := range f.People {
-			if p.Office == c.Office {
-				names = append(names, p.Name)
-			}
-		}
-		lines = append(lines, fmt.Sprintf("%s（应选 %d 人）：%s", c.Office.Label(), c.Seats, strings.Join(names, "、")))
+func (f Form) listed() string { return listed(f.contests()) }
+
+func listed(contests []rules.Contest) string {
+	lines := make([]string, len(contests))
+	for i, c := range contests {
+		lines[i] = fmt.Sprintf("%s（应选 %d 人）：%s", c.Office.Label(), c.Seats, cmp.Or(strings.Join(c.Candidates, "、"), "没有候选人，选民可以另选他人"))
 	}
 	return strings.Join(lines, "\n")
+}
+
+// nextBallot lists the seats and the candidates of the coming ballot.
+func (f Form) nextBallot(what string, before []procedure.Event) (string, error) {
+	last, err := lastCount(before)
+	if err != nil || what == PaperRenominated && (last == nil || len(last.Result.Seated) == 0) {
+		return f.listed(), err
+	}
+	list, _ := f.Election(nil) // the rule plays no part
+	return listed(last.next(list)), nil
+}
+
+// newlyBarred are those whose election the latest ruling voids.
+func (f Form) newlyBarred(before []procedure.Event) (string, error) {
+	last, err := lastCount(before)
+	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.elected(), name) })
+	if len(names) == 0 {
+		names = f.Barred
+	}
+	return strings.Join(names, "、"), err
+}
+
+// reason is why the election day was moved by an amendment; empty: it was set anew after a vote.
+func reason(before []procedure.Event) (text string) {
+	for _, e := range before {
+		var a procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Answer != procedure.Submit {
+			continue
+		}
+		switch a.Stage {
+		case MoveDay.Name:
+			text = "理由：" + e.Note
+		case NewDay.Name:
+			text = ""
+		}
+	}
+	return text
 }
 
 // with are those who have a duty.
@@ -162,21 +201,8 @@ func Places(hours string, stations []Station) string {
 
 // Result is the last result with its names, an office a line, and below it how many votes everybody was given.
 func Result(before []procedure.Event) (string, error) {
-	var last *procedure.Event
-	for i := range before {
-		if before[i].Type == procedure.BallotCounted && len(before[i].Fields) > 0 {
-			last = &before[i]
-		}
-	}
-	if last == nil {
-		return "", nil
-	}
-	var r struct {
-		Sheet        rules.CountSheet     `json:"sheet"`
-		Result       rules.ElectionResult `json:"result"`
-		Void, Excess []string
-	}
-	if err := json.Unmarshal(last.Fields, &r); err != nil {
+	r, err := lastCount(before)
+	if r == nil {
 		return "", err
 	}
 	text := r.Result.String()

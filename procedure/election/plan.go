@@ -19,6 +19,10 @@ type Draft struct {
 	Chosen map[string]calendar.Date `json:"chosen,omitempty"`
 	// RollFor is the election day for which the roll of voters was published, when the election has been postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
+	// Renewed tells that the roll is published a second time, or has been, whatever the election day is now.
+	Renewed bool `json:"renewed,omitempty"`
+	// Running plans an election that is under way: a window begins no earlier than today, nor than its notice.
+	Running bool `json:"running,omitempty"`
 	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when it has a roll of its own.
 	Partial  bool `json:"partial,omitempty"`
 	Enrolled bool `json:"enrolled,omitempty"`
@@ -37,10 +41,7 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, findings: []procedure.Finding{}}
-	k.rows = rows(k.rollHolds().Before(d.Day))
-	if d.Partial {
-		k.rows = partial(k.rows, d.Enrolled)
-	}
+	k.rows = d.rows(d.Renewed || k.rollHolds().Before(d.Day))
 	k.steps = make([]Step, len(k.rows))
 	for i, r := range k.rows {
 		k.at[r.key] = i
@@ -55,6 +56,10 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 			k.back(i)
 		}
 	}
+	if d.Running {
+		k.follow(registration)
+		k.follow(nominations)
+	}
 	for i := range k.rows {
 		if k.rows[i].after != "" {
 			k.forward(i)
@@ -65,6 +70,14 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 		return Plan{}, k.err
 	}
 	return Plan{Steps: k.steps, Findings: k.findings, RollHolds: k.rollHolds(), Calendar: cal.Version()}, nil
+}
+
+// rows are the steps of the draft. again adds the second publication of the roll.
+func (d Draft) rows(again bool) []row {
+	if d.Partial {
+		return partial(rows(again), d.Enrolled)
+	}
+	return rows(again)
 }
 
 // possible tells whether a plan can have the day: the calendar counts the years around it.

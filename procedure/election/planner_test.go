@@ -1,12 +1,32 @@
 package election
 
 import (
+	"encoding/json"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 )
+
+// record is that of an election that was filed on 23 September. done are pairs of a stage and the day on which it was answered.
+func record(t *testing.T, f Form, figures map[string]int64, done ...string) []procedure.Event {
+	t.Helper()
+	form, err := json.Marshal(f)
+	require.NoError(t, err)
+	event := func(kind procedure.EventType, on string, payload any) procedure.Event {
+		return procedure.NewEvent(kind, day(t, on).Start(), procedure.SystemEngine, "", payload)
+	}
+	events := []procedure.Event{event(procedure.CaseStarted, "2026-09-23", procedure.Started{Filing: procedure.Filing{Figures: figures}})}
+	for pair := range slices.Chunk(done, 2) {
+		answered := event(procedure.TaskAnswered, pair[1], procedure.Answered{Stage: pair[0], Amends: &procedure.Amends{}})
+		answered.Fields = form
+		events = append(events, answered, event(procedure.StageLeft, pair[1], procedure.Left{Stage: pair[0], Answer: procedure.Submit}))
+	}
+	return events
+}
 
 // An election that was filed before its residents met the candidates in a step of its own goes on without it.
 func TestOldElectionsHaveNoCandidatesMeeting(t *testing.T) {
@@ -14,7 +34,7 @@ func TestOldElectionsHaveNoCandidatesMeeting(t *testing.T) {
 	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}
 	figures := pack(t).Values()
 	met := func() bool {
-		p, err := f.PlanDays(calendar.Official(), figures, nil, calendar.Date{}, day(t, "2026-09-23"))
+		p, err := f.PlanFrom(calendar.Official(), record(t, f, figures), calendar.Date{}, day(t, "2026-09-23"))
 		require.NoError(t, err)
 		_, has := p.Step(Meeting.Name)
 		return has
@@ -28,9 +48,9 @@ func TestOldElectionsHaveNoCandidatesMeeting(t *testing.T) {
 func TestWhatPassesByItselfIsNotLate(t *testing.T) {
 	t.Parallel()
 	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}
-	done := days(t, "", "2026-09-23", "audit", "2026-10-08", "committee", "2026-10-13", "method", "2026-10-16")
+	done := record(t, f, pack(t).Values(), "audit", "2026-10-08", "committee", "2026-10-13", "method", "2026-10-16")
 	at := func(today string) []string {
-		p, err := f.PlanDays(calendar.Official(), pack(t).Values(), done, calendar.Date{}, day(t, today))
+		p, err := f.PlanFrom(calendar.Official(), done, calendar.Date{}, day(t, today))
 		require.NoError(t, err)
 		return found(p)
 	}

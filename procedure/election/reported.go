@@ -1,6 +1,8 @@
 package election
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -48,7 +50,7 @@ func (intake) Meetings(raw []byte) ([]procedure.Met, error) {
 }
 
 // Reported implements procedure.Reporter. What has not come yet is left open: it is no zero.
-func (intake) Reported(raw []byte, done map[string]calendar.Date) ([]procedure.Reported, error) {
+func (intake) Reported(raw []byte, done map[string]calendar.Date, voters int64) ([]procedure.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return nil, err
@@ -85,7 +87,7 @@ func (intake) Reported(raw []byte, done map[string]calendar.Date) ([]procedure.R
 		{Title: "选举委员会（人）", Value: after(Committee, int64(len(f.Organisers)))},
 		{Title: "选举办法通过", Value: on(Method)}, {Title: "选举方式", Value: f.Mode.Label()},
 		{Title: "应选主任", Value: after(Method, f.Chairs)}, {Title: "应选副主任", Value: after(Method, f.Vices)}, {Title: "应选委员", Value: after(Method, f.Members)},
-		{Title: "选民名单公布", Value: on(Roll)}, {Title: "名单人数", Value: after(Roll, f.Voters)},
+		{Title: "选民名单公布", Value: on(Roll)}, {Title: "名单人数", Value: after(Roll, cmp.Or(voters, f.Voters))},
 		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(f.Representatives)))}, {Title: "其中妇女", Value: after(Roll, f.Women)},
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(f.People)))}, {Title: "其中妇女", Value: after(Final, women)}, {Title: "其中党员（已登记的）", Value: after(Final, party)},
 		{Title: "候选人见面会", Value: on(Meeting)},

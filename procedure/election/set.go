@@ -58,6 +58,8 @@ var conditions = map[string]condition{
 	"crowded":        {"被提名人过多、须预选时", func(f Facts) bool { return f.Crowded }},
 	"preselected":    {label: "被提名人过多、须预选时"},
 	"stood_down":     {label: "有候选人退出时"},
+	"renominated":    {label: "补充提名时"},
+	"shifted":        {"选民名单晚于提名的第一天公布时", func(f Facts) bool { return f.Shifted }},
 	"staff":          {"登记了工作人员时", func(f Facts) bool { return f.Staff > 0 }},
 	"mobile":         {"设流动票箱时", func(f Facts) bool { return f.Mobile > 0 }},
 	"writers":        {"登记了代写人员时", func(f Facts) bool { return f.Writers > 0 }},
@@ -80,6 +82,9 @@ const (
 	PaperPreselected = "preselected"
 	PaperFinal       = "final"
 	PaperStoodDown   = "stood_down"
+	PaperRenominated = "renominated"
+	PaperAgain       = "again"
+	PaperNewDay      = "new_day"
 	PaperPlace       = "place"
 	PaperStaff       = "staff"
 	PaperMobile      = "mobile"
@@ -137,6 +142,12 @@ type Hung struct {
 
 // Unlocked are the notices that an answer to a stage publishes, in their order.
 func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
+	switch {
+	case answer == procedure.Abandon || answer == Nominate:
+		return nil
+	case stage == MoveDay.Name:
+		stage = NewDay.Name
+	}
 	for _, p := range f.set() {
 		holds := conditions[p.If].holds
 		if p.After == stage && (p.Answer == "" || p.Answer == answer) && (holds == nil || holds(f)) {

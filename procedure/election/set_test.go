@@ -77,7 +77,7 @@ func TestNoticesFollowTheFacts(t *testing.T) {
 		f.Mode, f.Delegates, f.Representatives = rules.HouseholdReps, 40, []string{"甲", "乙"}
 		f.Organisers, f.People = []string{"丙", "丁"}, []Person{{Name: "丙", Office: rules.Member}}
 		f.Stations = []Station{{Name: "一站"}, {Name: "流动票箱", Place: "幸福路", Mobile: 12}}
-		f.Staff = []Staffer{{"戊", Scrutineer}, {"己", WriterFor}, {"庚", MobileBox}}
+		f.Staff = []Staffer{{Name: "戊", Duty: Scrutineer}, {Name: "己", Duty: WriterFor}, {Name: "庚", Duty: MobileBox}}
 	})
 	require.Equal(t, []string{"place", "staff", "mobile", "writers", "void"}, whats(full, Place.Name, procedure.Submit))
 	require.Equal(t, []string{"roll", "delegates_list", "households"}, whats(full, Roll.Name, procedure.Submit))
@@ -107,8 +107,8 @@ func TestNoticesNamePeople(t *testing.T) {
 	t.Parallel()
 	raw, err := json.Marshal(Form{
 		Stations: []Station{{Name: "一站", Place: "居委会"}, {Name: "流动票箱", Place: "幸福路", Mobile: 12, Why: "卧床"}},
-		Staff:    []Staffer{{"戊", Scrutineer}, {"己", WriterFor}, {"庚", MobileBox}, {"辛", Scrutineer}},
-		Proxies:  []Proxy{{"甲", "乙"}},
+		Staff:    []Staffer{{Name: "戊", Duty: Scrutineer}, {Name: "己", Duty: WriterFor}, {Name: "庚", Duty: MobileBox}, {Name: "辛", Duty: Scrutineer}},
+		Proxies:  []Proxy{{Voter: "甲", Agent: "乙"}},
 	})
 	require.NoError(t, err)
 	names := func(what string) string {

@@ -1,9 +1,6 @@
 package election
 
 import (
-	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,108 +8,93 @@ import (
 	"gongzhi/rules"
 )
 
-// StandDownFigure is how many days before the vote candidates may withdraw at the latest. An election that was filed without it has no such
-// stage.
+// StandDownFigure is how many days before the vote a withdrawal leaves time to print the ballots. An election that was filed without it has
+// no such stage.
 const StandDownFigure = "stand_down"
 
-// StandDown is open while candidates may withdraw. Nobody does anything about it unless one does.
-var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出的候选人和递补的人（没有人退出的，不用办理）", Optional: true,
-	Undated: "有人退出才办理，过了可以退出的最后一天自动结束",
-	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
-	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn"},
-	Settled: and(standing, "day", "hours", "stations", "staff", "proxies"), Options: submit("公布候选人变动")}
+// StandDown is open until the poll. Nobody does anything about it unless a candidate withdraws or dies.
+var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人（没有的，不用办理）", Optional: true,
+	Undated: "有人退出才办理，到投票日自动结束",
+	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
+	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn"}, Writes: []string{"people"}, Excludes: candidatesRecuse,
+	Options: submit("公布候选人变动")}
 
-// Drop takes those who have withdrawn off the ballot.
-func (f *Form) Drop() {
-	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return slices.Contains(f.Withdrawn, p.Name) })
-}
-
-// standDown checks those who still stand: there must be more of them than seats.
+// standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
 func (k *checker) standDown() {
 	k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 1, 60)
-	k.faults(false)
-	if len(k.form.Proxies) > 0 { // who steps in may have been published as an agent
-		k.proxies()
-	}
+	k.faults(anyFewer)
 }
 
-// StoodDown compares those who have withdrawn, and those who step in, with the candidates until now and with the people who were vetted.
-func (f Form) StoodDown(ctx context.Context, cases procedure.Cases, who procedure.Filer, check procedure.Check) (procedure.Check, error) {
-	if who.Stage != StandDown.Name {
-		return check, nil
-	}
-	filed, err := cases.Filed(ctx, who.Case)
-	if err != nil || filed == nil {
-		return check, err
-	}
-	until, err := standingIn(filed.Form)
-	if err != nil {
-		return check, err
-	}
-	events, err := cases.Events(ctx, who.Case, 0, 0)
-	if err != nil {
-		return check, err
-	}
-	var vetted []Person
-	for _, e := range events {
-		var a procedure.Answered
-		if e.Type != procedure.TaskAnswered || len(e.Fields) == 0 || json.Unmarshal(e.Data, &a) != nil || a.Stage != Nomination.Name {
-			continue
-		}
-		if vetted, err = standingIn(e.Fields); err != nil {
-			return check, err
-		}
-	}
-	check.Findings = append(check.Findings, f.changed(until, vetted)...)
-	return check, nil
-}
-
-// standingIn are the people who stand by the form of an election or a by-election.
-func standingIn(raw []byte) ([]Person, error) {
-	var f struct {
-		People    []Person
-		Withdrawn []string
-	}
-	if err := json.Unmarshal(raw, &f); err != nil {
-		return nil, fmt.Errorf("the candidates of a form: %w", err)
-	}
-	own := Form{People: f.People, Withdrawn: f.Withdrawn}
-	own.Drop()
-	return own.People, nil
-}
-
-func named(people []Person, name string) int {
-	return slices.IndexFunc(people, func(p Person) bool { return p.Name == name })
-}
-
-// changed finds what cannot be between the candidates until now and those of the form: nobody is left out in silence, and whoever steps in was
-// nominated for the office and vetted.
-func (f Form) changed(until, vetted []Person) []procedure.Finding {
-	k := checker{form: f}
-	free := map[rules.Office]int{}
-	for _, p := range until {
+// withdrawal compares the form with the candidates until now: nobody is left out in silence, and whoever steps in was nominated for the
+// office and vetted.
+func (k *checker) withdrawal(h history) {
+	f, free := k.form, map[rules.Office]int{}
+	for _, p := range h.standing {
 		switch {
-		case slices.Contains(f.Withdrawn, p.Name):
+		case !p.among(f.Withdrawn):
+			if indexOf(f.People, p) < 0 {
+				k.block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
+			}
+		case hasName(h.last.elected(), p.Name):
+			k.block("election.withdrawn", "withdrawn", "%s已经当选：不愿任职的，备案以后办理辞职", p.Name)
+		default:
 			free[p.Office]++
-		case named(f.People, p.Name) < 0:
-			k.block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 		}
 	}
-	if len(free) == 0 && len(f.Withdrawn) > 0 {
-		k.block("election.withdrawn", "withdrawn", "%s现在不是候选人，请核对姓名", strings.Join(f.Withdrawn, "、"))
+	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
+		return hasName(h.withdrawn, name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
+	})
+	if len(free) == 0 && len(unknown) == 0 {
+		unknown = f.Withdrawn
+	}
+	if len(unknown) > 0 {
+		k.block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"), namesOf(h.standing))
 	}
 	for _, p := range f.People {
-		if named(until, p.Name) >= 0 {
+		if at := indexOf(h.standing, p); at >= 0 {
+			k.unchanged(p, h.standing[at], "这里不能更改")
 			continue
 		}
-		at := named(vetted, p.Name)
-		if free[p.Office]--; at < 0 || vetted[at].Office != p.Office {
-			k.block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）", p.Name, p.Office.Label(), lawCommittee)
-		} else if free[p.Office] < 0 {
-			k.block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
-		} else {
-			k.add(procedure.Warn, "election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
-		}
+		free[p.Office]--
+		k.successor(h, p, free[p.Office] >= 0)
 	}
-	return k.findings
+	k.shortage(h)
+	if days := k.figures[StandDownFigure]; int64(k.today.DaysUntil(f.Day)) < days {
+		k.add(procedure.Warn, "election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请变更选举日", days)
+	}
+}
+
+// successor checks somebody who steps in.
+func (k *checker) successor(h history, p Person, free bool) {
+	switch at := indexOf(h.vetted, p); {
+	case at < 0 || h.vetted[at].Office != p.Office:
+		k.block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
+	case p.among(h.withdrawn):
+		k.block("election.successor", "people", "%s已经退出，不能递补", p.Name)
+	case !free:
+		k.block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
+	default:
+		k.unchanged(p, h.vetted[at], "这里不能更改")
+		k.withoutDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
+		k.add(procedure.Warn, "election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+	}
+}
+
+// shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
+func (k *checker) shortage(h history) {
+	for _, c := range k.form.contests() {
+		if !c.Short() {
+			continue
+		}
+		next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
+			return p.Office != c.Office || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
+		})
+		if len(next) > 0 {
+			k.block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
+				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
+			continue
+		}
+		k.add(procedure.Warn, "election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s第二十三条）",
+			c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
+	}
 }

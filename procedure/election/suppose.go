@@ -1,8 +1,25 @@
 package election
 
-import "gongzhi/procedure"
+import (
+	"encoding/json"
+
+	"gongzhi/procedure"
+)
 
 // Suppose implements procedure.Supposer.
-func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
-	return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name}, nil
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) { return Suppose(s) }
+
+// Suppose is how the stages that an election shares with a by-election go when all goes well: the nominees are entered once.
+func Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	if s.Stage != Nomination.Name {
+		return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name || s.Stage == Renomination.Name}, nil
+	}
+	var f Facts
+	if err := json.Unmarshal(s.Facts, &f); err != nil {
+		return procedure.Supposed{}, err
+	}
+	if f.Nominated > 0 {
+		return procedure.Supposed{Unused: !s.Day.After(f.Due(s.Stage))}, nil
+	}
+	return procedure.Supposed{Facts: map[string]any{"nominated": 1}}, nil
 }

@@ -2,6 +2,7 @@
 package electorates
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/electorate"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -212,27 +214,33 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 	return all, nil
 }
 
-// Unlisted implements electorate.Reader.
-func (r *Reader) Unlisted(ctx context.Context, number string, names []string) ([]string, error) {
+// Namesakes implements electorate.Reader.
+func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
-	listed := map[string]bool{}
-	for part := range slices.Chunk(names, lookedFor) {
-		called := make([]string, len(part))
-		for i, name := range part {
-			called[i] = people.Name(electorate.Called(name))
-		}
-		var found []string
-		if err := r.db.Read(ctx).Model(&voterRow{}).Where("case_number = ? AND until = 0 AND name IN ?", number, called).Distinct().Pluck("name", &found).Error; err != nil {
+	called := make([]string, len(names))
+	for i, name := range names {
+		called[i] = people.Name(electorate.Called(name))
+	}
+	slices.Sort(called)
+	var lines []procedure.RollLine
+	for part := range slices.Chunk(slices.Compact(called), lookedFor) {
+		var rows []voterRow
+		if err := r.db.Read(ctx).Where("case_number = ? AND until = 0 AND name IN ?", number, part).Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}
-		for _, name := range found {
-			listed[name] = true
+		voters, err := open(people, rows)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range voters {
+			lines = append(lines, procedure.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return listed[people.Name(electorate.Called(name))] }), nil
+	slices.SortFunc(lines, func(a, b procedure.RollLine) int { return cmp.Compare(a.No, b.No) })
+	return lines, nil
 }
 
 // lookedFor is how many people are looked for in one statement.

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/electorate"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -54,9 +55,9 @@ func testElectorate(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, roll[1199:], page)
 
-	unlisted, err := b.Unlisted(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
+	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)
-	require.Equal(t, []string{"示例-某人"}, unlisted)
+	require.Equal(t, []procedure.RollLine{{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home}}, namesakes)
 
 	v.Why = "更正"
 	more := someVoters(2000, 2000)

@@ -28,7 +28,7 @@ type people struct {
 	Sheets     []ballot.Sheet
 	Electors   []electorate.Elector
 	Elected    []electorate.Elector // found by a part of their homes
-	Unlisted   []string
+	Namesakes  []procedure.RollLine
 	Appeals    []electorate.Appeal
 	Supplier   bidding.Supplier
 }
@@ -105,7 +105,7 @@ func (p *people) read(ctx context.Context, b Bundle) (err error) {
 			return err
 		},
 		func() error {
-			p.Unlisted, err = b.Unlisted(ctx, electorateOf, []string{"示例-选7", "示例-选8", "示例-选700"})
+			p.Namesakes, err = b.Namesakes(ctx, electorateOf, []string{"示例-选7", "示例-选8", "示例-选700"})
 			return err
 		},
 		func() error { p.Appeals, err = b.RollObjections(ctx, electorateOf); return err },
@@ -170,7 +170,7 @@ func testRollsSealed(t *testing.T, b Bundle) {
 	require.Equal(t, "示例-户主8", first.Sheets[0].First.Name)
 	require.Equal(t, "19900000000", first.Voters[0].Contact)
 	require.Len(t, first.Elected, 59, "7, 17 … 597, without the one who was struck off")
-	require.Equal(t, []string{"示例-选7"}, first.Unlisted)
+	require.Len(t, first.Namesakes, 2, "without the one who was struck off")
 	clear := func() (found []string) {
 		for _, row := range Dump(t, b, sealedTables...) {
 			for _, text := range []string{"户主", "1990000", "示例-选", "吴四", "面积"} {

@@ -124,7 +124,7 @@ var Table = []Rule{
 var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "test"}
 
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
-var related = map[string][]string{"election": {"recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
+var related = map[string][]string{"election": {"election_day.go", "election_roll.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
 
 func join(lists ...[]string) []string {
 	var all []string

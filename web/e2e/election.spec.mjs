@@ -63,6 +63,7 @@ const at = serving(async (url) => {
   await enrol(play, number);
   await take(organiser, "roll", "submit", {}, { voters: 2400 });
   await take(organiser, "nomination", "submit", {}, { people });
+  await to("2026-11-02T09:00");
   await take(street, "vetting", "agree");
   await take(organiser, "nominees", "publish");
   await to("2026-11-16T09:00");

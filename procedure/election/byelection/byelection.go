@@ -28,8 +28,8 @@ const (
 var scheme = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
-var Scheme = procedure.Stage{Name: "scheme", Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日", Corrects: true, Asks: scheme,
-	Settled: []string{"community", "since"}, Seat: procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
+var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日", Corrects: true, Asks: scheme,
+	Seat:       procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis:      procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
 	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
@@ -43,11 +43,11 @@ func stages() []procedure.Stage {
 	all := []procedure.Stage{Scheme}
 	roll := election.Roll
 	roll.Asks = []string{"voters"}
-	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, election.Final, election.StandDown, election.Place,
-		election.Proxies, election.Meeting, election.Count, election.Witnessing, election.Arrange, election.NewDay, election.Review, election.Bar} {
-		if s.Corrects {
-			s.Settled = append(slices.Clone(s.Settled), "since", "size", "sitting")
-		}
+	final := election.Final
+	final.Writes = []string{"people", "voters"}
+	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, final,
+		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
+		election.Count, election.Witnessing, election.Arrange, election.NewDay, election.Review, election.Bar} {
 		if s.Name == election.Review.Name { // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].Last = nil, true

@@ -127,7 +127,7 @@ func TestNotices(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 14, hung)
+	require.Equal(t, 16, hung)
 
 	// With a roll of its own, the registration is announced with the scheme.
 	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 1)
@@ -146,7 +146,8 @@ func TestItsOwnRoll(t *testing.T) {
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
 	first := func() string {
-		p, err := intake{}.PlanDays(calendar.Official(), raw, against.Figures, nil, calendar.Date{}, against.Today)
+		filed := procedure.NewEvent(procedure.CaseStarted, against.Today.Start(), procedure.SystemEngine, "", procedure.Started{Filing: procedure.Filing{Figures: against.Figures}})
+		p, err := intake{}.PlanFrom(calendar.Official(), raw, []procedure.Event{filed}, calendar.Date{}, against.Today)
 		require.NoError(t, err)
 		return p.Steps[0].Key
 	}

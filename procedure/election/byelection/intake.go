@@ -52,31 +52,12 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Stage == "" {
 		return i.filing(ctx, check, form, against, who, now)
 	}
-	if form.Enrolled {
-		if check, err = form.OnRoll(ctx, i, who, check); err != nil {
-			return check, err
-		}
+	reviewed, err := form.Review(ctx, i, who, now)
+	if who.Stage != Scheme.Name { // Examine has nothing to add
+		return reviewed, err
 	}
-	if check, err = form.StoodDown(ctx, i, who, check); err != nil {
-		return check, err
-	}
-	if form.Day.IsZero() {
-		return check, nil
-	}
-	pack, cal, err := procedure.Law(ctx, i, election.PackID)
-	if err != nil {
-		return check, err
-	}
-	plan, err := election.Make(cal, election.Draft{Day: form.Day, Today: against.Today, Partial: true, Enrolled: form.Enrolled}, pack)
-	if err != nil {
-		return check, err
-	}
-	from := who.Stage
-	if from == Scheme.Name { // everything is still to be done
-		from = plan.Steps[0].Key
-	}
-	check.Findings = append(check.Findings, form.Ahead(plan, from, against.Figures)...)
-	return check, nil
+	check.Findings = append(check.Findings, reviewed.Findings...)
+	return check, err
 }
 
 // enrols tells whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
@@ -85,11 +66,19 @@ func (i intake) enrols(ctx context.Context, number string, figures map[string]in
 		return Enrols(figures), nil
 	}
 	events, err := i.Events(ctx, number, 0, 1)
-	if err != nil || len(events) == 0 {
+	if err != nil {
 		return false, err
 	}
+	return filedEnrolled(events)
+}
+
+// filedEnrolled reads the same from the first event of a case.
+func filedEnrolled(events []procedure.Event) (bool, error) {
+	if len(events) == 0 {
+		return false, nil
+	}
 	var started procedure.Started
-	err = json.Unmarshal(events[0].Data, &started)
+	err := json.Unmarshal(events[0].Data, &started)
 	return Enrols(started.Filing.Figures), err
 }
 
@@ -159,6 +148,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+	if facts, err = form.Replan(ctx, i, who, now, facts); err != nil {
+		return procedure.Filing{}, "", err
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }
@@ -172,16 +164,27 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	return f.Names(n, before)
 }
 
-// PlanDays implements procedure.DayPlanner. Before the scheme there is no day to plan from.
-func (intake) PlanDays(
-	cal *calendar.Calendar, raw []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date,
-) (procedure.DayPlan, error) {
+var (
+	_ procedure.RecordPlanner = intake{}
+	_ procedure.PartyNamer    = intake{}
+)
+
+// PlanFrom implements procedure.RecordPlanner. Before the scheme there is no day to plan from.
+func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Day.IsZero() && other.IsZero() {
 		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
 	}
-	f.Enrolled = Enrols(figures)
-	return f.PlanDays(cal, figures, done, other, today)
+	if f.Enrolled, err = filedEnrolled(events); err != nil {
+		return procedure.DayPlan{}, err
+	}
+	return f.PlanFrom(cal, events, other, today)
+}
+
+// Parties implements procedure.PartyNamer.
+func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	return f.Parties(), err
 }
 
 // Franchise implements procedure.Enroller.

@@ -7,5 +7,8 @@ import (
 
 // Suppose implements procedure.Supposer.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
-	return procedure.Supposed{Unknown: s.Stage == Scheme.Name || s.Stage == election.NewDay.Name || s.Stage == election.Arrange.Name}, nil
+	if s.Stage == Scheme.Name {
+		return procedure.Supposed{Unknown: true}, nil
+	}
+	return election.Suppose(s)
 }

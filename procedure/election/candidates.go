@@ -1,0 +1,151 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Nominate is the answer that asks for a further nomination before the stage is answered.
+const Nominate procedure.Answer = "nominate"
+
+// orNominate adds that answer to those of a stage.
+func orNominate(options []procedure.Option, label string) []procedure.Option {
+	return append(options, procedure.Option{Answer: Nominate, Label: label, Said: "先补充提名", Effect: procedure.Stop, Opinion: true,
+		After: "选举委员会登记补充提名，街道审查以后回到本环节"})
+}
+
+// The stages of a further nomination: too few are left of those who were vetted (四川 art. 23).
+var (
+	Renomination = procedure.Stage{Name: "renomination", Title: "补充提名", Segment: "候选人", Does: "登记补充提名的人", Undated: "须在投票以前办完",
+		Basis: Like("第二十三条"), Seat: organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
+	Revetting = procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
+		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: candidatesRecuse, Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "都符合条件，公布名单", Effect: procedure.Forward},
+			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"renomination"}},
+		}}
+)
+
+func namesOf(people []Person) string {
+	names := make([]string, len(people))
+	for i, p := range people {
+		names[i] = p.Name
+	}
+	return strings.Join(names, "、")
+}
+
+// selection checks that a list is a selection from those who were vetted.
+func (k *checker) selection(h history) {
+	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
+	for _, p := range k.form.People {
+		at := indexOf(h.vetted, p)
+		if at < 0 {
+			k.block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, lawCommittee, remedy)
+			continue
+		}
+		k.unchanged(p, h.vetted[at], remedy)
+	}
+}
+
+// unchanged refuses a change to what the street has vetted and the count depends on: the office, the sex, a close relative who stands too.
+func (k *checker) unchanged(p, vetted Person, remedy string) {
+	switch relative := k.form.relativeOf(vetted); {
+	case p.Office != vetted.Office:
+		k.block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
+	case p.Sex != vetted.Sex:
+		k.block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, lawCommittee, remedy)
+	case relative != "" && k.form.relativeOf(p) != relative:
+		k.block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, lawCommittee, remedy)
+	}
+}
+
+// withoutDuty refuses a new candidate who has been published as staff or as an agent.
+func (k *checker) withoutDuty(p Person, remedy string) {
+	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.is(s.Name, s.No) }) {
+		k.block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s第二十六条）。%s", p.Name, LikeSichuan, remedy)
+	}
+	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.is(o.Agent, o.AgentNo) }) {
+		k.block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
+	}
+}
+
+// renomination checks a further nomination. Before the final list is published, the whole list may change; afterwards people are only added.
+func (k *checker) renomination(h history) {
+	if h.nominating == Final.Name {
+		k.nomination()
+		return
+	}
+	var added []Person
+	for _, p := range k.form.People {
+		at := indexOf(h.standing, p)
+		switch {
+		case at < 0, h.nominating == Arrange.Name && p.Office != h.standing[at].Office: // who lost may stand for another office
+			added = append(added, p)
+			k.withoutDuty(p, "请提名别的人")
+		default:
+			k.unchanged(p, h.standing[at], "这里只能增加人选")
+		}
+	}
+	for _, p := range h.standing {
+		if indexOf(k.form.People, p) < 0 {
+			k.block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选", p.Name)
+		}
+	}
+	k.nominees(added)
+	if h.nominating != Arrange.Name {
+		k.faults(exactly)
+		return
+	}
+	k.distinct()
+	next := k.enoughCandidates(h)
+	for _, p := range added {
+		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return hasName(c.Candidates, p.Name) }) {
+			k.block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
+				p.Name, lawCommittee)
+		}
+	}
+}
+
+// enoughCandidates warns of a second ballot that has too few candidates, and returns its contests. No law forbids holding it: voters can
+// write a name in.
+func (k *checker) enoughCandidates(h history) []rules.Contest {
+	list, _ := k.form.Election(k.figures) // the rule plays no part
+	next := h.last.next(list)
+	for _, c := range next {
+		if c.Short() {
+			k.add(procedure.Warn, "election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s第二十三条）；不补充的，选民可以另选他人",
+				c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
+		}
+	}
+	return next
+}
+
+// voided checks whose election is declared void: somebody who is elected now. Earlier rulings stand.
+func (k *checker) voided(h history) {
+	elected, found := h.last.elected(), false
+	for _, name := range k.form.Barred {
+		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
+		case slices.Contains(elected, name):
+			found = true
+		case slices.Contains(h.barred, name):
+		case near >= 0:
+			k.block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
+			return
+		default:
+			k.block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, lawCommittee, strings.Join(elected, "、"))
+			return
+		}
+	}
+	for _, name := range h.barred {
+		if !hasName(k.form.Barred, name) {
+			k.block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
+		}
+	}
+	if !found && len(k.form.Barred) > 0 {
+		k.block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
+	}
+}

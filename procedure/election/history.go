@@ -1,0 +1,178 @@
+package election
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// history is what the record of a running election says. Later stages are compared with it.
+type history struct {
+	figures  map[string]int64 // with which the case was filed
+	progress progress
+
+	vetted    []Person // everybody whom the street has found eligible
+	standing  []Person // the list in force; a further nomination counts once it is vetted
+	withdrawn []string
+	barred    []string
+	// nominating is the stage that last asked for a further nomination.
+	nominating string
+	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
+	last   *counted
+	voting bool
+}
+
+// counted is a count as the record keeps it.
+type counted struct {
+	Sheet  rules.CountSheet     `json:"sheet"`
+	Result rules.ElectionResult `json:"result"`
+	Void   []string             `json:"void"`
+	Excess []string             `json:"excess"`
+	Open   []rules.Contest      `json:"open"`
+	Women  []string             `json:"women"`
+	Barred []string             `json:"barred"`
+}
+
+// lastCount is the latest count among some events; nil: there is none.
+func lastCount(events []procedure.Event) (*counted, error) {
+	for _, e := range slices.Backward(events) {
+		if e.Type == procedure.BallotCounted && len(e.Fields) > 0 {
+			var c counted
+			if err := json.Unmarshal(e.Fields, &c); err != nil {
+				return nil, fmt.Errorf("the result of a ballot of %s: %w", e.Case, err)
+			}
+			return &c, nil
+		}
+	}
+	return nil, nil
+}
+
+// elected are those whom this election has given a seat.
+func (c *counted) elected() (names []string) {
+	if c == nil {
+		return nil
+	}
+	for _, s := range c.Result.Seated {
+		if !s.Sitting {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// next is what the following ballot asks, with the candidates of a list.
+func (c *counted) next(list rules.Election) []rules.Contest {
+	switch {
+	case c == nil:
+		return nil
+	case c.Result.Next == rules.NextRevote, c.Result.Next == rules.NextAnew && len(c.Result.Seated) == 0:
+		return c.Open
+	}
+	return rules.Election{Contests: c.Open, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
+}
+
+// Records is what the history of a case is read from.
+type Records interface {
+	procedure.Calendars
+	procedure.Cases
+	procedure.Electorates
+}
+
+// history reads the record of the case to which the form belongs.
+func (f Form) history(ctx context.Context, r Records, number string) (history, error) {
+	events, err := r.Events(ctx, number, 0, 0)
+	if err != nil {
+		return history{}, err
+	}
+	cal, err := r.Calendar(ctx, "")
+	if err != nil {
+		return history{}, err
+	}
+	return f.fold(cal, events)
+}
+
+// fold builds the history from events. Of the form it takes only whether it is that of a by-election.
+func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history, err error) {
+	pack, err := rules.Load(PackID)
+	if err != nil {
+		return h, err
+	}
+	h.figures = pack.Values()
+	h.progress = progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: f.Partial, Enrolled: f.Enrolled, Chosen: map[string]calendar.Date{}}}
+	var form Form // as of the event
+	for _, e := range events {
+		switch e.Type {
+		case procedure.CaseStarted:
+			err = h.started(e)
+		case procedure.TaskAnswered:
+			form, err = h.answered(e, form)
+		case procedure.StageLeft:
+			err = h.left(e, form)
+		case procedure.BallotCounted:
+			h.voting = true
+		}
+		if err != nil {
+			return h, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)
+		}
+	}
+	h.last, err = lastCount(events)
+	return h, err
+}
+
+func (h *history) started(e procedure.Event) error {
+	var started procedure.Started
+	if err := json.Unmarshal(e.Data, &started); err != nil {
+		return err
+	}
+	if figures := started.Filing.Figures; len(figures) > 0 {
+		h.figures, h.progress.pack = figures, h.progress.pack.WithValues(figures)
+	}
+	if !h.progress.draft.Partial {
+		h.progress.draft.Chosen["programme"] = calendar.DateOf(e.At)
+	}
+	return nil
+}
+
+// answered returns the form that an answer brought, or the one before it.
+func (h *history) answered(e procedure.Event, before Form) (Form, error) {
+	var a procedure.Answered
+	if err := json.Unmarshal(e.Data, &a); err != nil || a.Amends == nil || len(e.Fields) == 0 {
+		return before, err
+	}
+	var form Form
+	if err := json.Unmarshal(e.Fields, &form); err != nil {
+		return before, err
+	}
+	form.Drop()
+	h.barred = form.Barred
+	h.withdrawn = slices.Concat(h.withdrawn, form.Withdrawn)
+	if a.Stage == Nomination.Name || a.Stage == Preselection.Name || a.Stage == Final.Name || a.Stage == StandDown.Name {
+		h.standing = form.People
+	}
+	return form, nil
+}
+
+func (h *history) left(e procedure.Event, form Form) error {
+	var left procedure.Left
+	if err := json.Unmarshal(e.Data, &left); err != nil || left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
+		return err
+	}
+	switch {
+	case left.Answer == Nominate, left.Stage == StandDown.Name:
+		h.nominating = left.Stage
+		return nil
+	case left.Answer == Replace:
+		return nil
+	case left.Stage == Vetting.Name, left.Stage == Revetting.Name:
+		earlier := slices.DeleteFunc(h.vetted, func(p Person) bool { return indexOf(form.People, p) >= 0 })
+		h.vetted, h.standing = slices.Concat(form.People, earlier), form.People
+	case left.Stage == NewDay.Name:
+		h.voting = false
+	}
+	return h.progress.take(left.Stage, calendar.DateOf(e.At), form.Day)
+}

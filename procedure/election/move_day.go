@@ -1,0 +1,118 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// DeciderFigure is the figure of the rule pack that says who may move the election day.
+const DeciderFigure = "day_decider"
+
+// Its choices.
+const (
+	StreetDecides int64 = iota
+	OrganisersDecide
+)
+
+// What an election waits for before the poll (procedure.Waiting.What).
+const (
+	WaitRegistration = "registration"
+	WaitObjections   = "objections"
+	WaitNominations  = "nominations"
+	WaitPolling      = "polling"
+)
+
+// MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has failed, NewDay does.
+var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segment: "投票", Does: "写明理由，另定选举日并公布", Undated: "需要变更才办理，到投票日为止",
+	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + lawCommittee + "第十七条）", Tag: string(rules.Default)},
+	Seat:  street, Corrects: true, Optional: true, Binding: true, Writes: []string{"day"}, Excludes: candidatesRecuse,
+	Options: procedure.AmendmentOptions("写明理由，公布新的选举日"),
+	Amends: &procedure.Amendment{
+		During: []string{MeetingNotice.Name, Audit.Name, Committee.Name, Method.Name, WaitRegistration, Roll.Name, WaitObjections, Objections.Name,
+			procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
+			Place.Name, Proxies.Name, Meeting.Name, WaitPolling},
+		Closed: "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
+		Figure: DeciderFigure, Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
+	}}
+
+// maxSearchDays bounds the search for the first lawful election day. No legal period is as long.
+const maxSearchDays = 90
+
+// anotherDay checks a new election day against what has happened, and says what follows from it.
+func (k *checker) anotherDay(h history, stage string) error {
+	if h.voting && stage == MoveDay.Name {
+		k.block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
+		return nil
+	}
+	if !k.form.Day.After(k.today) { // Check has refused it
+		return nil
+	}
+	p, tooSoon, err := k.tryDay(h, stage, k.form.Day)
+	if err != nil {
+		return err
+	}
+	if len(tooSoon) > 0 {
+		return k.refuseDay(h, stage, tooSoon)
+	}
+	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
+		k.add(procedure.Warn, "election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s第十七条）", k.figures["postponement"], LikeSichuan)
+	} else if k.form.Day.Before(p.draft.RollFor) {
+		k.add(procedure.Warn, "election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
+	}
+	if _, published := h.progress.draft.Chosen[Place.Name]; published {
+		k.add(procedure.Warn, "election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
+	}
+	return nil
+}
+
+// tryDay lists the legal minimum periods that an election day would cut short.
+func (k *checker) tryDay(h history, stage string, day calendar.Date) (p progress, tooSoon []string, err error) {
+	if p, err = h.progress.after(stage, k.today, day); err != nil {
+		return p, nil, err
+	}
+	plan, err := p.plan(day, k.today)
+	for _, r := range p.draft.rows(p.draft.Renewed) {
+		s, planned := plan.Step(r.key)
+		if !planned || r.limit == "" || r.usual || !k.form.has(r.key, h.figures) || !later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+			continue
+		}
+		when := "最早是" + later(s.Day, k.today).Long()
+		if s.Chosen {
+			when = "是" + s.Day.Long()
+		}
+		tooSoon = append(tooSoon, r.title+when+"，离选举日不足 "+number(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
+	}
+	return p, tooSoon, err
+}
+
+// refuseDay refuses the day of the form, and names the first one that is lawful.
+func (k *checker) refuseDay(h history, stage string, why []string) error {
+	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
+	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
+		day := later(k.form.Day, k.today).AddDays(n)
+		_, tooSoon, err := k.tryDay(h, stage, day)
+		if err != nil {
+			return err
+		}
+		if len(tooSoon) == 0 {
+			found.Earliest, found.Message = day.String(), found.Message+"。选举日可以定在"+day.Long()
+		}
+	}
+	k.findings = append(k.findings, found)
+	return nil
+}
+
+// Due is the day of the plan on which the task of a stage is due; zero: the plan has none.
+func (f Facts) Due(stage string) calendar.Date {
+	if again, renewed := f.Days[RollAgain]; renewed && stage == Roll.Name {
+		return again
+	}
+	if stage == Nomination.Name {
+		return f.Days[nominations.to]
+	}
+	return f.Days[stage]
+}

@@ -1,0 +1,104 @@
+package election
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// Candidate is the kind of party who stands in the election.
+const Candidate procedure.PartyKind = "candidate"
+
+// candidatesRecuse marks the stages in which a candidate has no part (art. 15, 四川 art. 26).
+var candidatesRecuse = []procedure.PartyKind{Candidate}
+
+var _ procedure.PartyNamer = intake{}
+
+// Parties implements procedure.PartyNamer.
+func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	return f.Parties(), err
+}
+
+// Parties are the nominees.
+func (f Form) Parties() []procedure.Party {
+	parties := make([]procedure.Party, len(f.People))
+	for i, p := range f.People {
+		parties[i] = procedure.Party{Kind: Candidate, Name: p.written(), Unit: f.Community, Why: "是本次选举的候选人（" + lawCommittee + "第十五条）"}
+	}
+	return parties
+}
+
+// Drop prepares a form that was decoded: namesakes get the names under which they stand, and those who have withdrawn leave the ballot.
+func (f *Form) Drop() {
+	typed := slices.Clone(f.People)
+	for i, p := range typed {
+		no := procedure.RollNumber(p.No)
+		if no != "" && p.Typed == "" && slices.ContainsFunc(typed, func(o Person) bool {
+			return o.No != "" && procedure.RollNumber(o.No) != no && identity.SameName(o.Name, p.Name)
+		}) {
+			f.People[i].Name, f.People[i].Typed = procedure.WithRollNumber(p.Name, no), p.Name
+		}
+	}
+	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.among(f.Withdrawn) })
+}
+
+// written is the name as the form has it, without the number that tells namesakes apart.
+func (p Person) written() string {
+	if p.Typed != "" {
+		return p.Typed
+	}
+	return p.Name
+}
+
+// among tells whether a list of names has the person: by the name on the ballot, or with the number on the roll.
+func (p Person) among(names []string) bool {
+	return hasName(names, p.Name) || hasName(names, procedure.WithRollNumber(p.written(), p.No))
+}
+
+// is tells whether a name, with or without a number on the roll, means the person.
+func (p Person) is(name, no string) bool {
+	if p.No != "" && no != "" {
+		return procedure.RollNumber(p.No) == procedure.RollNumber(no) && identity.BareName(p.written()) == identity.BareName(name)
+	}
+	return identity.SameName(p.written(), name) || identity.SameName(p.Name, name)
+}
+
+// indexOf finds a person in another list; -1: not there.
+func indexOf(people []Person, p Person) int {
+	return slices.IndexFunc(people, func(o Person) bool { return o.is(p.written(), p.No) })
+}
+
+// stands tells whether a name, with or without a number on the roll, is that of a nominee.
+func (f Form) stands(name, no string) bool {
+	return slices.ContainsFunc(f.People, func(p Person) bool { return p.is(name, no) })
+}
+
+// relativeOf is the name under which the close relative of a nominee stands or sits; empty: there is none.
+func (f Form) relativeOf(p Person) string {
+	for _, o := range f.People {
+		if o.Name != p.Name && o.among([]string{p.Relative}) {
+			return o.Name
+		}
+	}
+	for _, m := range f.Sitting {
+		if identity.SameName(m.Name, p.Relative) {
+			return m.Name
+		}
+	}
+	return ""
+}
+
+// voterKey is equal for two mentions of one voter.
+func voterKey(name, no string) string {
+	if no != "" {
+		return "#" + procedure.RollNumber(no)
+	}
+	return identity.FoldName(name)
+}
+
+func hasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+}

@@ -1,0 +1,135 @@
+package election
+
+import (
+	"maps"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// SchemeStage is the name of the stage that announces the days of a by-election.
+const SchemeStage = "scheme"
+
+// progress is the part of a plan that no longer follows from the election day: the days on which steps were taken, and the windows that
+// were announced.
+type progress struct {
+	cal   *calendar.Calendar
+	pack  rules.Pack
+	draft Draft
+	// shifted tells that the nominations were announced a second time, because the roll was published after their first day.
+	shifted bool
+}
+
+// plan is the plan for an election day.
+func (p progress) plan(day, today calendar.Date) (Plan, error) {
+	p.draft.Day, p.draft.Today = day, today
+	return Make(p.cal, p.draft, p.pack)
+}
+
+// after is the progress once a stage is answered today. Only stages from which a period runs change it.
+func (p progress) after(stage string, today, day calendar.Date) (progress, error) {
+	if !slices.Contains([]string{Method.Name, SchemeStage, Roll.Name, MoveDay.Name, NewDay.Name}, stage) {
+		return p, nil
+	}
+	p.draft.Chosen = maps.Clone(p.draft.Chosen)
+	err := p.take(stage, today, day)
+	return p, err
+}
+
+// take notes that a stage ended on a date, when day was the election day.
+func (p *progress) take(stage string, on, day calendar.Date) error {
+	chosen := p.draft.Chosen
+	switch stage {
+	case Method.Name:
+		chosen[stage] = on
+		return p.announce(on, day, registration)
+	case SchemeStage:
+		return p.announce(on, day, registration, nominations)
+	case Roll.Name:
+		return p.publishRoll(on, day)
+	case MoveDay.Name, NewDay.Name:
+		delete(chosen, Place.Name) // their notices name the day
+		delete(chosen, Proxies.Name)
+		if holds := p.draft.RollFor.AddDays(int(p.pack.Values()["postponement"])); !p.draft.RollFor.IsZero() && day.After(holds) {
+			p.draft.Renewed = true
+			delete(chosen, RollAgain)
+		}
+	default:
+		if slices.ContainsFunc(p.draft.rows(false), func(r row) bool { return r.key == stage && r.free() }) {
+			chosen[stage] = on
+		}
+	}
+	return nil
+}
+
+func (p *progress) publishRoll(on, day calendar.Date) error {
+	chosen := p.draft.Chosen
+	p.draft.RollFor = day
+	if _, again := chosen[rollStep]; again {
+		chosen[RollAgain], p.draft.Renewed = on, true
+		return nil
+	}
+	chosen[rollStep] = on
+	if from, announced := chosen[nominations.from]; announced && from.Before(on) {
+		delete(chosen, nominations.from)
+		delete(chosen, nominations.to)
+		p.shifted = true
+	}
+	return p.announce(on, day, nominations)
+}
+
+// announce fixes windows as the plan has them on the day of their notice.
+func (p *progress) announce(on, day calendar.Date, windows ...window) error {
+	if day.IsZero() {
+		return nil
+	}
+	plan, err := p.plan(day, on)
+	for _, w := range windows {
+		for _, key := range []string{w.from, w.to} {
+			if s, planned := plan.Step(key); planned {
+				p.draft.Chosen[key] = s.Day
+			}
+		}
+	}
+	return err
+}
+
+// PlanFrom plans an election that is under way, or a by-election: see procedure.RecordPlanner.
+func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
+	h, err := f.fold(cal, events)
+	if err != nil {
+		return procedure.DayPlan{}, err
+	}
+	p := h.progress
+	if !other.IsZero() && other != f.Day {
+		f.Day = other
+		if p, err = p.after(MoveDay.Name, today, other); err != nil {
+			return procedure.DayPlan{}, err
+		}
+	}
+	plan, err := p.plan(f.Day, today)
+	last := -1 // what comes before a step that was taken is over, whether or not anybody noted its day
+	for i, s := range plan.Steps {
+		if s.Chosen && !isWindow(s.Key) {
+			last = i
+		}
+	}
+	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
+		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
+		s := plan.Steps[at]
+		switch {
+		case !f.has(s.Key, h.figures):
+			return true
+		case s.Chosen: // nobody changes the day of what is done; an election day that comes too soon after it is said
+			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
+		}
+		return at <= last && s.Key != RollAgain || stageOf(s.Key) == "" && s.Day.Before(today)
+	})
+	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return !f.has(s.Key, h.figures) })
+	for i, s := range plan.Steps {
+		plan.Steps[i].Stage = stageOf(s.Key)
+	}
+	return plan, err
+}

@@ -1,0 +1,105 @@
+package election
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Review checks the form of a running election or by-election at a stage: by itself, against the voters' roll, against the record, and
+// against the plan.
+func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	h, err := f.history(ctx, r, who.Case)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	k := checker{form: f, figures: h.progress.pack.Values(), today: calendar.DateOf(now)}
+	proposed, err := k.onRoll(ctx, r, who)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	k.stage(who.Stage)
+	switch who.Stage {
+	case Nomination.Name:
+		k.windowOpen(h)
+	case Preselection.Name, Final.Name:
+		k.selection(h)
+	case StandDown.Name:
+		k.withdrawal(h)
+	case Renomination.Name:
+		k.renomination(h)
+	case Arrange.Name:
+		k.enoughCandidates(h)
+	case Bar.Name:
+		k.voided(h)
+	}
+	if who.Stage == MoveDay.Name || who.Stage == NewDay.Name {
+		err = k.anotherDay(h, who.Stage)
+	} else if !f.Day.IsZero() {
+		err = k.ahead(h, who.Stage)
+	}
+	return procedure.Check{Findings: k.findings, Proposed: proposed}, err
+}
+
+// ahead adds what the plan says against the steps that are still to be taken.
+func (k *checker) ahead(h history, stage string) error {
+	p, err := h.progress.after(stage, k.today, k.form.Day)
+	if err != nil {
+		return err
+	}
+	plan, err := p.plan(k.form.Day, k.today)
+	if err != nil {
+		return err
+	}
+	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // nothing mends a step that was taken earlier
+		s, _ := plan.Step(found.Field)
+		return s.Chosen && found.Code != codePassed
+	})
+	if stage == SchemeStage {
+		stage = plan.Steps[0].Key
+	}
+	k.findings = append(k.findings, k.form.Ahead(plan, stage, h.figures)...)
+	return nil
+}
+
+// windowOpen says that a list which is submitted early does not end the nominations.
+func (k *checker) windowOpen(h history) {
+	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
+		k.add(procedure.Warn, "election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
+	}
+}
+
+// Replan brings the facts of a running case up to date with its record, as they are once the stage is answered now.
+func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
+	if who.Case == "" || f.Day.IsZero() {
+		return facts, nil
+	}
+	h, err := f.history(ctx, r, who.Case)
+	if err != nil {
+		return facts, err
+	}
+	today := calendar.DateOf(now)
+	p, err := h.progress.after(who.Stage, today, f.Day)
+	if err != nil {
+		return facts, err
+	}
+	plan, err := p.plan(f.Day, today)
+	if err != nil {
+		return facts, err
+	}
+	facts.Days, facts.Shifted = daysOf(plan), p.shifted
+	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
+	facts.OnRoll, err = r.VotersOn(ctx, who.Case)
+	return facts, err
+}
+
+func daysOf(plan Plan) map[string]calendar.Date {
+	days := make(map[string]calendar.Date, len(plan.Steps))
+	for _, s := range plan.Steps {
+		days[s.Key] = s.Day
+	}
+	return days
+}

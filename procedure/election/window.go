@@ -1,0 +1,56 @@
+package election
+
+import "gongzhi/calendar"
+
+// window is a period that a notice announces.
+type window struct {
+	from, to string
+	// after is the step that publishes the notice, and gap the days between it and the first day.
+	after string
+	gap   int
+	// then are the steps that wait for its end. The last of them has a legal limit.
+	then []string
+}
+
+var (
+	registration = window{from: "registration_from", to: "registration_to", after: "method", gap: 1, then: []string{rollStep}}
+	nominations  = window{from: "nomination_from", to: "nomination_to", after: rollStep, then: []string{"vetting", "nominees"}}
+)
+
+func isWindow(key string) bool {
+	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
+}
+
+// follow makes a window begin no earlier than its notice, and the steps after it wait for its end. A window that begins late keeps its
+// length as far as the legal limit of those steps allows.
+func (k *planner) follow(w window) {
+	if _, planned := k.at[w.from]; !planned {
+		return
+	}
+	from, to := k.step(w.from), k.step(w.to)
+	first := k.draft.Today
+	if i, planned := k.at[w.after]; planned {
+		first = later(first, k.steps[i].Day.AddDays(w.gap))
+	}
+	if !from.Chosen && from.Day.Before(first) {
+		limit := k.workday(k.step(w.then[len(w.then)-1]).Latest).AddDays(-1)
+		k.shift(to, later(first, earlier(first.AddDays(from.Day.DaysUntil(to.Day)), later(limit, to.Day))))
+		k.shift(from, first)
+	}
+	for _, key := range w.then {
+		if s := k.step(key); !s.Chosen && !s.Day.After(to.Day) {
+			k.shift(s, to.Day.AddDays(1))
+		}
+	}
+}
+
+func (k *planner) shift(s *Step, day calendar.Date) {
+	s.Day, s.Off, s.Counted = day, k.cal.DayOff(day), calendar.Date{}
+}
+
+func later(a, b calendar.Date) calendar.Date {
+	if a.Before(b) {
+		return b
+	}
+	return a
+}

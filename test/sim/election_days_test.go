@@ -1,0 +1,163 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestElection_PeriodsRunFromALateRoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.to("2026-11-02") // the last permitted day
+		e.submit("roll", Object{"voters": 1000})
+		require.Contains(t, e.lastNotice("选民名单公告"), "请在2026年11月9日（周一）以前")
+		require.Contains(t, e.lastNotice("提名候选人公告"), "自2026年11月2日（周一）起，至2026年11月5日（周四）止")
+		require.Equal(t, []string{"2026-11-09", "2026-11-12", "2026-11-05"}, e.days("objection", "decision", "nomination_to"))
+		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
+		e.to("2026-11-06")
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.to("2026-11-09")
+		require.Empty(t, e.openStages(), "objections are still possible")
+		e.to("2026-11-10")
+		require.Equal(t, "2026-11-12", e.open("decision").Day)
+	})
+}
+
+func TestElection_RegistrationRunsFromALateMethod(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilMethod()
+		e.to("2026-10-20")
+		e.method()
+		require.Contains(t, e.lastNotice("选民登记公告"), "自2026年10月21日（周三）起，至2026年10月30日（周五）止")
+		e.to("2026-10-30")
+		require.False(t, e.At("roll"))
+		e.to("2026-11-03")
+		e.refused(e.try(e.organiser, "roll", "submit", Object{"voters": 1000}), "election.passed", "变更选举日")
+		e.move("2026-11-29").Must()
+		e.submit("roll", Object{"voters": 1000})
+	})
+}
+
+func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
+		e.to("2026-11-01")
+		require.Equal(t, []string{"nomination"}, e.openStages())
+		e.submit("nomination", Object{"people": append(scriptedPeople(scriptedNames...), Object{"name": "委己", "office": "member", "sex": "male", "by": "voters", "signed": 10})})
+		e.to("2026-11-02")
+		require.Equal(t, []string{"vetting"}, e.openStages())
+		e.do(e.street, "vetting", "agree", nil)
+
+		e.to("2026-11-08") // a day too late for the list
+		e.refused(e.try(e.organiser, "nominees", "publish", nil), "election.passed", "变更选举日")
+		e.move("2026-11-23").Must()
+		e.do(e.organiser, "nominees", "publish", nil)
+		require.Contains(t, e.lastNotice("被提名人名单"), "委己")
+	})
+}
+
+func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		people := scriptedPeople(scriptedNames...)
+		e.refused(e.try(e.organiser, "nomination", "submit", Object{"people": people, "day": "2026-11-29"}), "form.fixed", "变更选举日")
+		e.refused(e.Act(e.organiser, Object{"action": "amend", "stage": "move_day"}), "amend.not_decider", "街道")
+		e.refused(e.move("2026-11-15"), "election.late", "选举日可以定在2026年11月17日")
+		e.do(e.street, "move_day", "abandon", nil)
+		require.Empty(t, e.notices("变更公告"))
+
+		e.untilFinal(people)
+		past := []string{"registration_from", "registration_to", "roll", "objection", "nomination_from", "nomination_to", "nominees"}
+		before := e.days(past...)
+		e.move("2026-12-22").Must() // thirty days: the roll holds
+		require.Contains(t, e.lastNotice("选举日变更公告"), "改为2026年12月22日（周二）。\n理由：台风")
+		require.Equal(t, before, e.days(past...))
+		require.Equal(t, []string{"final"}, e.openStages())
+		require.Equal(t, "2026-12-16", e.open("final").Day)
+	})
+}
+
+func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
+		e.move("2026-12-23").Must() // while people can still object to the first roll
+		require.Equal(t, "2026-11-27", e.open("roll").Day)
+		e.to("2026-11-27")
+		require.ElementsMatch(t, []string{"roll", "vetting"}, e.openStages())
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.submit("roll", Object{"voters": 1010})
+		require.Contains(t, e.lastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
+		require.Len(t, e.notices("提名候选人公告"), 1)
+		require.Equal(t, []string{"2026-10-28", "2026-11-27"}, e.days("roll", "roll_again"))
+		e.refused(e.move("2026-12-16"), "election.late", "重新核实并公布选民名单是2026年11月27日")
+		e.do(e.street, "move_day", "abandon", nil)
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-12-23")
+		require.False(t, e.At("count"), "the objections to the new roll have no answer")
+		e.submit("decision", nil)
+		require.EqualValues(t, 1010, e.board().Ballots[0].Voters)
+	})
+}
+
+func TestElection_PostponedOnItsEve(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.place("一站")
+		e.to("2026-11-21")
+		e.refused(e.move("2026-11-23"), "election.late", "选举日可以定在2026年11月26日")
+		e.move("2026-11-29").Must()
+		e.to("2026-11-22")
+		require.Empty(t, e.board().Ballots)
+		e.place("一站")
+		require.Contains(t, e.lastNotice("投票时间和地点"), "投票日是2026年11月29日")
+		require.Len(t, e.notices("委托投票名单"), 2)
+
+		e.to("2026-11-29") // nobody has recorded the candidates' meeting
+		require.Equal(t, []string{"count"}, e.openStages())
+		require.Equal(t, "2026-11-29", e.board().Ballots[0].Day)
+		e.refused(e.Act(e.street, Object{"action": "amend", "stage": "move_day"}), "amend.closed", "另定选举日")
+		e.vote(850, scriptedWinners)
+		require.Contains(t, e.open("review").Subject, "候选人见面会没有登记")
+	})
+}
+
+func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.file("by-election", Object{"community": scriptedCommunity, "since": "2026-09-20"})
+		var sitting []Object
+		for _, p := range scriptedPeople("主甲", "副甲", "委甲", "委戊") {
+			delete(p, "by")
+			sitting = append(sitting, p)
+		}
+		e.submit("scheme", Object{"mode": "all_voters", "size": 5, "members": 1, "sitting": sitting, "day": "2026-11-22"})
+		e.to("2026-11-02")
+		e.submit("roll", Object{"voters": 1000})
+		require.Contains(t, e.lastNotice("选民名单公告"), "2026年11月9日")
+		require.Contains(t, e.lastNotice("提名时间变更公告"), "自2026年11月2日（周一）起，至2026年11月5日（周四）止")
+		e.submit("nomination", Object{"people": scriptedPeople("委乙", "委丙")})
+		e.move("2026-11-29").Must()
+		e.to("2026-11-10")
+		e.submit("decision", nil)
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.refused(e.try(e.organiser, "final", "submit", Object{"people": scriptedPeople("委乙", "委丁")}), "election.unvetted", "委丁")
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-11-29")
+		e.vote(600, map[string]int{"委乙": 400})
+		e.do(e.street, "review", "object", nil)
+		e.refused(e.try(e.street, "bar", "submit", Object{"barred": []string{"主甲"}}), "election.barred", "没有当选")
+		e.do(e.street, "bar", "abandon", nil)
+		e.do(e.street, "review", "agree", nil)
+		require.Contains(t, e.Case.Case.Result, "现有成员 5 人")
+	})
+}

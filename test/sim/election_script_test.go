@@ -1,0 +1,261 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// scriptedElection plays one election by hand through the API: election day 2026-11-22, 1,000 voters, a chair, a vice-chair and three
+// members.
+type scriptedElection struct {
+	*Case
+	t                                    *testing.T
+	street, director, organiser, witness *Actor
+}
+
+const scriptedCommunity = "0101"
+
+// scriptElection runs a script from 23 September on, and fails on any violation of the common invariants.
+func scriptElection(t *testing.T, script func(e *scriptedElection)) {
+	t.Helper()
+	t.Parallel()
+	finished := false
+	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election"}, Rounds: 1, File: func(w *World) {
+		w.Calm = true
+		e := &scriptedElection{t: t, Case: &Case{W: w}}
+		e.to("2026-09-23")
+		e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice), w.Appoint(scriptedCommunity, procedure.CommunityDirector)
+		e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee), w.Appoint(scriptedCommunity, procedure.Witness)
+		script(e)
+		finished = true
+		panic(abort{})
+	}}
+	r, err := onSQLite(t.Context(), 1, model)
+	require.NoError(t, err)
+	for _, v := range r.Violations {
+		t.Errorf("%s: %s", v.Rule, v.Message)
+	}
+	require.True(t, finished)
+}
+
+func (e *scriptedElection) file(kind procedure.Kind, form Object) {
+	c, r := e.W.File(e.street, kind, form)
+	r.Must()
+	e.Case = c
+}
+
+// to advances to nine in the morning of a day.
+func (e *scriptedElection) to(day string) {
+	d, err := calendar.ParseDate(day)
+	require.NoError(e.t, err)
+	require.False(e.t, d.Before(e.W.Today()))
+	e.W.Advance(d.Start().Add(9 * time.Hour))
+}
+
+func (e *scriptedElection) open(stage string) server.TaskView {
+	e.t.Helper()
+	at := slices.IndexFunc(e.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage })
+	require.GreaterOrEqual(e.t, at, 0, "no task of %s; open are %v", stage, e.openStages())
+	return e.OpenTasks()[at]
+}
+
+func (e *scriptedElection) openStages() (stages []string) {
+	for _, t := range e.OpenTasks() {
+		stages = append(stages, t.Stage)
+	}
+	return stages
+}
+
+// try answers a stage. With fields it sends the whole form, as released clients do.
+func (e *scriptedElection) try(by *Actor, stage, answer string, fields Object) *Response {
+	e.t.Helper()
+	body := Object{"action": "answer", "answer": answer, "opinion": "台风"}
+	if fields != nil {
+		form := e.Form()
+		for name, value := range fields {
+			form[name] = value
+		}
+		body["form"] = form
+	}
+	r := by.Post("/tasks/"+e.open(stage).ID+"/actions", body)
+	e.W.Observe()
+	return r
+}
+
+func (e *scriptedElection) do(by *Actor, stage, answer string, fields Object) {
+	e.t.Helper()
+	r := e.try(by, stage, answer, fields)
+	require.True(e.t, r.OK(), "%s: %s", stage, r)
+}
+
+func (e *scriptedElection) submit(stage string, fields Object) {
+	e.t.Helper()
+	e.do(e.organiser, stage, "submit", fields)
+}
+
+// refused expects a refusal with a code and some words.
+func (e *scriptedElection) refused(r *Response, code, says string) {
+	e.t.Helper()
+	require.True(e.t, r.Says(code), "%s", r)
+	require.Contains(e.t, r.String(), says)
+}
+
+// notices are the texts of the notices whose titles contain a word, in their order.
+func (e *scriptedElection) notices(title string) (texts []string) {
+	for _, n := range EventsOf[procedure.Posted](e.Case, procedure.NoticePosted) {
+		if strings.Contains(n.Value.Title, title) {
+			texts = append(texts, n.Value.Text+"\n"+n.Note)
+		}
+	}
+	return texts
+}
+
+func (e *scriptedElection) lastNotice(title string) string {
+	e.t.Helper()
+	texts := e.notices(title)
+	require.NotEmpty(e.t, texts, title)
+	return texts[len(texts)-1]
+}
+
+func (e *scriptedElection) board() (b server.ElectionBoard) {
+	e.street.Get("/elections/" + e.Number).Into(&b)
+	return b
+}
+
+// days are the days that the board shows for some steps.
+func (e *scriptedElection) days(keys ...string) (days []string) {
+	line := e.board().Line
+	for _, key := range keys {
+		days = append(days, line[slices.IndexFunc(line, func(m server.DayMark) bool { return m.Key == key })].Day.String())
+	}
+	return days
+}
+
+// scriptedPeople are nominees. The first character of a name gives the office, and 委戊 is the only woman.
+func scriptedPeople(names ...string) (people []Object) {
+	for _, name := range names {
+		p := Object{"name": name, "office": "member", "sex": "male", "by": "party"}
+		if office, head := map[rune]string{'主': "chair", '副': "vice_chair"}[[]rune(name)[0]]; head {
+			p["office"] = office
+		}
+		if name == "委戊" {
+			p["sex"] = "female"
+		}
+		people = append(people, p)
+	}
+	return people
+}
+
+var scriptedNames = []string{"主甲", "主乙", "副甲", "副乙", "委甲", "委乙", "委丙", "委戊"}
+
+// untilRoll plays to the morning on which the roll is due.
+func (e *scriptedElection) untilRoll() {
+	e.untilMethod()
+	e.method()
+	e.to("2026-10-28")
+}
+
+func (e *scriptedElection) untilMethod() {
+	e.file("election", Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+	e.do(e.street, "audit", "publish", nil)
+	e.do(e.director, "committee", "submit", Object{"organisers": []string{e.organiser.Name, "选乙", "选丙"}, "reserves": []string{"选丁"}})
+}
+
+func (e *scriptedElection) method() {
+	e.submit("method", Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3})
+}
+
+// importRoll brings a roll whose numbers follow the order of the names.
+func (e *scriptedElection) importRoll(names ...string) {
+	table := "姓名,身份证号,出生日期,居民小组,房号,类别\n"
+	for i, name := range names {
+		table += fmt.Sprintf("%s,990101********%04d,1970-01-01,1组,%d-101,本地户籍\n", name, i, i+1)
+	}
+	e.organiser.Upload("/elections/"+e.Number+"/roll", map[string]string{"accept": "true"}, File{Field: "file", Name: "选民.csv", Content: []byte(table)}).Must()
+}
+
+// untilFinal plays from the publication of the roll to the morning on which the candidates are due.
+func (e *scriptedElection) untilFinal(people []Object) {
+	e.submit("nomination", Object{"people": people})
+	e.to("2026-11-03")
+	e.submit("decision", nil)
+	e.do(e.street, "vetting", "agree", nil)
+	e.do(e.organiser, "nominees", "publish", nil)
+	e.to("2026-11-16")
+}
+
+// untilPlace plays a plain election until its candidates are published.
+func (e *scriptedElection) untilPlace() {
+	e.untilRoll()
+	e.submit("roll", Object{"voters": 1000})
+	e.untilFinal(scriptedPeople(scriptedNames...))
+	e.submit("final", Object{})
+}
+
+func (e *scriptedElection) place(stations ...string) {
+	var all []Object
+	for _, name := range stations {
+		all = append(all, Object{"name": name, "place": "服务中心"})
+	}
+	e.submit("place", Object{"hours": "8:00 至 18:00", "stations": all})
+	e.submit("proxies", Object{})
+}
+
+func (e *scriptedElection) untilPoll(stations ...string) {
+	e.untilPlace()
+	e.place(stations...)
+	e.submit("candidates_meeting", nil)
+	e.to("2026-11-22")
+}
+
+// sheet has two people enter the votes of a station for the last ballot. Candidates who are not named have none.
+func (e *scriptedElection) sheet(station string, issued, returned int, votes map[string]int) {
+	ballots := e.board().Ballots
+	var offices []Object
+	for _, c := range ballots[len(ballots)-1].Contests {
+		lines := []Object{}
+		for _, name := range c.Candidates {
+			lines = append(lines, Object{"name": name, "for": votes[name]})
+		}
+		offices = append(offices, Object{"office": c.Office, "votes": lines})
+	}
+	for _, by := range []*Actor{e.organiser, e.witness} {
+		by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", e.Number, len(ballots)),
+			Object{"station": station, "count": Object{"issued": issued, "returned": returned, "offices": offices}}).Must()
+	}
+}
+
+// vote enters and confirms a ballot with one station.
+func (e *scriptedElection) vote(turnout int, votes map[string]int) {
+	e.t.Helper()
+	e.sheet("一站", turnout, turnout, votes)
+	e.submit("count", nil)
+	e.do(e.witness, "witness", "agree", nil)
+}
+
+func (e *scriptedElection) seated() (names []string) {
+	ballots := e.board().Ballots
+	for _, s := range ballots[len(ballots)-1].Result.Seated {
+		names = append(names, s.Name)
+	}
+	return names
+}
+
+// move asks for another election day as the street.
+func (e *scriptedElection) move(day string) *Response {
+	e.t.Helper()
+	if !e.At("move_day") {
+		e.Act(e.street, Object{"action": "amend", "stage": "move_day"}).Must()
+		e.W.Observe()
+	}
+	return e.try(e.street, "move_day", "submit", Object{"day": day})
+}

@@ -1,0 +1,132 @@
+package workflows
+
+import (
+	"gongzhi/activities"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+)
+
+// dayMoved draws the consequences of the amendment that moves the election day. Windows that were announced keep their days.
+func (c electionCase) dayMoved() {
+	c.poll.pending++
+	defer func() { c.poll.pending-- }()
+	c.hang(election.MoveDay.Name, procedure.Submit)
+	c.ageRoll()
+	c.redatePlanned()
+	c.Together(
+		func(k Case) { c.on(k).renewRoll() },
+		func(k Case) {
+			if c.poll.arranged {
+				c.on(k).arrange()
+			}
+		})
+}
+
+// redatePlanned gives every open task that is due on a day of the plan its new day.
+func (c electionCase) redatePlanned() {
+	for _, t := range c.open() {
+		k, day := t.round.clock, c.matter.Due(t.round.stage.Name)
+		if k == nil || !k.fixed || day.Before(c.day()) || day == k.deadline.Day {
+			continue
+		}
+		r := k.reminds
+		r.Reckon = &activities.Reckoning{Anchor: c.now(c.ctx), On: day}
+		if p, ok := c.plan(r, k.title+"：按新的选举日重排"); ok && !k.stopped && !c.over() {
+			c.lengthen(k, p, procedure.SystemEngine, "")
+		}
+	}
+}
+
+// movedSince returns a condition that holds once the election day has been moved from now on.
+func (c electionCase) movedSince() func() bool {
+	moves := c.Amendments(election.MoveDay)
+	return func() bool { return c.Amendments(election.MoveDay) != moves }
+}
+
+// ready prepares the vote and waits for its day. Meanwhile residents meet the candidates, and candidates may still withdraw; neither
+// holds up the poll. It returns false when the day has passed before the preparations ended.
+func (c electionCase) ready(meet bool) (inTime bool) {
+	open, polling := c.matter.Timed && c.since("open until the poll"), false
+	polls := func() bool { return polling }
+	work := []func(Case){func(k Case) {
+		if c.on(k).arrange(); open {
+			inTime = c.on(k).awaitPoll()
+			polling = true
+		}
+	}}
+	if meet && election.Meets(c.filing.Figures) && c.since("candidates' meeting") {
+		work = append([]func(Case){func(k Case) {
+			c.poll.unmet = c.on(k).by(election.Meeting, Until(polls)) == procedure.NoAnswer
+		}}, work...)
+	}
+	if _, may := c.filing.Figures[election.StandDownFigure]; may && open {
+		work = append(work, func(k Case) { c.on(k).withdrawals(polls) })
+	} else if may {
+		work = append(work, func(k Case) { c.on(k).earlyWithdrawals() })
+	}
+	if len(work) == 1 {
+		work[0](c.Case)
+	} else {
+		c.Together(work...)
+	}
+	if !open {
+		return c.awaitPoll()
+	}
+	return inTime
+}
+
+// arrange publishes where and how people vote, and who votes for whom. Both name the day: they are published again when it moves.
+func (c electionCase) arrange() {
+	c.poll.arranged = false
+	for again := true; again && !c.over(); {
+		c.hang(election.Place.Name, c.by(election.Place))
+		moved := c.movedSince()
+		if c.matter.Mode != rules.ResidentReps && c.by(election.Proxies, Until(moved)) == procedure.Submit { // representatives vote themselves (art. 19)
+			c.hang(election.Proxies.Name, procedure.Submit)
+		}
+		again = moved()
+	}
+	c.poll.arranged = true
+}
+
+// awaitPoll waits for the election day, wherever it is moved, and for what must be done before people vote. It returns false when that
+// took until after the day.
+func (c electionCase) awaitPoll() (inTime bool) {
+	for again := true; again && !c.over(); {
+		moved := c.movedSince()
+		c.untilOr(election.WaitPolling, "投票日", c.matter.Day.Start(), c.counting.Basis, moved)
+		if inTime = c.poll.pending == 0; !inTime {
+			c.park(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
+			inTime = !c.day().After(c.matter.Day)
+		}
+		again = moved()
+	}
+	return inTime
+}
+
+// withdrawals has every candidate who withdraws replaced, by the next in order or by a further nomination, until it is too late.
+func (c electionCase) withdrawals(late func() bool) {
+	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
+		c.hang(election.StandDown.Name, procedure.Submit)
+		if c.matter.Short {
+			c.poll.pending++
+			c.renominate()
+			c.poll.pending--
+		}
+	}
+}
+
+// earlyWithdrawals is how elections go on that reached this point when withdrawals ended some days before the poll.
+func (c electionCase) earlyWithdrawals() {
+	last, late := c.matter.Day.AddDays(-int(c.filing.Figures[election.StandDownFigure])), false
+	if c.day().After(last) {
+		return
+	}
+	c.Together(
+		func(k Case) {
+			c.on(k).until(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
+			late = true
+		},
+		func(k Case) { c.on(k).withdrawals(func() bool { return late }) })
+}

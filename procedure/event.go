@@ -312,6 +312,8 @@ type Posted struct {
 	Subject string `json:"subject,omitempty"`
 	// Local: it names residents who hold no office. The notice board has their names, the page that everybody can open only their surnames.
 	Local bool `json:"local,omitempty"`
+	// Missing are the variables of its text that had no value: see Fill.
+	Missing []string `json:"missing,omitempty"`
 	// Least is how long it must be on display, by Basis: whoever watches over displays need not know the procedure. nil: no rule says.
 	Least *calendar.Period `json:"least,omitempty"`
 	Basis Basis            `json:"basis,omitzero"`

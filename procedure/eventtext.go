@@ -225,6 +225,9 @@ var tellings = map[EventType]telling{
 		if last, err := calendar.ParseDate(p.Until); err == nil { // without a last day it stays
 			text += "，公示至 " + dayOf(last.Start(), e.At)
 		}
+		if len(p.Missing) > 0 {
+			text += "。公告不完整：没有「" + strings.Join(p.Missing, "」「") + "」，有关语句没有刊出，请核实后另行公告"
+		}
 		return text + "。"
 	}),
 	ListPublished: told("list", func(_ Event, p Published) string { return "公布清单 " + p.Version + "：" + p.Why + "。" }),

@@ -12,8 +12,11 @@ const Application = "*"
 
 // formField is a field of a form as its schema describes it.
 type formField struct {
-	Title   string
-	Default any
+	Title      string
+	Default    json.RawMessage
+	Format     string
+	Properties map[string]formField
+	Items      *formField
 }
 
 // formSchema is what the shared rules read of a form's JSON Schema.

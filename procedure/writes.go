@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -12,7 +13,7 @@ import (
 type Written struct {
 	Form    json.RawMessage
 	Changed bool
-	Refused []Finding // changes that the stage may not make; Form does not have them
+	Refused []Finding // values out of bounds, and changes that the stage may not make: these Form does not have
 }
 
 // Write applies the form that comes with an answer to the form in force. A field that the stage writes takes the value that was sent,
@@ -43,6 +44,9 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 			form[field] = was[field]
 		}
 	}
+	for _, field := range a.writable {
+		w.Refused = append(w.Refused, p.outOfBounds(schema, field, was[field], form[field])...)
+	}
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
 		w.Changed = w.Changed || !reflect.DeepEqual(content(was[field]), content(form[field]))
 	}
@@ -51,17 +55,20 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	return w, err
 }
 
-// Premature finds the fields of a filing that only a later stage may fill in.
-func (p Procedure) Premature(filed json.RawMessage) (findings []Finding) {
+// Screen finds what no filing may have: a field that only a later stage fills in, and a value out of bounds.
+func (p Procedure) Screen(filed json.RawMessage) (found []Finding) {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(filed, &form) // the intake refuses one that cannot be read
 	schema := p.schema()
-	for _, field := range p.access(schema, "").later {
-		if !slices.Contains(p.Early, field) && !schema.Properties[field].same(nil, form[field]) {
-			findings = append(findings, p.readOnly(schema, field, true))
+	later := p.access(schema, "").later
+	for _, field := range slices.Sorted(maps.Keys(form)) {
+		if slices.Contains(later, field) && !slices.Contains(p.Early, field) && !schema.Properties[field].same(nil, form[field]) {
+			found = append(found, p.readOnly(schema, field, true))
+		} else {
+			found = append(found, p.outOfBounds(schema, field, nil, form[field])...)
 		}
 	}
-	return findings
+	return found
 }
 
 // readOnly refuses the change of a field, and says where it can be made.
@@ -86,15 +93,15 @@ func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding
 // same tells whether a value that was sent says what is in force. For a field without a value its default does too.
 func (f formField) same(was, sent json.RawMessage) bool {
 	old, value := content(was), content(sent)
-	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(pruned(f.Default), value)
+	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(content(f.Default), value)
 }
 
 // content is what a JSON value says: absent, null, false, zero and empty all say nothing, at any depth.
 func content(raw json.RawMessage) any {
 	var v any
-	if len(raw) > 0 && json.Unmarshal(raw, &v) != nil {
-		return string(raw) // a number beyond any range
-	}
+	d := json.NewDecoder(bytes.NewReader(raw))
+	d.UseNumber()
+	_ = d.Decode(&v) // it is part of a form that was read, or absent
 	return pruned(v)
 }
 
@@ -121,7 +128,7 @@ func pruned(v any) any {
 		}
 		return items
 	}
-	if v == nil || reflect.ValueOf(v).IsZero() {
+	if v == false || v == "" || v == json.Number("0") {
 		return nil
 	}
 	return v

@@ -45,12 +45,37 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-func TestPremature(t *testing.T) {
+func TestScreen(t *testing.T) {
 	t.Parallel()
 	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)
-	found := p.Premature(form)
-	require.Len(t, found, 1)
-	require.Equal(t, "who", found[0].Field)
+	require.Equal(t, []Finding{{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"}}, p.Screen(form))
 	p.Early = []string{"who"}
-	require.Empty(t, p.Premature(form))
+	require.Empty(t, p.Screen(form))
+}
+
+func TestBounds(t *testing.T) {
+	t.Parallel()
+	p := Procedure{UI: []byte(`{"widgets":{"parts.price":"money"}}`), Stages: []Stage{{Name: "correction", Corrects: true, Writes: []string{Application}}},
+		Schema: []byte(`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
+			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{}}}}}}`)}
+	for form, want := range map[string]string{
+		`{"text":"9999-12-31","last":"2099-12-31","parts":[{"day":"1900-01-01","price":100000000000,"count":-1},{"price":0}]}`: "",
+		`{"last":"9999-12-31"}`:               "last",
+		`{"parts":[{},{"day":"0001-01-01"}]}`: "parts.1.day",
+		`{"parts":[{"price":100000000001}]}`:  "parts.0.price",
+		`{"text":"甲","parts":[{"price":-1}]}`: "parts.0.price",
+	} {
+		answered, err := p.Write("correction", []byte(`{}`), []byte(form))
+		require.NoError(t, err)
+		for _, found := range [][]Finding{p.Screen([]byte(form)), answered.Refused} {
+			got := ""
+			for _, f := range found {
+				got += f.Field
+			}
+			require.Equal(t, want, got, form)
+		}
+		stored, err := p.Write("correction", []byte(form), []byte(form))
+		require.NoError(t, err)
+		require.Empty(t, stored.Refused, "a case that was filed with the value goes on")
+	}
 }

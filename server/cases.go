@@ -117,8 +117,8 @@ func (s *Server) getCase(ctx context.Context, in *CasePath) (*rest.Reply[CaseDet
 		Stages: m.stages, Actions: views(shown(m.all(), m.who.Active.Role)), Tasks: []TaskView{},
 	}
 	for _, t := range m.tasks {
-		v := s.taskView(m, t, cal)
-		if v.UI, err = m.layout(t); err != nil {
+		v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
+		if err != nil {
 			return nil, err
 		}
 		d.Tasks = append(d.Tasks, v)

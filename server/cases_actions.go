@@ -18,6 +18,7 @@ type words struct {
 	opinion string
 	files   []string
 	fields  json.RawMessage
+	form    json.RawMessage // as it was typed; only a draft keeps it
 }
 
 // acting is an action that has been checked, with the command as which it is stored.
@@ -35,15 +36,22 @@ func (s *Server) actOnTask(ctx context.Context, in *taskActionInput) (*rest.Stat
 	if err != nil {
 		return s.impossible(ctx, a, err)
 	}
-	return s.submit(ctx, a.kase, a.task, a.command, a.words)
+	out, err := s.submit(ctx, a.kase, a.task, a.command, a.words)
+	if err == nil && out.Status == http.StatusOK && a.command.Action == procedure.ActAnswer && len(a.words.form) > 0 {
+		s.dropDraft(ctx, record.OpinionDraftID(whoIs(ctx).User.ID, a.task.ID))
+	}
+	return out, err
 }
 
 // onTask checks an action on a task. Nothing is stored.
 func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error) {
-	b, w := in.Body, words{in.Body.Opinion, in.Body.Files, in.Body.Fields}
+	b, w := in.Body, words{opinion: in.Body.Opinion, files: in.Body.Files, fields: in.Body.Fields}
 	m, t, err := s.taskMatter(ctx, in.ID)
 	if err != nil {
 		return acting{}, err
+	}
+	if m.corrects(t) && m.mine(t) && b.Action == procedure.ActAnswer {
+		w.form = b.Form
 	}
 	a := acting{kase: m.kase, task: &t, words: w, place: m.place()}
 	if b.Action == procedure.ActExtend { // only this stands on the clocks

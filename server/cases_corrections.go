@@ -72,14 +72,6 @@ func (s *Server) filingOf(ctx context.Context, m matter) (FilingView, error) {
 // fills tells whether the person can answer a task with the form now.
 func (m matter) fills(t record.Task) bool { return unfinished(t) && m.corrects(t) && m.mine(t) }
 
-// layout is that of the form with which the person answers a task; nil: there is none.
-func (m matter) layout(t record.Task) (json.RawMessage, error) {
-	if !m.fills(t) {
-		return nil, nil
-	}
-	return m.kind.Layout(t.Stage)
-}
-
 // correction is the form of a case as an answer would leave it.
 type correction struct {
 	form    json.RawMessage
@@ -107,13 +99,13 @@ func (s *Server) corrected(ctx context.Context, m matter, t record.Task, sent js
 		return correction{}, err
 	}
 	c, who := correction{form: w.Form}, m.applicant(t)
-	if c.check, err = intake.Check(ctx, c.form, who, s.now()); err != nil {
+	check, err := intake.Check(ctx, c.form, who, s.now())
+	if c.check, err = withRefused(check, err, w.Refused); err != nil {
 		return correction{}, err
 	}
-	c.check.Findings = slices.Insert(c.check.Findings, 0, w.Refused...)
 	stage, _ := m.kind.Stage(t.Stage)
 	unchanged := !w.Changed && len(stage.Asks) == 0
-	if unchanged && stage.Amends != nil && len(stage.Writes) > 0 {
+	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
 		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.kind.Writable(stage.Name)[0],
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
 	}

@@ -159,7 +159,7 @@ func (s *Server) refuse(ctx context.Context, c record.Command, t *record.Task, r
 	if now, err := s.Reader.Task(ctx, whoIs(ctx).Scope, c.Task); err == nil {
 		t = &now
 	}
-	p := s.problem(ctx, s.keep(ctx, kase, t, words{c.Opinion, c.Files, c.Fields}, refusal))
+	p := s.problem(ctx, s.keep(ctx, kase, t, words{opinion: c.Opinion, files: c.Files, fields: c.Fields}, refusal))
 	end := record.CommandEnd{State: record.CommandRefused, Refusal: refusal.Kind, Code: p.Code, Reason: p.Detail, Kept: p.Kept}
 	if err := s.Commands.SettleCommand(context.WithoutCancel(ctx), c.ID, end); err != nil {
 		return fmt.Errorf("refused (%s) and not settled: %w", refusal.Code, err)
@@ -167,23 +167,17 @@ func (s *Server) refuse(ctx context.Context, c record.Command, t *record.Task, r
 	return p
 }
 
-// keep turns a refusal into an answer that loses nothing: on a conflict what the person wrote becomes a draft.
+// keep turns a refusal into an answer that loses nothing: on a conflict, and when a form is refused, what the person wrote becomes a draft.
 func (s *Server) keep(ctx context.Context, kase record.Case, t *record.Task, w words, err error) error {
 	var refusal *procedure.Error
 	if !errors.As(err, &refusal) || refusal.Kind != procedure.Conflict || refusal.Code == "idempotency.conflict" {
-		return err
+		return s.keepForm(ctx, kase, t, w, err)
 	}
 	p := rest.NewProblem(http.StatusConflict, refusal.Code, procedure.FullStop(refusal.Message))
-	written := record.Command{Opinion: w.opinion, Files: w.files, Fields: w.fields}
-	if !written.HasWords() {
+	if !w.command().HasWords() {
 		return p
 	}
-	written.Case, written.Actor, written.At = kase.Number, whoIs(ctx).actor(), s.now()
-	if t != nil {
-		written.Task = t.ID
-	}
-	if err := s.Drafts.KeepOpinion(ctx, written); err != nil {
-		s.Logger.ErrorContext(ctx, "opinion could not be kept as a draft", "case", kase.Number, "error", err)
+	if s.keepDraft(ctx, kase, t, w) != nil {
 		p.Detail += "您填写的意见未能保存，请先自行复制。"
 		return p
 	}

@@ -21,11 +21,16 @@ type filingIntake struct {
 // Check implements procedure.Intake.
 func (i filingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check, err := i.Intake.Check(ctx, form, who, now)
-	for _, f := range i.of.Premature(form) {
-		if !slices.ContainsFunc(check.Findings, func(own procedure.Finding) bool { return blocks(own) && own.Field == f.Field }) {
-			check.Findings = append(check.Findings, f)
-		}
+	return withRefused(check, err, i.of.Screen(form))
+}
+
+// withRefused adds what the rules of all procedures refuse to what an intake has found. An intake that fails on a value out of bounds
+// is no fault: the value is refused.
+func withRefused(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
+	if err != nil && len(refused) > 0 {
+		check, err = procedure.Check{}, nil
 	}
+	check.Findings = slices.Insert(check.Findings, 0, refused...)
 	return check, err
 }
 

@@ -125,8 +125,7 @@ func (s *Server) getTask(ctx context.Context, in *TaskPath) (*rest.Reply[TaskDet
 	if err != nil {
 		return nil, err
 	}
-	v := s.taskView(m, t, cal)
-	v.UI, err = m.layout(t)
+	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
 	return rest.Answer(TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.task(t), m.who.Active.Role))}), err
 }
 

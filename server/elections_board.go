@@ -287,6 +287,9 @@ type ElectionTrial struct {
 
 // tryDay plans an election for another day.
 func (s *Server) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
+	if err := calendar.CheckTyped(in.Day); err != nil {
+		return nil, rest.Invalid("election.day", "%s。", err)
+	}
 	day, err := calendar.ParseDate(in.Day)
 	if err != nil {
 		return nil, rest.Invalid("election.day", "选举日无效：请选择一个真实存在的日期。")

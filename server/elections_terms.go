@@ -126,6 +126,9 @@ func (s *Server) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*re
 		}
 		entry := procedure.TermEntry{On: on, By: whoIs(ctx).User.Name}
 		if item.Ends != "" {
+			if err := calendar.CheckTyped(item.Ends); err != nil {
+				return nil, rest.Invalid("term.day", "%s的届满%s。", u.Name, err)
+			}
 			if entry.Ends, err = calendar.ParseDate(item.Ends); err != nil {
 				return nil, rest.Invalid("term.day", "%s的届满日期无效：请选择一个真实存在的日期。", u.Name)
 			}

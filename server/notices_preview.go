@@ -57,8 +57,8 @@ func (s *Server) previewNotices(ctx context.Context, in *previewInput) (*rest.Re
 	form := filing.Form
 	if sent := in.Body.Form; len(sent) > 0 && string(sent) != "null" && m.corrects(t) {
 		written, err := m.kind.Write(t.Stage, form, sent)
-		if err != nil {
-			return nil, err
+		if err != nil || len(written.Refused) > 0 { // the check says where
+			return rest.Answer(previews), err
 		}
 		form = written.Form
 	}

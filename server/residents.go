@@ -151,7 +151,7 @@ func (s *Server) storeReport(ctx context.Context, p procedure.Procedure, form []
 		return nil, err
 	}
 	who := procedure.Filer{Actor: whoIs(ctx).actor(), District: p.District}
-	if err := s.admissible(ctx, intake, form, who); err != nil {
+	if err := s.admissible(ctx, filingIntake{intake, p}, form, who); err != nil {
 		return nil, err
 	}
 	if err := s.paced(ctx, "report", mostReports); err != nil {

@@ -140,6 +140,7 @@ type TaskView struct {
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
 	Asked *Asked              `json:"asked,omitempty"`
 	UI    json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
+	Kept  *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
 }
 
 // Asked is who brought a task to its holder, and what he said: the question of a 加签, the reason of a return.

@@ -105,6 +105,9 @@ func (c *court) Append(_ context.Context, number string, events []procedure.Even
 		if next := int64(len(c.events) + 1); e.Seq != next || e.Case != number {
 			c.broken = append(c.broken, fmt.Sprintf("line %d of %s came as line %d of %s", e.Seq, e.Case, next, number))
 		}
+		if e.Type == procedure.NoticePosted {
+			c.broken = append(c.broken, noticeFaults(payload[procedure.Posted](e))...)
+		}
 		c.events = append(c.events, e)
 	}
 	return int64(len(c.events)), nil

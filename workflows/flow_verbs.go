@@ -115,7 +115,8 @@ func (c flowCase) start(k flow.Clock, values flow.Values) {
 }
 
 func (c flowCase) notice(name string, n flow.Notice, values flow.Values) {
-	paper := procedure.Posted{What: name, Title: values.Fill(n.Title), Text: values.Fill(n.Text), Signed: cmp.Or(n.Signed, c.matter.Host)}
+	paper := procedure.Posted{What: name, Title: n.Title, Text: n.Text, Signed: cmp.Or(n.Signed, c.matter.Host)}.
+		Fill(func(name string) string { return values.Fill("{" + name + "}") })
 	if n.For == nil {
 		c.Post(paper)
 		return

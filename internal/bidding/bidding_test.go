@@ -67,12 +67,12 @@ func TestSupplierCheck(t *testing.T) {
 
 func TestReadYuan(t *testing.T) {
 	t.Parallel()
-	for typed, fen := range map[string]int64{"860000": 86_000_000, "860,000.5": 86_000_050, " ¥0.01元": 1, "0": 0, "999999999999.99": 99_999_999_999_999} {
+	for typed, fen := range map[string]int64{"860000": 86_000_000, "860,000.5": 86_000_050, " ¥0.01元": 1, "0": 0, "１２万": 12_000_000} {
 		got, err := bidding.ReadYuan(typed)
 		require.NoError(t, err, typed)
 		require.Equal(t, fen, got, typed)
 	}
-	for _, wrong := range []string{"", "-1", "1.234", "1.", ".5", "1e9", "9223372036854775808", "八十万", "1.2.3", "+1"} {
+	for _, wrong := range []string{"", "-1", "1.234", "1200,50", ".5", "1e9", "9223372036854775808", "八十万", "1.2.3", "+1"} {
 		_, err := bidding.ReadYuan(wrong)
 		refused(t, err, bidding.CodePrice)
 	}

@@ -60,20 +60,11 @@ func (o Offer) Check() error {
 	return nil
 }
 
-// ReadYuan reads a sum as people type it, 960,000.50, as fen.
+// ReadYuan is rules.ReadYuan with the refusal of an offer.
 func ReadYuan(typed string) (int64, error) {
-	text := strings.NewReplacer(",", "", "，", "", " ", "", "¥", "", "￥", "", "元", "").Replace(strings.TrimSpace(typed))
-	whole, part, _ := strings.Cut(text, ".")
-	wrong := procedure.Errorf(procedure.Invalid, CodePrice, "金额请用数字填写，单位是元，最多两位小数，如 860000 或者 860000.50。")
-	if whole == "" || len(whole) > 12 || len(part) > 2 || strings.HasSuffix(text, ".") {
-		return 0, wrong
-	}
-	fen := int64(0)
-	for _, r := range whole + (part + "00")[:2] {
-		if r < '0' || r > '9' {
-			return 0, wrong
-		}
-		fen = fen*10 + int64(r-'0')
+	fen, err := rules.ReadYuan(typed)
+	if err != nil {
+		return 0, procedure.Errorf(procedure.Invalid, CodePrice, "%s", procedure.FullStop(err.Error()))
 	}
 	return fen, nil
 }

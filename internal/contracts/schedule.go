@@ -3,10 +3,7 @@ package contracts
 import (
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"gongzhi/internal/table"
 	"gongzhi/rules"
@@ -139,17 +136,16 @@ func (s *Schedule) add(row table.Row) (col int, why string) {
 	return 0, ""
 }
 
-var amount = regexp.MustCompile(`^(\d{1,10})(?:\.(\d{1,2})0*)?$`)
+// paddedSum is a sum that a spreadsheet shows with more decimals than it has: 100.500.
+var paddedSum = regexp.MustCompile(`(\.\d\d)0+$`)
 
-// yuan reads an amount in yuan as fen, digit by digit.
+// yuan reads an amount in yuan as fen.
 func yuan(text string) (fen int64, why string) {
-	text = strings.NewReplacer(",", "", " ", "", "元", "", "¥", "").Replace(norm.NFKC.String(text))
-	m := amount.FindStringSubmatch(text)
-	if m == nil {
-		return 0, "不是以元为单位、最多两位小数的数"
+	fen, err := rules.ReadYuan(paddedSum.ReplaceAllString(text, "$1"))
+	if err != nil {
+		return 0, "不是以元为单位、最多两位小数、不超过 10 亿元的数"
 	}
-	fen, err := strconv.ParseInt(m[1]+(m[2] + "00")[:2], 10, 64)
-	if err != nil || rules.CheckMoney("", fen) != nil {
+	if rules.CheckMoney("", fen) != nil {
 		return 0, "须大于 0，不超过 10 亿元"
 	}
 	return fen, ""

@@ -3,6 +3,7 @@
 package contracts
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -188,6 +189,9 @@ func (t Terms) Check(r rules.PurchaseRule, payMost int) error {
 
 // checkTerm holds a contract to the time that the law leaves it. How long a grant runs its call has said.
 func (t Terms) checkTerm(r rules.PurchaseRule) error {
+	if err := cmp.Or(calendar.CheckTyped(t.Term.From), calendar.CheckTyped(t.Term.Until)); err != nil {
+		return invalid(CodeDay, "期限的起止%s。", err)
+	}
 	if t.Channel != rules.Grant {
 		return ruled(r.CheckTerm(t.Term))
 	}

@@ -31,9 +31,14 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	if task != "" {
 		title += " · " + task
 	}
-	about := sha256.Sum256([]byte(c.Actor.User + "\x00" + cmp.Or(c.Task, c.Case)))
 	return Draft{
-		ID: "opinion-" + hex.EncodeToString(about[:12]), User: c.Actor.User, Unit: c.Actor.Unit, Kind: kase.Kind,
+		ID: OpinionDraftID(c.Actor.User, cmp.Or(c.Task, c.Case)), User: c.Actor.User, Unit: c.Actor.Unit, Kind: kase.Kind,
 		Title: title, Form: form, Files: c.Files, Saved: c.At,
 	}, nil
+}
+
+// OpinionDraftID names the draft of a person about a task, or about a case.
+func OpinionDraftID(user, about string) string {
+	sum := sha256.Sum256([]byte(user + "\x00" + about))
+	return "opinion-" + hex.EncodeToString(sum[:12])
 }

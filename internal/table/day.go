@@ -1,6 +1,7 @@
 package table
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"time"
@@ -24,6 +25,8 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	}
 	t, err := time.Parse("2006-1-2", text)
 	switch {
+	case err == nil && calendar.CheckTyped(t.Format(time.DateOnly)) != nil:
+		return day, fmt.Sprintf("不在 %d 年至 %d 年之间，请核对年份", calendar.MinTypedYear, calendar.MaxTypedYear)
 	case err == nil:
 		return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}, ""
 	case c.Number:

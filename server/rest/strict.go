@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/calendar"
 )
 
 // The bounds of a JSON body.
@@ -64,7 +66,7 @@ var strictFormat = huma.Format{
 			*generic = plain(tree)
 			return nil
 		}
-		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", false); err != nil {
+		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", ""); err != nil {
 			return err
 		}
 		if err := json.Unmarshal(data, v); err != nil {
@@ -237,11 +239,15 @@ func plain(tree any) any {
 	return tree
 }
 
-var rawMessage = reflect.TypeFor[json.RawMessage]()
+var (
+	rawMessage = reflect.TypeFor[json.RawMessage]()
+	civilDay   = reflect.TypeFor[calendar.Date]()
+)
 
 // checkShape refuses names that the type does not have, in exactly this writing, and line breaks in fields that are one line.
-// A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines.
-func checkShape(tree any, t reflect.Type, path string, lines bool) error {
+// A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines. It also refuses a day that is
+// out of range: a calendar.Date, or a text whose tag says format:"date".
+func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) error {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
@@ -250,13 +256,18 @@ func checkShape(tree any, t reflect.Type, path string, lines bool) error {
 	}
 	switch v := tree.(type) {
 	case string:
+		if t == civilDay || tag.Get("format") == "date" {
+			if err := calendar.CheckTyped(v); err != nil {
+				return &strictError{"input.date_range", path, err.Error()}
+			}
+		}
 		if t.Kind() == reflect.String {
-			return cleanText(path, v, lines)
+			return cleanText(path, v, tag.Get("text") == "lines")
 		}
 	case []any:
 		if t.Kind() == reflect.Slice || t.Kind() == reflect.Array {
 			for i := range v {
-				if err := checkShape(v[i], t.Elem(), fmt.Sprintf("%s[%d]", path, i), lines); err != nil {
+				if err := checkShape(v[i], t.Elem(), fmt.Sprintf("%s[%d]", path, i), tag); err != nil {
 					return err
 				}
 			}
@@ -271,7 +282,7 @@ func checkShape(tree any, t reflect.Type, path string, lines bool) error {
 			if !known {
 				return &strictError{"input.unknown", below(path, name), "不认识的字段（字段名区分大小写）"}
 			}
-			if err := checkShape(v[name], f.Type, below(path, name), f.Tag.Get("text") == "lines"); err != nil {
+			if err := checkShape(v[name], f.Type, below(path, name), f.Tag); err != nil {
 				return err
 			}
 		}

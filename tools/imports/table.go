@@ -104,7 +104,7 @@ var Table = []Rule{
 	// Votes go beside the engine: their routes know the server by an interface.
 	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
 	// The craft of HTTP does not know what the API is about.
-	{Folder: "server/rest", Ours: []string{"procedure"}, Never: []string{temporal, gorm}},
+	{Folder: "server/rest", Ours: []string{"calendar", "procedure"}, Never: []string{temporal, gorm}},
 
 	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},

@@ -6644,6 +6644,11 @@ export interface components {
             /** @description next, or an RFC 3339 time */
             to: string;
         };
+        KeptAnswer: {
+            attachments: components["schemas"]["Attachment"][];
+            form?: unknown;
+            opinion: string;
+        };
         KindFigures: {
             /** Format: int64 */
             cases: number;
@@ -8796,6 +8801,8 @@ export interface components {
             handed?: components["schemas"]["Handed"];
             holder: components["schemas"]["ProcedureHolder"];
             id: string;
+            /** @description what the session typed into that form when its answer was refused */
+            kept?: components["schemas"]["KeptAnswer"];
             kind: string;
             kind_name: string;
             label?: string;

@@ -233,6 +233,11 @@ export function subjectOf(form: Record<string, unknown>): string {
   return longest.length >= 4 ? longest.slice(0, 50) : "";
 }
 
+/** What a stage sends: the fields that it writes. The server keeps the others as they are. */
+export function writtenAt(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
+  return Object.fromEntries(Object.entries(formToSend(form, hints)).filter(([f]) => !hints.settled?.includes(f)));
+}
+
 /** What is sent: without what is not asked for and without empty values. An empty list is none. */
 export function formToSend(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
   return Object.fromEntries(Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints)));

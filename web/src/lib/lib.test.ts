@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import sums from "../../../rules/testdata/money.json";
 import {
   addDays,
   clockTime,
@@ -27,21 +28,9 @@ describe("the end of a window", () => {
 });
 
 describe("money", () => {
-  it.each([
-    ["9600", 960000],
-    ["9,600.00", 960000],
-    ["0.1", 10],
-    ["0.29", 29],
-    ["1.", 100],
-    ["007.05", 705],
-    ["\uff19\uff16\uff10\uff10\uff0e\uff15\uff10元", 960050],
-    ["\uffe51,234,567.89", 123456789],
-    ["1000000000.00", 100000000000],
-  ])("reads %s", (text, fen) => expect(parseYuan(text)).toEqual({ ok: true, fen }));
+  it.each(Object.entries(sums.read))("reads %s", (text, fen) => expect(parseYuan(text)).toEqual({ ok: true, fen }));
 
-  it.each(["", "-1", "1.234", "1,23", "12,34.00", "abc", "1e3", "1000000000.01", "99999999999"])("refuses %s", (text) =>
-    expect(parseYuan(text).ok).toBe(false),
-  );
+  it.each(sums.refused)("refuses %s", (text) => expect(parseYuan(text).ok).toBe(false));
 
   it.each([
     [0, "0.00"],

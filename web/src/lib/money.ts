@@ -5,25 +5,23 @@ const maxFen = 100_000_000_000;
 
 type Parsed = { ok: true; fen: number } | { ok: false; message: string };
 
-const shape = /^(\d{1,3}(?:,\d{3})+|\d+)(?:\.(\d{0,2}))?$/;
+const shape = /^\u00a5? ?([1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?: \d{3})+|\d+)(?:\.(\d*))? ?([万亿])? ?元?$/;
 
-/** Reads «9,600.00» as 960000 fen. Full-width digits and signs are accepted as typed by an input method. */
+/** How many decimals make a fen, by the unit. */
+const places: Record<string, number> = { 万: 6, 亿: 10 };
+
+/**
+ * Reads «9,600.00» as 960000 fen, also with full-width digits and signs, and «12万». What can be read in two ways (1200,50) is refused.
+ * The server has the same reader (rules.ReadYuan); both are tested with rules/testdata/money.json.
+ */
 export function parseYuan(input: string): Parsed {
-  const text = halfWidth(input).replace(/[\s\u00a5\u5143]/g, "");
-  const match = shape.exec(text);
-  if (!match) {
-    return { ok: false, message: "请填写金额，单位元，最多两位小数，例如 9600.00" };
+  const [, whole, decimals = "", unit = ""] = shape.exec(halfWidth(input).replace(/\s+/g, " ").trim()) ?? [];
+  const wanted = places[unit] ?? 2;
+  if (whole === undefined || decimals.length > wanted) {
+    return { ok: false, message: "请填写金额，单位元，最多两位小数，小数点不能写成逗号，例如 9600.50 或 12万" };
   }
-  const yuan = (match[1] ?? "").replaceAll(",", "").replace(/^0+(?=\d)/, "");
-  const cents = (match[2] ?? "").padEnd(2, "0");
-  if (yuan.length > 10) {
-    return { ok: false, message: "金额过大，最多 10 亿元" };
-  }
-  const fen = Number.parseInt(yuan + cents, 10);
-  if (fen > maxFen) {
-    return { ok: false, message: "金额过大，最多 10 亿元" };
-  }
-  return { ok: true, fen };
+  const fen = BigInt(whole.replace(/[, ]/g, "") + decimals.padEnd(wanted, "0"));
+  return fen > maxFen ? { ok: false, message: "金额过大，最多 10 亿元" } : { ok: true, fen: Number(fen) };
 }
 
 /** Writes 960000 fen as «9,600.00». */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { propose, standing } from "./proposals";
+import { propose, standing, stillRefused } from "./proposals";
 
 it("fills what is empty, and follows its own proposal", () => {
   expect(propose({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
@@ -29,4 +29,12 @@ it("holds nothing against a field that was changed after the check", () => {
   const judged = { rows: [{ name: "" }, { name: "" }] };
   expect(standing(found, judged, judged)).toEqual(found);
   expect(standing(found, judged, { title: "公约", rows: [{ name: "甲" }, { name: "" }] })).toEqual(stay);
+});
+
+it("forgets what the server refused at a field once the field is changed", () => {
+  const refused = [{ path: "form.day" }, { path: "form.people.0.name" }, { path: "opinion" }];
+  const sent = { day: "2026-11-15", people: [{ name: "甲" }] };
+  expect(stillRefused(refused, sent, sent)).toEqual(refused);
+  expect(stillRefused(refused, sent, { ...sent, day: "2026-12-06" })).toEqual(refused.slice(1));
+  expect(stillRefused(refused, sent, { ...sent, people: [] })).toEqual([refused[0], refused[2]]);
 });

@@ -28,6 +28,14 @@ export function standing(findings: Finding[], judged: FormData | undefined, form
   return findings.filter((f) => !(f.level === "block" && !f.stops && f.field && changed(f.field.split("."))));
 }
 
+/** What the server refused, without what it held against fields that have been changed since they were sent. */
+export function stillRefused<T extends { path: string }>(refused: T[], sent: FormData | undefined, form: FormData): T[] {
+  return refused.filter(({ path }) => {
+    const [part, field] = path.split(".");
+    return part !== "form" || field === undefined || same(sent?.[field], form[field]);
+  });
+}
+
 /**
  * Fills in what the check proposes: fields that are empty, and those that still hold the last proposal. What a person has chosen or
  * cleared stays.

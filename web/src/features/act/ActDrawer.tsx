@@ -5,6 +5,7 @@ import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/typ
 import { Corrections } from "../../components/Corrections";
 import { ActingTag } from "../../components/Tags";
 import { Uploads } from "../../components/Uploads";
+import { stillRefused } from "../../lib/proposals";
 import { AlikeCases } from "../lists/AlikeCases";
 import { ListPreview } from "../lists/ListPreview";
 import { NoticePreviews } from "../notices/NoticePreviews";
@@ -105,10 +106,11 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
   });
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   const corrects = chosen?.needs.form ?? false;
-  const correction = useCorrection(detail, corrects ? task?.id : undefined);
+  const correction = useCorrection(detail, task, corrects);
   const memory = useOpinionMemory(`${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}`);
-  const [opinion, setOpinion] = useState(memory.text);
-  const [files, setFiles] = useState<Attachment[]>([]);
+  const kept = offers[0]?.action === "answer" ? task?.kept : undefined;
+  const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
+  const [files, setFiles] = useState<Attachment[]>(kept?.attachments ?? []);
   const [input, setInput] = useState<ActInput>(() => (chosen ? givenBy(chosen) : {}));
   const [tried, setTried] = useState(false);
   const [uploading, setUploading] = useState(false);
@@ -154,6 +156,9 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
       // The alert below says what happened; the text stays where it is.
     }
   };
+  const held = act.error instanceof ApiError ? act.error.fields : [];
+  const refused = stillRefused(held, act.variables?.input.form, correction.sent ?? {});
+  const mended = held.length > 0 && refused.length === 0;
   const isAnswer = offers[0]?.action === "answer";
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
   return (
@@ -179,10 +184,11 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
             <CorrectionForm
               detail={detail}
               disputed={task?.asked?.disputed ?? []}
+              ui={correction.ui}
               form={correction.form}
               onChange={correction.setForm}
               findings={correction.findings}
-              refused={act.error instanceof ApiError ? act.error.fields : []}
+              refused={refused}
               tried={tried}
             />
           </Suspense>
@@ -235,7 +241,11 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
       </div>
       <div className="act-foot">
         <div role="alert">
-          <Trouble missing={tried ? missing.map((m) => m.text) : []} error={act.error} kept={Boolean(opinion)} />
+          <Trouble
+            missing={tried ? missing.map((m) => m.text) : []}
+            error={mended ? null : act.error}
+            kept={Boolean(opinion)}
+          />
         </div>
         <div className="act-buttons">
           <Button onClick={onClose}>暂不办理</Button>

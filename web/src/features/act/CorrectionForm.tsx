@@ -1,4 +1,5 @@
 import type { CaseDetail, Finding, FormData, Procedure } from "../../api/types";
+import { type FormHints, isAsked } from "../../lib/form";
 import { FindingItem } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
 import "../launch/form.css";
@@ -6,6 +7,8 @@ import "../launch/form.css";
 interface Props {
   detail: CaseDetail;
   disputed: string[];
+  /** The layout of the task that was opened. */
+  ui: FormHints;
   form: FormData;
   onChange: (form: FormData) => void;
   findings: Finding[];
@@ -14,14 +17,22 @@ interface Props {
 }
 
 /** The application itself, to be corrected, with what the reviewer disputes marked at its field. */
-export default function CorrectionForm({ detail, disputed, form, onChange, findings, refused, tried }: Props) {
+export default function CorrectionForm({ detail, disputed, ui, form, onChange, findings, refused, tried }: Props) {
   const { filing } = detail;
   const open = disputed.filter((f) => JSON.stringify(form[f]) === JSON.stringify(filing.form[f]));
-  const said = ["warn", "ok"].flatMap((level) => findings.filter((f) => f.level === level));
+  // What stands against a field that is not shown here is said below the form.
+  const shown = ({ field = "" }: Finding) => {
+    const name = field.split(".")[0] ?? "";
+    return name !== "" && isAsked(name, form, ui) && !ui.settled?.includes(name);
+  };
+  const said = [
+    ...findings.filter((f) => f.level === "block" && !shown(f)),
+    ...["warn", "ok"].flatMap((level) => findings.filter((f) => f.level === level)),
+  ];
   return (
     <div className="correction">
       <FormFields
-        procedure={{ ...detail.procedure, schema: filing.schema, ui: filing.ui } as Procedure}
+        procedure={{ ...detail.procedure, schema: filing.schema, ui } as Procedure}
         form={form}
         onChange={onChange}
         findings={findings}

@@ -1,13 +1,18 @@
-import type { ActionOffer } from "../../api/types";
+import type { ActionOffer, CaseDetail } from "../../api/types";
 
 /** The answers to one task belong together: they are chosen in one drawer. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
   return actions.filter((a) => a.action === "answer" && a.task === task);
 }
 
+/** The id of the open task of a stage. */
+export function openTaskOf({ tasks }: Pick<CaseDetail, "tasks">, stage: string | null | undefined): string | undefined {
+  return tasks.find((t) => t.stage === stage && !t.added && !t.closed_at)?.id;
+}
+
 /** Actions that need nothing from the person and do not decide: they are done at once. */
 export function isQuick(offer: ActionOffer): boolean {
-  return (offer.action === "urge" || offer.action === "read") && !asksAnything(offer);
+  return ["urge", "read", "amend"].includes(offer.action) && !asksAnything(offer);
 }
 
 function asksAnything({ needs }: ActionOffer): boolean {

@@ -67,7 +67,7 @@ export async function sendAction(
 }
 
 function bodyOf(offer: ActionOffer, input: ActInput) {
-  return strip({ action: offer.action, answer: offer.answer, ...input });
+  return strip({ action: offer.action, answer: offer.answer, stage: offer.stage, ...input });
 }
 
 function strip(body: Record<string, unknown>): Record<string, unknown> {

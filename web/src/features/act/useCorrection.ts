@@ -2,32 +2,41 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
-import { formToSend, withDefaults } from "../../lib/form";
+import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
 import { standing, useProposals } from "../../lib/proposals";
 import { useSettled } from "../../lib/settled";
 
 /**
- * The application of a case while its applicant corrects it. It is kept in this tab until it is sent, and judged as it is typed, as
- * a new one is.
+ * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
+ * as a new one is. Of an answer that was refused the server has kept it.
  */
-export function useCorrection(detail: CaseDetail, task: string | undefined) {
-  const { schema, ui } = detail.filing;
-  const stage = useMemo(() => stageOf(detail, task), [detail, task]);
+export function useCorrection(detail: CaseDetail, opened: Task | undefined, active: boolean) {
+  const { schema } = detail.filing;
+  const ui = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
+  const task = active ? opened?.id : undefined;
+  const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
   const asks = Boolean(stage?.asks?.length);
-  const filed = useMemo(() => unasked(detail.filing.form, stage), [detail, stage]);
-  const key = `correction:${task}:${detail.filing.form_hash}`;
-  const [form, setForm] = useState<FormData>(() => {
-    const kept = task && sessionStorage.getItem(key);
-    return withDefaults(schema, kept ? JSON.parse(kept) : filed);
+  const filed = useMemo(() => withDefaults(schema, unasked(detail.filing.form, stage)), [schema, detail, stage]);
+  const key = `correction:${opened?.id}`;
+  const [typed, setForm] = useState<FormData>(() => {
+    const here = sessionStorage.getItem(key);
+    const kept: FormData | undefined = here ? JSON.parse(here) : opened?.kept?.form;
+    return kept ? withDefaults(schema, kept) : filed;
   });
-  const text = JSON.stringify(formToSend(form, ui));
-  const changed = useMemo(
-    () => text !== JSON.stringify(formToSend(withDefaults(schema, filed), ui)),
-    [text, schema, ui, filed],
-  );
+  // What the stage does not write follows the case: another stage may change it meanwhile.
+  const form = useMemo(() => {
+    return Object.fromEntries([
+      ...Object.entries(typed).filter(([field]) => !isFixed(field, ui)),
+      ...Object.entries(filed).filter(([field]) => isFixed(field, ui)),
+    ]);
+  }, [typed, filed, ui]);
+  const text = JSON.stringify(writtenAt(form, ui));
+  const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, ui)), [text, ui, filed]);
   useEffect(() => {
     if (task && changed) {
       sessionStorage.setItem(key, text);
+    } else if (task) {
+      sessionStorage.removeItem(key);
     }
   }, [task, key, text, changed]);
 
@@ -44,24 +53,31 @@ export function useCorrection(detail: CaseDetail, task: string | undefined) {
     staleTime: 30_000,
     gcTime: 60_000,
   });
-  useProposals(check.data?.proposed, form, setForm);
+  const proposed = useMemo(
+    () => Object.fromEntries(Object.entries(check.data?.proposed ?? {}).filter(([path]) => !isFixed(path, ui))),
+    [check.data?.proposed, ui],
+  );
+  useProposals(proposed, form, setForm);
   return {
+    ui,
     form,
     setForm,
     findings: changed || asks ? standing(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
-    /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody. */
-    sent: changed || asks ? (JSON.parse(text) as FormData) : undefined,
+    /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */
+    sent: changed || asks || stage?.optional ? (JSON.parse(text) as FormData) : undefined,
     forget: () => sessionStorage.removeItem(key),
   };
 }
 
 type Stage = CaseDetail["procedure"]["stages"][number];
 
-function stageOf(detail: CaseDetail, task: string | undefined): Stage | undefined {
-  const name = detail.tasks.find((t) => t.id === task)?.stage;
-  return detail.procedure.stages.find((s) => s.name === name);
+type Task = CaseDetail["tasks"][number];
+
+/** Whether a path leads into a field that the stage does not write. */
+function isFixed(path: string, { settled, later }: FormHints): boolean {
+  return [...(settled ?? []), ...(later ?? [])].includes(path.split(".")[0] ?? "");
 }
 
 /** The application without what the stage asks for anew: a second meeting has a result of its own. */

@@ -3,8 +3,9 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { sentenceOf } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
+import { useFilters } from "../../components/useFilters";
 import { OfferButton } from "../act/OfferButton";
-import { groupOffers, isQuick, type OfferGroup } from "../act/offers";
+import { groupOffers, isQuick, type OfferGroup, openTaskOf } from "../act/offers";
 import { useAct } from "../act/useAct";
 
 interface Props {
@@ -14,7 +15,8 @@ interface Props {
 
 /** Every action, by task, what one can do oneself first; one that may not be used stays visible and says why. */
 export function ActionPanel({ detail, onAct }: Props) {
-  const groups = groupOffers(detail.actions.filter((a) => a.action !== "read")); // the page says it by itself
+  // The page says «read» by itself, and an amendment that is open has the buttons of its task.
+  const groups = groupOffers(detail.actions.filter((a) => a.action !== "read" && !openTaskOf(detail, a.stage)));
   const [all, setAll] = useState(false);
   const mine = groups.filter((g) => g.answers.some((a) => a.allowed || a.first));
   const whole = groups.filter((g) => !g.task);
@@ -93,10 +95,15 @@ function Urges({ offers, detail }: { offers: ActionOffer[]; detail: CaseDetail }
 function useQuick(detail: CaseDetail) {
   const { message } = App.useApp();
   const act = useAct(detail.case.number);
+  const [, set] = useFilters();
   const run = async (offer: ActionOffer) => {
     try {
       await act.mutateAsync({ offer, input: {} });
-      message.success(`已${offer.label.replace(/^已/, "")}`);
+      if (offer.stage) {
+        set({ amend: offer.stage }); // the page opens the drawer as soon as it has the task
+      } else {
+        message.success(`已${offer.label.replace(/^已/, "")}`);
+      }
     } catch (error) {
       message.warning(sentenceOf(error), 6);
     }
@@ -145,7 +152,7 @@ function Group({ group: all, detail, onAct, whole }: Props & { group: OfferGroup
       <div className="action-buttons">
         {group.others.map((o) => (
           <OfferButton
-            key={`${o.action}:${o.answer ?? ""}`}
+            key={`${o.action}:${o.stage ?? ""}`}
             offer={o}
             loading={isRunning(o)}
             onClick={() => (isQuick(o) ? void run(o) : onAct([o]))}

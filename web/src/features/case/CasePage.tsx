@@ -10,7 +10,7 @@ import { CardTag, StateTag } from "../../components/Tags";
 import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { ActDrawer } from "../act/ActDrawer";
-import { answersOf } from "../act/offers";
+import { answersOf, openTaskOf } from "../act/offers";
 import { useLooked } from "../act/useLooked";
 import { AlikeCases } from "../lists/AlikeCases";
 import { ActionPanel } from "./ActionPanel";
@@ -65,17 +65,17 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   const [search, set] = useFilters();
   const [acting, setActing] = useState<ActionOffer[]>();
   const tab = oneOf(search.get("tab"), tabs) ?? "events";
-  const wanted = search.get("act");
+  const wanted = search.get("act") ?? openTaskOf(detail, search.get("amend"));
   const watches = useMe().menu.includes("ops");
 
-  // A link from the desk opens the drawer of its task at once.
+  // A link from the desk, or the button of an amendment, opens the drawer of its task at once.
   useEffect(() => {
     if (wanted) {
       const offers = answersOf(detail.actions, wanted);
       if (offers.some((o) => o.allowed)) {
         setActing(offers);
       }
-      set({ act: undefined });
+      set({ act: undefined, amend: undefined });
     }
   }, [wanted, detail.actions, set]);
 

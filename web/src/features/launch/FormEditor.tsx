@@ -11,7 +11,7 @@ import { useMe } from "../../app/session";
 import { Uploads } from "../../components/Uploads";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
-import { standing, useProposals } from "../../lib/proposals";
+import { standing, stillRefused, useProposals } from "../../lib/proposals";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck } from "./api";
 import { CheckPanel } from "./CheckPanel";
@@ -66,13 +66,13 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
   const listed = stops.length > 0 ? stops : tried ? blocks : [];
 
   const submit = useMutation({
-    mutationFn: async () => {
+    mutationFn: async (filed: FormData) => {
       await draft.save();
       const result = await data(
         api.POST("/api/v1/cases", {
           // The key stands for this form as it is: a repetition files it once, a corrected form is another request.
           params: { header: idempotent(keyOf(key, content)) },
-          body: { kind, form: sent, files: content.files, ...(draft.id() ? { draft: draft.id() } : {}) },
+          body: { kind, form: filed, files: content.files, ...(draft.id() ? { draft: draft.id() } : {}) },
         }),
       );
       return settled(result, () => message.loading("已收到，正在登记，请稍候…"));
@@ -83,7 +83,8 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
       navigate(`/cases/${encodeURIComponent(result.number)}`, { replace: true });
     },
   });
-  const refused = submit.error instanceof ApiError ? submit.error : undefined;
+  const held = submit.error instanceof ApiError ? submit.error.fields : [];
+  const refused = stillRefused(held, submit.variables, sent);
 
   return (
     <div className="form-page">
@@ -129,7 +130,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             e.preventDefault();
             setTried(true);
             if (ready) {
-              submit.mutate();
+              submit.mutate(sent);
             }
           }}
         >
@@ -138,7 +139,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             form={form}
             onChange={setForm}
             findings={standing(findings, judgement?.of, sent)}
-            refused={refused?.fields ?? []}
+            refused={refused}
             showAll={tried}
           />
           <section className="panel panel-pad stack" aria-labelledby="files-title">
@@ -146,15 +147,15 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             <p className="muted">{ui.files ?? "依据文件、经费凭证、培训安排等。"}</p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="files-title" />
           </section>
-          {submit.error && (
+          {submit.error && (held.length === 0 || refused.length > 0) && (
             <Alert
               type="warning"
               showIcon
               title={sentenceOf(submit.error)}
               description={
-                refused && refused.fields.length > 0 ? (
+                refused.length > 0 ? (
                   <ul>
-                    {refused.fields.map((f) => (
+                    {refused.map((f) => (
                       <li key={f.path + f.code}>{f.message}</li>
                     ))}
                   </ul>

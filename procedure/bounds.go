@@ -1,0 +1,61 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// outOfBounds finds the days and sums of money in one field of a form that lie outside what people may type. A day is what the schema
+// gives the format date, a sum what the layout gives the widget money. What the field held before is not judged again.
+func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
+	var ui struct{ Widgets map[string]string }
+	_ = json.Unmarshal(p.UI, &ui) // one that cannot be read has no widgets
+	old := bounds(schema.Properties[field], ui.Widgets, field, field, content(was))
+	var found []Finding
+	for _, v := range bounds(schema.Properties[field], ui.Widgets, field, field, content(sent)) {
+		if !slices.Contains(old, v) {
+			found = append(found, v.Finding)
+		}
+	}
+	return found
+}
+
+// violation is a value outside its bounds.
+type violation struct {
+	Finding
+	value any // a text or a number
+}
+
+// bounds walks a value. path names it in the form (parts.0.day), name in the layout (parts.day).
+func bounds(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
+	refuse := func(code string, why error) {
+		if why != nil {
+			found = append(found, violation{Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)}, value})
+		}
+	}
+	switch v := value.(type) {
+	case map[string]any:
+		for _, inner := range slices.Sorted(maps.Keys(v)) {
+			found = append(found, bounds(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
+		}
+	case []any:
+		for i := 0; i < len(v) && f.Items != nil; i++ {
+			found = append(found, bounds(*f.Items, widgets, path+"."+strconv.Itoa(i), name, v[i])...)
+		}
+	case string:
+		if f.Format == "date" {
+			refuse("form.date_range", calendar.CheckTyped(v))
+		}
+	case json.Number:
+		if fen, err := v.Int64(); err == nil && widgets[name] == "money" { // what is no integer the intake refuses
+			refuse("form.money_range", rules.CheckMoney("金额", fen))
+		}
+	}
+	return found
+}

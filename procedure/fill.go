@@ -1,0 +1,47 @@
+package procedure
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// variable is a name in the text of a notice: {选举日}.
+	variable = regexp.MustCompile(`\{([^{}]*)\}`)
+	// clause is a text up to and including the mark that ends a clause.
+	clause = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
+)
+
+// Fill puts values into the title and the text of a notice. What a value says is not read for names again.
+//
+// A variable without a value is an error of the procedure: Missing names it, the record says so, and the tests of every procedure
+// refuse it. The case must go on all the same, so the notice is published without the clause in which the variable stands.
+func (n Posted) Fill(value func(name string) string) Posted {
+	fill := func(text string) (filled string, whole bool) {
+		whole = true
+		filled = variable.ReplaceAllStringFunc(text, func(match string) string {
+			name := match[1 : len(match)-1]
+			v := value(name)
+			if whole = whole && v != ""; v == "" && !slices.Contains(n.Missing, name) {
+				n.Missing = append(slices.Clip(n.Missing), name)
+			}
+			return v
+		})
+		return filled, whole
+	}
+	n.Title, _ = fill(n.Title)
+	text := ""
+	for _, part := range clause.FindAllString(n.Text, -1) {
+		filled, whole := fill(part)
+		open := strings.TrimRight(text, "，；")
+		switch {
+		case whole:
+			text += filled
+		case open != text && !strings.HasSuffix(part, "，"): // the sentence ends with the clause before
+			text = open + part[len(strings.TrimRight(part, "；。\n")):]
+		}
+	}
+	n.Text = text
+	return n
+}

@@ -1,0 +1,92 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// KeptAnswer is what the session typed into an answer that was refused.
+type KeptAnswer struct {
+	Opinion     string              `json:"opinion"`
+	Form        json.RawMessage     `json:"form,omitempty"`
+	Attachments []record.Attachment `json:"attachments"`
+}
+
+// formKept tells a person that a form which was refused is not lost.
+const formKept = "已填内容已保存为草稿，再次打开这件待办时还在。"
+
+// keepDraft stores what a person wrote with an action, in place of what was kept of the same task.
+func (s *Server) keepDraft(ctx context.Context, kase record.Case, t *record.Task, w words) error {
+	written := w.command()
+	written.Case, written.Actor, written.At = kase.Number, whoIs(ctx).actor(), s.now()
+	if t != nil {
+		written.Task = t.ID
+	}
+	err := s.Drafts.KeepOpinion(ctx, written)
+	if err != nil {
+		s.Logger.ErrorContext(ctx, "opinion could not be kept as a draft", "case", kase.Number, "error", err)
+	}
+	return err
+}
+
+// command is the words as a draft keeps them: with the form as it was typed.
+func (w words) command() record.Command {
+	if len(w.form) > 0 {
+		w.fields = w.form
+	}
+	return record.Command{Opinion: w.opinion, Files: w.files, Fields: w.fields}
+}
+
+// keepForm keeps an answer with a form that was refused for what it says (422).
+func (s *Server) keepForm(ctx context.Context, kase record.Case, t *record.Task, w words, err error) error {
+	var answered *rest.Problem
+	if len(w.form) == 0 || !errors.As(err, &answered) && procedure.AsError(err) == nil {
+		return err
+	}
+	p := *s.problem(ctx, err)
+	if p.Status != http.StatusUnprocessableEntity || s.keepDraft(ctx, kase, t, w) != nil {
+		return err
+	}
+	p.Kept = formKept
+	return &p
+}
+
+// keptAnswer is what was kept of the session's answer to a task; nil: nothing.
+func (s *Server) keptAnswer(ctx context.Context, task string) (*KeptAnswer, error) {
+	user := whoIs(ctx).User.ID
+	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var written record.Command
+	if json.Unmarshal(d.Form, &written) != nil { // its owner has saved something else in its place
+		return nil, nil
+	}
+	files, err := s.usableFiles(ctx, d.Files)
+	if err != nil && said(err) == "" {
+		return nil, err
+	}
+	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
+}
+
+// withForm adds to the view of a task with which form the session answers it, and what it has typed there before.
+func (s *Server) withForm(ctx context.Context, m matter, v TaskView) (TaskView, error) {
+	if !m.fills(v.Task) {
+		return v, nil
+	}
+	var err error
+	if v.UI, err = m.kind.Layout(v.Stage); err != nil {
+		return v, err
+	}
+	v.Kept, err = s.keptAnswer(ctx, v.ID)
+	return v, err
+}

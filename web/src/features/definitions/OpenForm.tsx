@@ -1,3 +1,34 @@
+import { DayInput } from "../../components/DayInput";
+import { Loaded } from "../../components/Loaded";
+import { MoneyInput } from "../../components/MoneyInput";
+import { useProcedure, useProcedures } from "../launch/api";
+import { useEditor } from "./context";
+import { Figure, Part, Pick, Say, Tick, Words } from "./controls";
+import type { Editing, Open } from "./types";
+import { fieldOptions } from "./words";
+
+/** A linked case: which procedure, and which of its fields are filled in from ours. */
+export function OpenForm({ value, onChange }: Editing<Open>) {
+  const { kind } = useEditor();
+  return (
+    <Loaded query={useProcedures()} rows={1}>
+      {(cards) => (
+        <>
+          <Say lead="发起" hint="以本件发起人的名义发起。后面的步骤可以按它的结果加条件。">
+            <Pick
+              label="发起哪个事项"
+              value={value.kind}
+              options={cards.filter((c) => c.kind !== kind).map((c) => ({ value: c.kind, label: c.name }))}
+              onChange={(other) => onChange({ kind: other })}
+            />
+          </Say>
+          {cards.some((c) => c.kind === value.kind) && <Taken value={value} onChange={onChange} />}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
 /** What the editor needs of a field of the other form. */
 interface Theirs {
   title?: string;

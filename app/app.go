@@ -148,12 +148,19 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 			a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 		}
 	}
+	if err := m.voidAbandonedPolls(ctx); err != nil {
+		a.log.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
+	}
+	o, err := a.caseOptions(cfg, eng, v, m)
+	if err != nil {
+		return err
+	}
 	hands := &workers{}
 	if p.Demo != nil {
 		a.faults = faults.New(plant{hands, cases})
 	}
 	if p.Worker {
-		if err := a.work(ctx, cfg, s, clients{cases, sweeps}, hands, eng, v, m); err != nil {
+		if err := a.work(ctx, cfg, s, clients{cases, sweeps}, hands, eng, v, m, o); err != nil {
 			return err
 		}
 	}
@@ -172,7 +179,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		operations := server.Operations{Console: console, Incidents: s, Views: s, Sweeper: a.fallbackSweep(s, k, m, sweeps), Proposals: s, Machine: m,
 			Batches: s, Starter: starter(sweeps), Version: Version(),
 			Vitals: vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}}
-		api, err := a.api(ctx, cfg, p, s, operations, eng, k, v)
+		api, err := a.api(ctx, cfg, p, o, operations, v)
 		if err != nil {
 			return err
 		}
@@ -197,10 +204,9 @@ func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
 	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx))
 }
 
-// api builds the API and the console.
-func (a *App) api(
-	ctx context.Context, cfg Config, p Parts, s *store.Store, operations server.Operations, eng *engine.Engine, k *clock, v *votes,
-) (*server.Server, error) {
+// api builds the API and the console on the options of caseOptions.
+func (a *App) api(ctx context.Context, cfg Config, p Parts, o server.Options, operations server.Operations, v *votes) (*server.Server, error) {
+	s, k := v.store, v.clock
 	bucket, err := openBucket(ctx, cfg.BlobURL)
 	if err != nil {
 		return nil, fmt.Errorf("files at %s: %w", cfg.BlobURL, err)
@@ -209,29 +215,13 @@ func (a *App) api(
 	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
-	adapter := people{s, k, a.kinds}
-	letters, err := notifying(cfg, s)
-	if err != nil {
-		return nil, err
-	}
-	safe, err := v.safe(blobs{bucket})
-	if err != nil {
-		return nil, err
-	}
+	o.Blobs, o.Bidding.Blobs = blobs{bucket}, blobs{bucket}
 	if k.skipped == nil {
-		a.clear(safe, v)
+		a.clear(o.Bidding, v)
 	}
-	judges := judging(cfg, s.Reader())
-	judges.offers = &safe
 	player := a.forecaster(s, k)
-	o := server.Options{
-		Reader: reads{s.Reader(), k}, Commands: adapter, Drafts: s, Files: s, People: adapter, Deeds: s, Lists: s, Idempotency: s, Logins: s, Sessions: s.Sessions(),
-		Engine: eng, Blobs: blobs{bucket}, Polling: v.polling(cfg.PublicURL, eng.Tell), Counting: s, Electorates: s, Retention: s, Terms: s, Registers: s, Indicators: s, Contracts: s, Notifying: letters,
-		Operations: operations, Catalog: a.kinds.all, Intakes: a.kinds.intakes(judges), Now: k.engineNow, Clock: k.Mapping, Bidding: safe,
-		Definitions: s, Residents: s, FormReads: judges, Forecaster: player, Rehearser: player,
-		Console: web.Handler(), Logger: a.log, PlainHTTP: cfg.PlainHTTP == "yes",
-		Traces: a.instruments.traces, Measure: a.instruments.measure(),
-	}
+	o.Idempotency, o.Logins, o.Sessions, o.Operations, o.Forecaster, o.Rehearser = s, s, s.Sessions(), operations, player, player
+	o.Console, o.PlainHTTP, o.Traces, o.Measure = web.Handler(), cfg.PlainHTTP == "yes", a.instruments.traces, a.instruments.measure()
 	if o.SSO, err = cfg.identityProvider(); err != nil {
 		return nil, err
 	}

@@ -49,17 +49,21 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 		return nil, err
 	}
 	m := repairer{engine.NewMachine(c, cfg.TemporalNamespace), s, eng.Tell}
-	acts, err := a.caseActivities(cfg, s, eng, v)
+	o, err := a.caseOptions(cfg, eng, v, m)
 	if err != nil {
 		return nil, err
 	}
-	batches, err := a.batches(s, k, eng, m, c)
+	acts, err := a.caseActivities(o, s, v)
+	if err != nil {
+		return nil, err
+	}
+	batches, err := batcher(o, s, c)
 	if err != nil {
 		return nil, err
 	}
 	operations := server.Operations{Incidents: s, Views: s, Sweeper: engine.NewSweeper(c, "", ""), Proposals: s, Machine: m, Batches: s,
 		Starter: starter(c), Version: Version(), Vitals: vitals{s, k, m.Machine, m.Machine}}
-	api, err := a.api(ctx, cfg, Parts{Server: true}, s, operations, eng, k, v)
+	api, err := a.api(ctx, cfg, Parts{Server: true}, o, operations, v)
 	if err != nil {
 		return nil, err
 	}

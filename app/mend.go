@@ -100,27 +100,27 @@ func (m repairer) close(ctx context.Context, number string, by record.Hand) erro
 		return err
 	}
 	const why = "办件在流程引擎中已被结束"
-	seq := desk.Case.Seq
-	var list []procedure.Event
-	add := func(kind procedure.EventType, actor procedure.Actor, payload any) {
-		e := procedure.NewEvent(kind, by.At, actor, "", payload)
-		seq++
-		e.Case, e.Seq = number, seq
-		list = append(list, e)
+	cleanup, err := cleanupOf(ctx, m.store, desk.Case)
+	if err != nil {
+		return err
 	}
+	c := &closing{ctx: ctx, store: m.store, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
-			add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Why: why})
+			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Why: why})
 		}
 	}
 	for _, d := range deadlines {
 		if d.State != "stopped" {
-			add(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
+			c.add(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
 		}
 	}
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
-	add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
-	if _, err = m.store.Append(ctx, number, list); err != nil {
+	if cleanup.Run(c, why+"："+desk.Case.Title); c.err != nil {
+		return c.err
+	}
+	c.add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
+	if _, err = m.store.Append(ctx, number, c.events); err != nil {
 		return err
 	}
 	return errors.Join(m.tellParent(ctx, desk.Case, o), m.tellChildren(ctx, number, o))

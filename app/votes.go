@@ -56,9 +56,9 @@ func (v *votes) caseTime(t time.Time) time.Time {
 }
 
 // safe takes and opens the offers of suppliers. Their key comes from the secret of the votes, which lies outside of the database.
-func (v *votes) safe(files bidding.Blobs) (bidding.Safe, error) {
+func (v *votes) safe() (bidding.Safe, error) {
 	keep, err := bidding.Keep()
-	return bidding.Safe{Store: v.store, Blobs: files, Key: offerKeys{v.store}, Clock: v.caseTime, Keep: keep}, err
+	return bidding.Safe{Store: v.store, Key: offerKeys{v.store}, Clock: v.caseTime, Keep: keep}, err
 }
 
 // conductor does what workflows ask for.

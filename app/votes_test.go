@@ -133,7 +133,7 @@ func newVoting(t *testing.T) (voting, *votes) {
 	p := people{s, k, kinds{}}
 	letters, err := notifying(Config{}, s)
 	require.NoError(t, err)
-	safe, err := v.safe(blobs{bucket})
+	safe, err := v.safe()
 	require.NoError(t, err)
 	api, err := server.New(server.Options{
 		Reader: oneCase{reads{s.Reader(), k}}, Commands: p, Drafts: s, Files: s, People: p, Deeds: s, Idempotency: s, Logins: s, Sessions: s.Sessions(), Engine: noEngine{},

@@ -15,6 +15,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/electorate"
 	"gongzhi/internal/engine"
+	"gongzhi/server"
 	"gongzhi/store"
 	"gongzhi/worker"
 	"gongzhi/workflows"
@@ -24,17 +25,17 @@ import (
 type clients struct{ cases, sweeps client.Client }
 
 // work starts the workers.
-func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, hands *workers, eng *engine.Engine, v *votes, m repairer) error {
+func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, hands *workers, eng *engine.Engine, v *votes, m repairer, cases server.Options) error {
 	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
 	chores := housekeeping(s, eng, v.clock)
 	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m)}
-	batches, err := a.batches(s, v.clock, eng, m, c.sweeps)
+	batches, err := batcher(cases, s, c.sweeps)
 	if err != nil {
 		return err
 	}
-	acts, err := a.caseActivities(cfg, s, eng, v)
+	acts, err := a.caseActivities(cases, s, v)
 	if err != nil {
 		return err
 	}
@@ -80,10 +81,10 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 }
 
 // caseActivities are the values whose methods are the activities of cases.
-func (a *App) caseActivities(cfg Config, s *store.Store, eng *engine.Engine, v *votes) ([]any, error) {
-	family, err := a.family(cfg, s, v.clock, eng)
+func (a *App) caseActivities(cases server.Options, s *store.Store, v *votes) ([]any, error) {
+	filer, err := server.NewFiler(cases)
 	return []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}, v.conductor(), a.counter(s, v.clock),
-		&electorate.Conductor{Store: s}, family}, err
+		&electorate.Conductor{Store: s}, &activities.Family{Opener: filer}}, err
 }
 
 func housekeeping(s *store.Store, eng *engine.Engine, k *clock) *activities.Housekeeping {

@@ -6,11 +6,13 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
+
+// leaveList takes the matter off the district's list again.
+var leaveList = procedure.Cleanup{List: true}
 
 // Admission carries a department's application from filing to the matter's exit from the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
@@ -21,7 +23,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	c := admissionCase{openCase(ctx, admission.Procedure(), filing, Facts{Title: facts.Title, Communities: facts.Communities}), facts}
 
 	if filing.Resume != nil { // the execution goes on in a new run
-		c.leaveListOnAbort()
+		c.OnAbort(leaveList)
 		return c.carryOut(filing.Resume.Period)
 	}
 
@@ -127,17 +129,12 @@ func (c admissionCase) enterAtOnce() (regularised func()) {
 
 // publish puts the admitted matter on the district's list as a new version, with a notice. The recorder adds the work and its conditions.
 func (c admissionCase) publish(decision procedure.Answer) {
-	c.leaveListOnAbort()
+	c.OnAbort(leaveList)
 	why := "准入"
 	if decision == procedure.AgreeIf {
 		why = "附条件准入"
 	}
 	c.PublishList(why+"："+c.matter.Title, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.filing.Case)}})
-}
-
-// leaveListOnAbort takes a matter that ends early off the list too.
-func (c admissionCase) leaveListOnAbort() {
-	c.OnAbort(func(k Case) { admissionCase{k, c.matter}.withdrawItems(k.outcome.Result) })
 }
 
 // handOver gives the matter to one community, which takes it only when the money has arrived.
@@ -180,10 +177,10 @@ func (c admissionCase) carryOut(period int) (procedure.Outcome, error) {
 	}
 	c.Settle(c.term())
 	if revoked {
-		c.withdrawItems("撤销准入")
+		c.cleanUp(leaveList, "撤销准入")
 		return c.Close(procedure.Revoked, "查实加码，撤销准入")
 	}
-	c.withdrawItems("到期自动退出")
+	c.cleanUp(leaveList, "到期自动退出")
 	c.Expire()
 	return c.Close(procedure.Completed, "到期自动退出")
 }
@@ -219,24 +216,6 @@ func (c admissionCase) examine(ended func() bool) (revoked bool) {
 		}
 	}
 	return false
-}
-
-// withdrawItems takes the matter off the list again.
-func (c admissionCase) withdrawItems(why string) {
-	if c.over() {
-		return
-	}
-	c.record(c.ctx) // the list is read back from the record
-	var items []procedure.ListItem
-	if err := effect(c.ctx, "清单退出", do.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}); err != nil {
-		c.fail(err)
-		return
-	}
-	var changes []procedure.ListChange
-	for _, item := range items {
-		changes = append(changes, procedure.ListChange{Op: "remove", Item: item})
-	}
-	c.PublishList(why+"："+c.matter.Title, changes)
 }
 
 func ptr[T any](v T) *T { return &v }

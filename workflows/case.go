@@ -217,13 +217,6 @@ func (c Case) Approve() {
 	}
 }
 
-// OnAbort says what must still be done when the case ends before the procedure comes to its own end: 撤销, 终止, 失效.
-func (c Case) OnAbort(undo func(Case)) {
-	if !c.over() {
-		c.aborts = append(c.aborts, undo)
-	}
-}
-
 // OnAmend says how the procedure takes up the facts of an application that its applicant has corrected (补正).
 func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.file.renew = renew }
 
@@ -284,9 +277,7 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	}
 	if early {
 		c.flush(ctx)
-		for _, undo := range c.aborts {
-			undo(Case{ctx: ctx, lane: c.lane, file: c.file, aborting: true})
-		}
+		Case{ctx: ctx, lane: c.lane, file: c.file, aborting: true}.cleanUp(c.cleanup, c.outcome.Result)
 	}
 	c.emit(ctx, procedure.CaseClosed, c.by, c.ending, procedure.Closed{Outcome: *c.outcome})
 	c.record(ctx) // the last line depends on no sender: nobody speaks to a closed case again

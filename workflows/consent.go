@@ -22,7 +22,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	}
 	c := consentCase{openCase(ctx, consent.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), facts, new(int)}
 	workflow.Go(ctx, c.hearRoll)
-	c.OnAbort(func(k Case) { k.lasting("表决作废", conduct.VoidPoll, nil, filing.Case) })
+	c.OnAbort(procedure.Cleanup{Poll: true})
 	c.lasting("登记表决", conduct.PreparePoll, nil, c.terms())
 
 	if c.review() == procedure.Object {

@@ -43,7 +43,7 @@ type file struct {
 	ending    string             // the command that ended it
 	sealed    bool               // no withdrawal from here on
 	approved  bool               // a withdrawal from here on undoes what was approved
-	aborts    []func(Case)       // what is still to do when the case ends early
+	cleanup   procedure.Cleanup  // what is still to do when the case ends early
 	expired   bool               // its time has come
 	asks      procedure.Answer   // what its result asks of the case that it is about
 	suspended *time.Time         // since when it lies still by an operator's order; nil: it does not

@@ -32,9 +32,8 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	}
 	kind := def.Procedure()
 	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
-	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, unsettled: new([]flow.Entry), changes: map[string]int{}}
+	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, entered: new([]flow.Entry), changes: map[string]int{}}
 	c.OnAmend(facts)
-	c.OnAbort(c.settle) // a line that ends the case comes before Close too
 	c.walk(def.Order, nil)
 	return c.Close(procedure.Completed, "") // a line has said how it ends
 }
@@ -46,8 +45,8 @@ type flowCase struct {
 	beside *beside // the lanes of which this is one; nil: none
 	period string  // which of a repetition it is about
 
-	unsettled *[]flow.Entry  // what is written into registers if the case ends now
-	changes   map[string]int // how often each change of the interpreter was asked for
+	entered *[]flow.Entry  // what it has written into registers
+	changes map[string]int // how often each change of the interpreter was asked for
 }
 
 // fromNow is since for one occasion. A case whose history passed an earlier occasion on older code still takes the change at the next.

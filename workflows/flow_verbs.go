@@ -52,18 +52,8 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 // enter writes a row, and keeps what becomes of it if this is the last that the case says of it.
 func (c flowCase) enter(e flow.Entry) {
 	c.Enter(c.flow.Row(e))
-	*c.unsettled = slices.DeleteFunc(*c.unsettled, func(before flow.Entry) bool {
-		return before.Register == e.Register && before.Fields[0] == e.Fields[0]
-	})
-	if e.Otherwise != "" {
-		*c.unsettled = append(*c.unsettled, flow.Entry{Register: e.Register, Fields: e.Fields[:1], State: e.Otherwise})
-	}
-}
-
-func (c flowCase) settle(ending Case) {
-	for _, e := range *c.unsettled {
-		ending.Enter(c.flow.Row(e))
-	}
+	*c.entered = append(*c.entered, e)
+	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
 // span makes a period one of the figures of the case, where the verbs look for it.

@@ -20,7 +20,7 @@ func withdrawing(by procedure.Actor) procedure.Command {
 func approving(c Case) (procedure.Outcome, error) {
 	c.Decide(stageA)
 	c.Approve()
-	c.OnAbort(func(k Case) { k.Post(procedure.Posted{Title: "终止公告", Text: k.outcome.Result}) })
+	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
 	c.Decide(stageC)
 	return c.Close(procedure.Completed, "办成")
 }
@@ -59,7 +59,7 @@ func TestWithdraw_BeforeApproval(t *testing.T) {
 
 	require.Equal(t, procedure.Withdrawn, o.State)
 	require.Equal(t, o, c.lastIsClose(colleague))
-	require.Zero(t, c.count(procedure.NoticePosted), "nothing had been approved that had to be undone")
+	require.Zero(t, c.count(procedure.RegisterEntered), "nothing had been approved that had to be undone")
 	require.Equal(t, "cmd-2", c.events[len(c.events)-1].Command)
 }
 
@@ -72,7 +72,7 @@ func TestWithdraw_AfterApprovalIsAnotherEnd(t *testing.T) {
 
 	require.Equal(t, procedure.Cancelled, o.State)
 	require.Equal(t, o, c.lastIsClose(clerk))
-	require.Equal(t, "终止公告", one[procedure.Posted](c, procedure.NoticePosted).Title, "what was done is undone before the close")
+	require.Equal(t, "已中止", one[procedure.Registered](c, procedure.RegisterEntered).State, "what was done is undone before the close")
 }
 
 func TestWithdraw_NotOnceSealed(t *testing.T) {
@@ -110,7 +110,7 @@ func TestCancelledInTheEngineIsRecordedAsTerminated(t *testing.T) {
 
 	require.Equal(t, procedure.Terminated, o.State)
 	require.Equal(t, o, c.lastIsClose(procedure.SystemEngine))
-	require.Equal(t, 1, c.count(procedure.NoticePosted))
+	require.Equal(t, 1, c.count(procedure.RegisterEntered))
 }
 
 func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
@@ -153,7 +153,7 @@ func TestOnAbort_NotAtTheOrdinaryEnd(t *testing.T) {
 	o := c.trial(approving)
 
 	require.Equal(t, procedure.Completed, o.State)
-	require.Zero(t, c.count(procedure.NoticePosted))
+	require.Zero(t, c.count(procedure.RegisterEntered))
 }
 
 func TestDuplicate_TheSameCommandHasTheSameReceipt(t *testing.T) {

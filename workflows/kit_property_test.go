@@ -177,7 +177,7 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
 	b, last := stageB, stageC
 	b.Clock, last.Clock = "whole", "whole"
-	c.OnAbort(func(k Case) { k.Post(procedure.Posted{Title: "终止公告", Text: "已终止"}) })
+	c.OnAbort(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
 	c.Watch(c.Start("whole", "总期限", tenDays, procedure.Basis{}), func(k Case) {
 		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 		k.Decide(trialStage("pressed", superiorSeat, procedure.Single))

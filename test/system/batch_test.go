@@ -197,3 +197,24 @@ func TestARehearsalAsksLittle(t *testing.T) {
 		require.Equal(t, x.each, each, "%s: %v for 2 cases, %v for 12", name, few, many)
 	}
 }
+
+// TestABatchJudgesAsItsRehearsal: the worker acts on an election that waits for the objections to its roll, as the server has said it would.
+func TestABatchJudgesAsItsRehearsal(t *testing.T) {
+	t.Parallel()
+	_, w := demonstration(t)
+	s, day := newScript(), civil("2026-11-08")
+	s.election("election", chaosheng, day)
+	s.play(t, w, day.AddDays(-18).Start())
+	w.jump(t, day.AddDays(-18).Start())
+	number := s.numbers["election"]
+	w.task(t, number, "decision", chaosheng.organiser)
+
+	var b server.BatchView
+	w.as(t, "ops.bai").post(t, "/batches", fields{"cases": fields{"kind": "election", "stage": "decision"}, "remedy": "copy", "reason": "请关注申诉",
+		"target": fields{"unit": "XW-DC", "role": procedure.Supervision}}, &b)
+	require.Equal(t, ops.BatchCounts{Total: 1, Planned: 1}, b.Counts)
+	w.decideBatch(t, b.ID, "run", b.Version)
+	eventually(t, "the batch has run", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Planned == 0 })
+	require.Empty(t, w.items(t, b.ID, "skipped"))
+	require.Equal(t, ops.BatchCounts{Total: 1, Done: 1}, w.batch(t, b.ID).Counts)
+}

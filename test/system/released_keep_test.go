@@ -105,6 +105,16 @@ func keep(t *testing.T, name, release string) {
 		eventually(t, number+" sleeps", settleLimit, func() bool { return w.inside(t, number).Events >= length+4 })
 	}
 	p.stop(t)
+	compact(t, data)
+	must(t, "backup", filepath.Join(dir, "backup.zip"), "--data", data)
+	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
+	pack(t, dir, filepath.Join(into, "data.tar.gz"))
+}
+
+// compact makes each database of a stopped program one small file.
+func compact(t *testing.T, data string) {
+	t.Helper()
 	for _, file := range []string{"gongzhi.db", "temporal.db"} {
 		db := openFile(t, filepath.Join(data, file))
 		for _, statement := range []string{"VACUUM", "PRAGMA journal_mode = DELETE"} {
@@ -113,10 +123,6 @@ func keep(t *testing.T, name, release string) {
 		}
 		require.NoError(t, db.Close())
 	}
-	must(t, "backup", filepath.Join(dir, "backup.zip"), "--data", data)
-	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
-	pack(t, dir, filepath.Join(into, "data.tar.gz"))
 }
 
 // archive exports a case, and returns the key of its signature.

@@ -42,11 +42,7 @@ func TestReleasedDataGoesOn(t *testing.T) {
 
 func goesOn(t *testing.T, release string) {
 	t.Helper()
-	dir := unpack(t, filepath.Join(release, "data.tar.gz"))
-	raw, err := os.ReadFile(filepath.Join(dir, "kept.json"))
-	require.NoError(t, err)
-	var k kept
-	require.NoError(t, json.Unmarshal(raw, &k))
+	dir, k := openKept(t, filepath.Join(release, "data.tar.gz"))
 	require.Contains(t, must(t, "verify", "vote", filepath.Join(dir, "export.ndjson"), "--key", k.Key), "重新计票的结论：通过")
 	require.Contains(t, must(t, "verify", "receipt", filepath.Join(dir, "receipt.json"), "--key", k.Key), "回执有效")
 	if k.ArchiveKey != "" {
@@ -55,7 +51,6 @@ func goesOn(t *testing.T, release string) {
 	}
 
 	data := filepath.Join(dir, "data")
-	setTime(t, data, k.At)
 	named := func() int { // people on a roll, in the file of the database
 		file, err := os.ReadFile(filepath.Join(data, "gongzhi.db"))
 		require.NoError(t, err)
@@ -130,6 +125,17 @@ func goesOn(t *testing.T, release string) {
 	before := rows()
 	must(t, "rebuild", "--data", data)
 	require.Equal(t, before, rows(), "rebuilding changed something")
+}
+
+// openKept unpacks what a release has left. Its folder data has the time at which it was kept.
+func openKept(t *testing.T, archive string) (dir string, k kept) {
+	t.Helper()
+	dir = unpack(t, archive)
+	raw, err := os.ReadFile(filepath.Join(dir, "kept.json"))
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(raw, &k))
+	setTime(t, filepath.Join(dir, "data"), k.At)
+	return dir, k
 }
 
 var filedAs = regexp.MustCompile(`"initiator_role":"[^"]*",`)

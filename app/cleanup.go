@@ -1,0 +1,118 @@
+package app
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// closing collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
+// workflow would have called.
+type closing struct {
+	ctx    context.Context
+	store  *store.Store
+	kase   record.Case
+	at     time.Time
+	events []procedure.Event
+	err    error
+}
+
+func (c *closing) nextSeq() int64 { return c.kase.Seq + int64(len(c.events)) + 1 }
+
+func (c *closing) add(kind procedure.EventType, actor procedure.Actor, payload any) {
+	e := procedure.NewEvent(kind, c.at, actor, "", payload)
+	e.Case, e.Seq = c.kase.Number, c.nextSeq()
+	c.events = append(c.events, e)
+}
+
+func (c *closing) VoidPoll() {
+	if c.err == nil {
+		c.err = (&ballot.Conductor{Store: c.store}).VoidPoll(c.ctx, c.kase.Number)
+	}
+}
+
+func (c *closing) ListedItems() (items []procedure.ListItem) {
+	if c.err == nil {
+		items, c.err = (&activities.Activities{Lists: c.store}).FindItems(c.ctx, activities.ItemRequest{District: c.kase.District, Case: c.kase.Number})
+	}
+	return items
+}
+
+func (c *closing) PublishList(why string, changes []procedure.ListChange) {
+	if c.err != nil {
+		return
+	}
+	day := calendar.DateOf(c.at)
+	p := procedure.Published{District: c.kase.District, Why: why, Changes: changes}
+	p.Version, p.Base, c.err = c.store.AllocateListVersion(c.ctx, p.District, day.Year, c.kase.Number+"#closed")
+	c.add(procedure.ListPublished, procedure.SystemEngine, p)
+	n := p.Notice(day)
+	n.Notice, n.From = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq()), c.at
+	c.add(procedure.NoticePosted, procedure.SystemEngine, n)
+}
+
+func (c *closing) Enter(row procedure.Registered) {
+	c.add(procedure.RegisterEntered, procedure.SystemEngine, row)
+}
+
+// cleanupOf reads from the record what a case leaves behind.
+func cleanupOf(ctx context.Context, s *store.Store, kase record.Case) (u procedure.Cleanup, err error) {
+	events, err := s.Events(ctx, kase.Number, 0, 0)
+	if err != nil {
+		return u, err
+	}
+	var started procedure.Started
+	var rows []procedure.Registered
+	listed := false
+	for _, e := range events {
+		switch e.Type {
+		case procedure.CaseStarted:
+			err = json.Unmarshal(e.Data, &started)
+		case procedure.ListPublished:
+			listed = true
+		case procedure.RegisterEntered:
+			rows = append(rows, procedure.Registered{})
+			err = json.Unmarshal(e.Data, &rows[len(rows)-1])
+		}
+		if err != nil {
+			return u, fmt.Errorf("event %d of %s: %w", e.Seq, kase.Number, err)
+		}
+	}
+	if len(rows) > 0 {
+		p, err := s.Reader().Published(ctx, kase.Kind, started.Filing.Version)
+		if err != nil {
+			return u, err
+		}
+		if p != nil {
+			u = p.Definition.Cleanup(p.Definition.Entries(rows))
+		}
+	}
+	u.Poll, u.List = true, listed // the record does not tell of a poll; voiding none does nothing
+	return u, nil
+}
+
+// voidAbandonedPolls voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
+func (m repairer) voidAbandonedPolls(ctx context.Context) error {
+	numbers, err := m.store.OpenPolls(ctx)
+	if err != nil {
+		return err
+	}
+	for _, number := range numbers {
+		state, err := m.store.Standing(ctx, number)
+		if err == nil && state != "" && !state.Open() {
+			err = (&ballot.Conductor{Store: m.store}).VoidPoll(ctx, number)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package system
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
+
+// TestReconcilingCleansUp: the engine's data is lost, and 校正 ends a vote, an admitted matter and a case of a definition. Each leaves as
+// little behind as when its workflow ends it.
+func TestReconcilingCleansUp(t *testing.T) {
+	t.Parallel()
+	dir, k := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
+	data, vote, admitted := filepath.Join(dir, "data"), k.Cases["voting"], k.Cases["progress"]
+	p := up(t, nil, data, "--demo")
+	w := newTown(p.url, demo.Password)
+	pairing := scriptCase{w, map[string]string{}, "pairing"}
+	for _, act := range []scriptAct{
+		files("sq0101.jing", "xw-pairing", fields{"partner": "示例中学", "sort": "事业单位", "community": "0101", "needs": "场地", "offers": "操场"}),
+		says("jd01.dang", "match", "agree"),
+		fills("sq0101.jing", "agreement", "submit", fields{"goals": "开放操场", "owner": "副书记", "term": "1 年", "signed": keptOn}), says("jd01.dang", "record", "agree"),
+	} {
+		act(t, pairing)
+	}
+	p.stop(t)
+	engine, err := filepath.Glob(filepath.Join(data, "temporal.db*"))
+	require.NoError(t, err)
+	for _, file := range engine {
+		require.NoError(t, os.Remove(file))
+	}
+	w = w.moved(up(t, nil, data, "--demo").url)
+	w.jump(t, w.now(t).AddDate(0, 0, 1))
+
+	listed := func() bool {
+		var list record.ListVersion
+		w.as(t, "office.qian").get(t, "/lists/XW/versions/current", &list)
+		return slices.ContainsFunc(list.Items, func(i procedure.ListItem) bool { return i.Case == admitted })
+	}
+	rowState := func() (state string) {
+		for _, e := range w.events(t, pairing.number()) {
+			if e.Type == procedure.RegisterEntered {
+				state = string(e.Data)
+			}
+		}
+		return state
+	}
+	w.cast(t, k.Codes[0], ballot.Yes)
+	require.True(t, listed())
+	require.Contains(t, rowState(), "结对中")
+
+	lost := w.stuck(t, ops.Disagree)
+	for _, number := range []string{vote, admitted, pairing.number()} {
+		i := slices.IndexFunc(lost, func(i server.IncidentView) bool { return i.Facts[ops.FactCase] == number })
+		require.GreaterOrEqual(t, i, 0, number)
+		r := w.remedy(t, lost[i], fields{"remedy": "reconcile"})
+		require.True(t, r.Results[0].Done, "%+v", r)
+		require.Equal(t, procedure.Terminated, w.look(t, number).Case.State)
+		var v record.Verification
+		w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
+		require.True(t, v.Whole(), "%+v", v)
+	}
+	requireVoid(t, w, vote, k.Codes[1])
+	require.False(t, listed())
+	require.Contains(t, rowState(), "已中止")
+}
+
+func requireVoid(t *testing.T, w *town, vote, code string) {
+	t.Helper()
+	require.Equal(t, ballot.Void, w.poll(t, vote).State)
+	got := stranger(w.base).do(t, request{method: "POST", path: "/vote/cast", body: fields{"code": code, "choice": ballot.Yes}})
+	require.GreaterOrEqual(t, got.status, http.StatusBadRequest, "%s", got)
+}
+
+// TestAPollOfAnEndedCaseIsVoidedAtTheStart: earlier releases left the poll open when 校正 ended its case.
+func TestAPollOfAnEndedCaseIsVoidedAtTheStart(t *testing.T) {
+	t.Parallel()
+	dir, k := openKept(t, oldestData)
+	data := filepath.Join(dir, "data")
+	db := openFile(t, filepath.Join(data, "gongzhi.db"))
+	_, err := db.ExecContext(t.Context(), "UPDATE cases SET state = 'terminated' WHERE number = $1", k.Cases["voting"])
+	require.NoError(t, err)
+	require.NoError(t, db.Close())
+	requireVoid(t, newTown(up(t, nil, data, "--demo").url, demo.Password), k.Cases["voting"], k.Codes[0])
+}

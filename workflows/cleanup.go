@@ -1,0 +1,30 @@
+package workflows
+
+import (
+	"gongzhi/activities"
+	"gongzhi/procedure"
+)
+
+// OnAbort says what must be undone from here on if the case ends before the procedure does: 撤销, 终止, 失效, a cancellation in the engine.
+func (c Case) OnAbort(u procedure.Cleanup) {
+	if !c.over() {
+		c.cleanup = u
+	}
+}
+
+// cleanUp runs a cleanup with the verbs of the case.
+func (c Case) cleanUp(u procedure.Cleanup, why string) { u.Run(cleaner{c}, why+"："+c.facts.Title) }
+
+// cleaner implements procedure.Cleaner.
+type cleaner struct{ Case }
+
+func (c cleaner) VoidPoll() { c.lasting("表决作废", conduct.VoidPoll, nil, c.filing.Case) }
+
+func (c cleaner) ListedItems() (items []procedure.ListItem) {
+	if c.over() {
+		return nil
+	}
+	c.record(c.ctx) // the list is read back from the record
+	c.fail(effect(c.ctx, "清单退出", do.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}))
+	return items
+}

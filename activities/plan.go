@@ -130,8 +130,9 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 	}
 	all := append(warnings(cal, d, remindDays), procedure.Alarm{At: d.Due, Rung: procedure.RungRed})
 	if superior {
-		next, _ := cal.AddWorkdays(d.Day, 1)
-		all = append(all, procedure.Alarm{At: next.Start().Add(morning), Rung: procedure.RungEscalate})
+		if next, _ := cal.AddWorkdays(d.Day, 1); next.Year <= 9999 { // a later moment cannot be encoded
+			all = append(all, procedure.Alarm{At: next.Start().Add(morning), Rung: procedure.RungEscalate})
+		}
 	}
 	all = Spread(all, number) // before what has passed is left out: within that minute a case may still be waiting for its second
 	// What has passed is not climbed late, but the card that holds now is shown at once, and a red one is reported at once.

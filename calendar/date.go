@@ -116,8 +116,14 @@ func (d Date) After(other Date) bool { return d.Compare(other) > 0 }
 // Start returns 00:00 of the day in Zone.
 func (d Date) Start() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, Zone) }
 
-// End returns 24:00 of the day in Zone, which is 00:00 of the next day.
-func (d Date) End() time.Time { return time.Date(d.Year, d.Month, d.Day+1, 0, 0, 0, 0, Zone) }
+// End returns 24:00 of the day in Zone, which is 00:00 of the next day. 9999-12-31 ends a second earlier: RFC 3339 has no later year.
+func (d Date) End() time.Time {
+	end := time.Date(d.Year, d.Month, d.Day+1, 0, 0, 0, 0, Zone)
+	if d.Year == 9999 && end.Year() > 9999 {
+		return end.Add(-time.Second)
+	}
+	return end
+}
 
 var weekdays = [...]string{"周日", "周一", "周二", "周三", "周四", "周五", "周六"}
 

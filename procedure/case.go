@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"encoding/json"
+	"math"
 	"time"
 )
 
@@ -87,7 +88,7 @@ func (k Clock) Case(engine time.Time) time.Time {
 // Sleep is how long the engine must wait for a span of the case's time, rounded up so that nothing is early.
 func (k Clock) Sleep(d time.Duration) time.Duration {
 	s := time.Duration(max(k.Speed, 1))
-	return (d + s - 1) / s
+	return (min(d, math.MaxInt64-s) + s - 1) / s // a wait of centuries is the longest Duration
 }
 
 // Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. Never a person for a machine's act.

@@ -2,11 +2,13 @@ package worker
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"strings"
 	"time"
 
 	"go.temporal.io/sdk/activity"
+	"go.temporal.io/sdk/converter"
 	"go.temporal.io/sdk/interceptor"
 
 	"gongzhi/internal/record"
@@ -50,6 +52,9 @@ func (a *noted) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActi
 	if !ofCase || info.IsLocalActivity || info.Attempt < 2 {
 		return result, err
 	}
+	if err == nil {
+		err = encodable(result)
+	}
 	bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), noteBudget)
 	defer cancel()
 	run := info.WorkflowExecution.RunID
@@ -65,4 +70,12 @@ func (a *noted) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActi
 		a.noting.log.WarnContext(ctx, "a failing activity could not be noted", "case", number, "activity", info.ActivityType.Name, "error", failed)
 	}
 	return result, err
+}
+
+// encodable fails for a result that the SDK cannot encode. The SDK finds that out only after all interceptors, and fails the attempt then.
+func encodable(result any) error {
+	if _, err := converter.GetDefaultDataConverter().ToPayload(result); err != nil {
+		return fmt.Errorf("encode the result: %w", err)
+	}
+	return nil
 }

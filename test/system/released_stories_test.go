@@ -227,14 +227,19 @@ var (
 
 // invitation goes from the filing to the notice of a purchase whose offers are opened on a day.
 func (s *script) invitation(story, item string, open, from calendar.Date) {
-	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{"title": item, "item": item, "nature": "service", "communities": []string{"0101"},
-		"need": "为 75 岁以上独居老人服务。", "from": from, "until": "2027-11-30", "budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": "talks",
-		"reserve": "open", "kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-14)}), says("sq0101.tao", "voices", "agree"))
-	s.on(story, open.AddDays(-49),
-		fills(buyer, "need", "submit", fields{"survey": open.AddDays(-50), "asked": []string{ankang.name, nuanyang.name, linli.name}, "heard": "已采纳居民的意见。"}),
+	s.invitationBy("talks", 14, story, item, open, from)
+}
+
+// invitationBy is invitation by any channel, with so many days for offers.
+func (s *script) invitationBy(channel string, days int, story, item string, open, from calendar.Date) {
+	s.on(story, open.AddDays(-days-49), files(buyer, "purchase", fields{"title": item, "item": item, "nature": "service", "communities": []string{"0101"},
+		"need": "为 75 岁以上独居老人服务。", "from": from, "until": "2027-11-30", "budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": channel,
+		"reserve": "open", "kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-days)}), says("sq0101.tao", "voices", "agree"))
+	s.on(story, open.AddDays(-days-35),
+		fills(buyer, "need", "submit", fields{"survey": open.AddDays(-days - 36), "asked": []string{ankang.name, nuanyang.name, linli.name}, "heard": "已采纳居民的意见。"}),
 		says(regulator, "funding", "accept"), says("jd01.rong", "counsel", "agree"), says(buyer, "intent", "publish"),
 		says("jd01.ren", "general", "agree"), says("jd01.ren", "focused", "agree"))
-	s.on(story, open.AddDays(-14), fills(buyer, "start", "publish", fields{"open": open}))
+	s.on(story, open.AddDays(-days), fills(buyer, "start", "publish", fields{"open": open}))
 }
 
 // opening has three sealed offers handed in and opened.
@@ -250,14 +255,17 @@ func (s *script) opening(story string, open calendar.Date) {
 // offers have the sealed prices and equal marks.
 func offers() (all []fields) {
 	for _, firm := range suppliers {
-		all = append(all, fields{"name": firm.name, "price": prices[firm.name], "points": "210"})
+		all = append(all, fields{"name": firm.name, "price": prices[firm.name], "points": "350"})
 	}
 	return all
 }
 
 // awards goes from the evaluation report to the notice of the result.
 func awards(offers []fields) []scriptAct {
-	judges := []fields{{"name": "示例-岑评", "expert": true}, {"name": "示例-卞评", "expert": true}, {"name": "示例-邵评", "expert": false}}
+	judges := []fields{{"name": "示例-邵评", "expert": false}}
+	for _, name := range []string{"示例-岑评", "示例-卞评", "示例-祁评", "示例-裴评"} {
+		judges = append(judges, fields{"name": name, "expert": true})
+	}
 	return []scriptAct{fills(buyer, "report", "submit", fields{"weight": 20, "deduction": 10, "judges": judges, "offers": offers}),
 		says(buyerHead, "decide", "agree"), says(buyer, "result", "publish"), publishes(ankang.name)}
 }

@@ -1,0 +1,128 @@
+package system
+
+import (
+	"flag"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/procedure"
+)
+
+// faultyData was left by the programs of b10c125, which accepted the requests of faultyStories. Today's programs refuse them.
+var faultyData = filepath.Join("testdata", "faulty.tar.gz")
+
+var faultyFlag = flag.Bool("keep-faulty", false, "make testdata/faulty.tar.gz anew; -programs names those of b10c125")
+
+func keepFaulty(t *testing.T) {
+	t.Helper()
+	dir := t.TempDir()
+	data := filepath.Join(dir, "data")
+	p := up(t, nil, data, "--demo")
+	w, s := newTown(p.url, demo.Password), faultyStories()
+	s.play(t, w, keptOn.Start())
+	require.False(t, t.Failed())
+	k := kept{At: w.now(t), Stories: s.numbers}
+	p.stop(t)
+	compact(t, data)
+	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
+	pack(t, dir, faultyData)
+}
+
+// faultyStories lead to wrong results, and to cases that are stuck.
+func faultyStories() *script {
+	s, day := newScript(), civil("2026-11-08")
+	s.election("voided chair", chaosheng, day, 90, 85, 80, 45)
+	s.on("voided chair", day.AddDays(1), says(chaosheng.street, "review", "object"), fills(chaosheng.street, "bar", "submit", fields{"barred": chaosheng.names(0)}))
+	s.on("voided chair", day.AddDays(1), chaosheng.certifies()...)
+
+	c := dengta
+	s.election("never vetted", c, day)
+	for i, step := range s.steps { // another name at the final list, who wins
+		switch {
+		case step.story == "never vetted" && step.at.Equal(evening(day)):
+			s.steps[i].acts = c.counts(1, c.votes("chair", 10, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, 90, 85, 80, 45))
+		case step.story == "never vetted" && step.at.Equal(day.AddDays(-6).Start().Add(10*time.Hour)):
+			people := append(append(c.candidates("chair", 10, 11), c.candidates("vice_chair", 2, 3)...), c.candidates("member", 4, 7)...)
+			step.acts[0] = fills(c.organiser, "final", "submit", fields{"people": people})
+		}
+	}
+	s.on("never vetted", day.AddDays(1), c.certifies()...)
+
+	for _, e := range []struct {
+		story, secretary string
+		in               community
+		ruling           procedure.Answer
+		votes            []int
+	}{{"six for five seats", "sq0101.jing", huaiyin, "agree", []int{35, 34, 33, 30, 20, 20}}, {"secretary not elected", "sq0102.duan", shiliu, "object", []int{22, 35, 34, 33, 30, 10}}} {
+		s.partyElection(e.story, e.in, e.secretary, civil("2026-11-11"), e.votes...)
+		s.on(e.story, civil("2026-11-11"), says(e.in.street, "base", e.ruling), fills(e.secretary, "session", "submit", fields{"secretary": voterName(e.in.code, 50)}),
+			says(e.in.street, "approval", "agree"), says(e.secretary, "handover", "submit"), endsWith(procedure.Completed, ""))
+	}
+
+	s.on("suppliers", civil("2026-09-07"), ankang.registers, nuanyang.registers, linli.registers)
+	void, overtyped := offers(), offers()
+	void[0]["void"], overtyped[0]["price"] = true, 880_000_00
+	open := civil("2026-11-16")
+	for _, p := range []struct {
+		story, item, channel string
+		offers               []fields
+	}{{"invalid winner", "助餐服务", "talks", void}, {"one valid offer", "助浴服务", "talks", offers()[:1]}, {"overtyped price", "助洁服务", "tender", overtyped},
+		{"signed past a challenge", "助医服务", "talks", offers()}, {"sound tender", "助行服务", "tender", offers()}} {
+		s.invitationBy(p.channel, 21, p.story, p.item, open, civil("2027-03-01"))
+		s.opening(p.story, open)
+		s.on(p.story, open, awards(p.offers)...)
+	}
+	s.on("signed past a challenge", civil("2026-11-25"), nuanyang.challenges)
+	s.on("sound tender", civil("2026-11-30"), nuanyang.challenges) // too late
+	for _, story := range []string{"signed past a challenge", "sound tender"} {
+		s.on(story, civil("2026-11-30"), signs("2027-05-31")...)
+	}
+
+	s.on("self-approval", civil("2026-09-07"), func(t *testing.T, c scriptCase) {
+		c.numbers[c.story] = c.file(t, "tjj.sun", "admission", application("自己受理", "0101"))
+		task := c.task(t, c.number(), "formal-review", "office.qian")
+		c.as(t, "office.qian").post(t, actions(task.ID), fields{"action": "transfer", "opinion": "请办理。", "target": fields{"unit": "XW-TJJ", "user": "tjj.sun"}}, nil)
+		c.as(t, "tjj.sun").post(t, actions(task.ID), decision(procedure.Accept, ""), nil)
+	})
+
+	for _, story := range []string{"stuck", "stuck and withdrawn"} {
+		s.on(story, civil("2026-11-30"), files("jd01.jin", "xw-survey", fields{"theme": story, "places": []string{"0101"}, "method": "随机抽样", "least": 10,
+			"begins": "2026-12-07", "ends": "9999-12-31"}), says("jd01.shao", "approve", "agree"))
+	}
+	s.on("stuck and withdrawn", civil("2026-12-07"), func(t *testing.T, c scriptCase) {
+		eventually(t, "an activity fails again and again", settleLimit, func() bool { return len(c.inside(t, c.number()).Pending) > 0 })
+		got := c.as(t, "jd01.jin").post(t, "/cases/"+c.number()+"/actions", fields{"action": procedure.ActWithdraw, "opinion": "日期填错了。"}, nil)
+		require.Equal(t, http.StatusAccepted, got.status)
+	})
+	return s
+}
+
+// challenges writes to the buyer about the result.
+func (s supplier) challenges(t *testing.T, c scriptCase) {
+	p := stranger(c.base)
+	submit(t, p, "/login", url.Values{"code": {s.code}, "password": {"Gys-" + c.password}}, "")
+	submit(t, p, "/cg/"+c.number()+"/letter", url.Values{"about": {"outcome"}, "points": {"评分有误，请求复核。"}}, "")
+}
+
+// TestCasesStuckOnTheLastDateGoOn: surveys that end on 9999-12-31 could neither go on nor be ended.
+func TestCasesStuckOnTheLastDateGoOn(t *testing.T) {
+	if *faultyFlag {
+		keepFaulty(t)
+	}
+	t.Parallel()
+	dir, k := openKept(t, faultyData)
+	w := newTown(up(t, nil, filepath.Join(dir, "data"), "--demo").url, demo.Password)
+	eventually(t, "the withdrawal that was waiting is carried out", sweepLimit, func() bool {
+		return w.look(t, k.Stories["stuck and withdrawn"]).Case.State == procedure.Withdrawn
+	})
+	w.task(t, k.Stories["stuck"], "collect", "wg0101.gu")
+	withdraws("jd01.jin")(t, scriptCase{w, k.Stories, "stuck"})
+}

@@ -114,11 +114,16 @@ func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error)
 	return s.safe.Secret(s.db.Read(ctx), number)
 }
 
+// Unlock gives the store the keys of what is encrypted in it. It writes nothing.
+func (s *Store) Unlock(ring seal.Ring) {
+	s.vault = newVault(ring)
+	s.safe.Unlock(ring)
+}
+
 // SealWithRing is SealWith for an installation that may have changed its secret.
 func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
-	v := newVault(ring)
-	s.vault = v
-	s.safe.Unlock(ring)
+	s.Unlock(ring)
+	v := s.vault
 	err := rolls.SealFormer(ctx, s.db, func(tx *gorm.DB, number string) error {
 		return errors.Join(s.pollWriter.SealFormer(tx, number), s.rollWriter.SealFormer(tx, number), s.bidWriter.SealFormer(tx, number))
 	})

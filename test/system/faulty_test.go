@@ -1,11 +1,13 @@
 package system
 
 import (
+	"crypto/sha256"
 	"flag"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 
@@ -125,4 +127,50 @@ func TestCasesStuckOnTheLastDateGoOn(t *testing.T) {
 	})
 	w.task(t, k.Stories["stuck"], "collect", "wg0101.gu")
 	withdraws("jd01.jin")(t, scriptCase{w, k.Stories, "stuck"})
+}
+
+var namedCase = regexp.MustCompile(`(?m)^  (\S+) 第 \d+ 条：.*（([a-z_.]+)）$`)
+
+// TestVerifyNamesWrongResults: verify all names each wrong result that the release has stored, no other case, and changes nothing.
+func TestVerifyNamesWrongResults(t *testing.T) {
+	t.Parallel()
+	dir, k := openKept(t, faultyData)
+	data := filepath.Join(dir, "data")
+	must(t, "migrate", "--data", data)
+	want := map[string]string{}
+	for story, code := range map[string]string{
+		"voided chair": "election.voided", "never vetted": "election.unvetted", "six for five seats": "election.seats", "secretary not elected": "party.leader",
+		"invalid winner": "purchase.invalid", "one valid offer": "purchase.too_few", "overtyped price": "purchase.price",
+		"signed past a challenge": "purchase.challenge", "self-approval": "self_approval",
+	} {
+		want[k.Stories[story]] = code
+	}
+	named := func() (out string) {
+		out, exit := runs(t, "", "verify", "all", "--data", data)
+		require.Equal(t, 2, exit, out)
+		require.Contains(t, out, "记录完整，没有改动")
+		got := map[string]string{}
+		for _, m := range namedCase.FindAllStringSubmatch(out, -1) {
+			got[m[1]] += m[2]
+		}
+		require.Equal(t, want, got, out)
+		return out
+	}
+	stored := func() [32]byte {
+		file, err := os.ReadFile(filepath.Join(data, "gongzhi.db"))
+		require.NoError(t, err)
+		return sha256.Sum256(file)
+	}
+	before := stored()
+	t.Log(named())
+	require.Equal(t, before, stored())
+
+	must(t, "backup", filepath.Join(dir, "backup.zip"), "--data", data)
+	must(t, "restore", filepath.Join(dir, "backup.zip"), "--data", filepath.Join(dir, "restored"))
+
+	require.NoError(t, os.Remove(filepath.Join(data, "ballot.key")))
+	delete(want, k.Stories["overtyped price"])
+	delete(want, k.Stories["signed past a challenge"])
+	require.Contains(t, named(), "没有核对网上递交的报价和质疑")
+	require.NoFileExists(t, filepath.Join(data, "ballot.key"))
 }

@@ -77,6 +77,8 @@ var Table = []Rule{
 	// How a notice stands on paper: it is handed the text, and knows no case.
 	{Folder: "internal/paper", Never: join(frameworks, effects)},
 	{Folder: "internal/count", Ours: pure, Never: join(frameworks, effects)},
+	// A check of stored results reads records alone, and none of the code that has made them.
+	{Folder: "internal/resultcheck", Ours: pure, Never: join(frameworks, effects)},
 	// What a contract has come to is reckoned from its entries alone.
 	{Folder: "internal/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// What is measured and how it is scored knows nothing of where it is counted.

@@ -3,6 +3,7 @@ package program
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/signal"
@@ -30,6 +31,9 @@ func Main(root *cobra.Command) {
 func Must(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "错误："+err.Error())
+		if errors.As(err, new(app.WrongResults)) { // the record is whole
+			os.Exit(2)
+		}
 		os.Exit(1)
 	}
 }

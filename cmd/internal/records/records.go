@@ -117,16 +117,18 @@ func verifyCommand(url string) *cobra.Command {
 			}
 			return errors.Join(err, s.Close())
 		}}))
-	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
+	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c, true) }}))
 	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand(), archiveCommand())
 	return verify
 }
 
-// VerifyFolder does for a data folder what «verify all» does.
-func VerifyFolder(c *cobra.Command, dir string) error { return (&database{data: dir}).verifyAll(c) }
+// VerifyFolder checks that the record and the files of a data folder are whole. A backup of a wrong result is still a good backup.
+func VerifyFolder(c *cobra.Command, dir string) error {
+	return (&database{data: dir}).verifyAll(c, false)
+}
 
-func (d *database) verifyAll(c *cobra.Command) error {
+func (d *database) verifyAll(c *cobra.Command, results bool) error {
 	cfg, err := app.Load(os.Getenv)
 	if err != nil {
 		return err
@@ -137,8 +139,14 @@ func (d *database) verifyAll(c *cobra.Command) error {
 			return err
 		}
 		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
+		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
 	}
-	return d.use(c, func(s *store.Store) error { return app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL) })
+	return d.use(c, func(s *store.Store) error {
+		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil || !results {
+			return err
+		}
+		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)
+	})
 }
 
 func report(out io.Writer, of string, v record.Verification) error {

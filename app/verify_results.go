@@ -1,0 +1,162 @@
+package app
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/resultcheck"
+	"gongzhi/internal/seal"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/store"
+)
+
+// WrongResults is the number of cases whose record is whole, and whose result breaks a rule.
+type WrongResults int
+
+func (n WrongResults) Error() string {
+	return fmt.Sprintf("有 %d 件办件的结果不合规定，须人工复核", int(n))
+}
+
+// VerifyResults names the cases whose result breaks a rule that can be read from the record. It writes nothing to the store. The error is
+// WrongResults if it has named any.
+func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Config) error {
+	numbers, err := s.Recorded(ctx)
+	if err != nil {
+		return err
+	}
+	r := resultReader{store: s, procedures: map[procedure.Kind]procedure.Procedure{}}
+	for _, p := range catalog.All() {
+		r.procedures[p.Kind] = p
+	}
+	ring, err := readBallotKeys(ctx, cfg, s)
+	if err != nil {
+		return err
+	}
+	if r.unlocked = len(ring.Keys) > 0; r.unlocked {
+		s.Unlock(ring)
+	}
+	var wrong WrongResults
+	var failed []error
+	for _, number := range numbers {
+		found, err := r.check(ctx, number)
+		if err != nil {
+			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", number, err))
+		}
+		if len(found) > 0 {
+			wrong++
+		}
+		for _, f := range found {
+			fmt.Fprintf(out, "  %s 第 %d 条：%s（%s）\n", number, f.Seq, f.Text, f.Code)
+		}
+	}
+	if r.skipped {
+		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑")
+	}
+	if len(failed) == 0 && wrong > 0 {
+		return wrong
+	}
+	return errors.Join(failed...)
+}
+
+// readBallotKeys is ballotSecret for a reader: it creates and notes nothing. Without the installation's keys the ring is empty.
+func readBallotKeys(ctx context.Context, cfg Config, s *store.Store) (seal.Ring, error) {
+	text := cfg.BallotKey
+	if file, err := os.ReadFile(cfg.BallotKeyFile); text == "" && err == nil {
+		text = strings.TrimSpace(string(file))
+	}
+	first, _, err := s.Setting(ctx, ballotSetting)
+	if text == "" || err != nil {
+		return seal.Ring{}, err
+	}
+	keys, publics, err := ballotKeys(text)
+	if at := slices.Index(publics, first); at >= 0 {
+		return seal.Ring{Keys: keys, First: keys[at]}, nil
+	}
+	return seal.Ring{}, err
+}
+
+// resultReader gathers what resultcheck needs of a case.
+type resultReader struct {
+	store      *store.Store
+	procedures map[procedure.Kind]procedure.Procedure
+	unlocked   bool // offers and letters can be read
+	skipped    bool // a purchase was checked without them
+}
+
+func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.Finding, error) {
+	events, err := r.store.Events(ctx, number, 0, 0)
+	if err != nil || len(events) == 0 {
+		return nil, err
+	}
+	var started procedure.Started
+	if err := json.Unmarshal(events[0].Data, &started); err != nil {
+		return nil, err
+	}
+	p, builtIn := r.procedures[started.Filing.Kind]
+	if !builtIn {
+		published, err := r.store.Reader().Published(ctx, started.Filing.Kind, started.Filing.Version)
+		if err != nil {
+			return nil, err
+		}
+		if published != nil {
+			p = published.Procedure
+		}
+	}
+	kase := resultcheck.Case{Events: events, Judges: func(name string) bool {
+		stage, known := p.Stage(name)
+		canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
+		return known && canRefuse && !p.Opens(stage.Seat.Role)
+	}}
+	var unreadable error
+	switch {
+	case started.Filing.Kind != "purchase":
+	case !r.unlocked:
+		r.skipped = true
+	default:
+		if kase.Challenges, err = r.challenges(ctx, number); err != nil {
+			return nil, err
+		}
+		kase.SealedPrices = func(round int) (prices map[string][]int64) {
+			prices, unreadable = r.prices(ctx, bidding.Round{Case: number, No: round})
+			return prices
+		}
+	}
+	found, err := resultcheck.Check(kase)
+	return found, errors.Join(err, unreadable)
+}
+
+func (r *resultReader) challenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
+	letters, err := r.store.Letters(ctx, number)
+	for _, l := range letters {
+		if l.About != procedure.AboutOutcome {
+			continue
+		}
+		registration, err := r.store.Command(ctx, "letter."+l.ID)
+		if err != nil && !none(err) {
+			return nil, err
+		}
+		all = append(all, resultcheck.Challenge{By: l.Supplier.Name, At: l.At, Case: registration.Case})
+	}
+	return all, err
+}
+
+func (r *resultReader) prices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
+	secret, err := r.store.CaseSecret(ctx, round.Case)
+	if err != nil {
+		return nil, err
+	}
+	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) { return r.store.RoundOffers(ctx, name) })
+	prices := map[string][]int64{}
+	for _, o := range offers {
+		prices[o.Supplier.Name] = append(prices[o.Supplier.Name], o.Price)
+	}
+	return prices, err
+}

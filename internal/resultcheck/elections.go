@@ -1,0 +1,135 @@
+package resultcheck
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+var seatsAndElected = regexp.MustCompile(`应选 (\d+) 人，当选 (\d+) 人`)
+
+// seats reads the sentence with which an election has ended.
+func (c *checker) seats() {
+	last := c.entries[len(c.entries)-1]
+	m := seatsAndElected.FindStringSubmatch(last.Outcome.Result)
+	if m == nil {
+		return
+	}
+	seats, _ := strconv.Atoi(m[1]) // digits
+	elected, _ := strconv.Atoi(m[2])
+	if elected > seats {
+		c.report("election.seats", last, "应选 %d 人，当选 %d 人：当选的多于名额", seats, elected)
+	}
+}
+
+type electionForm struct {
+	People []struct{ Name string }
+	Barred []string
+}
+
+type ballotResult struct {
+	Result struct {
+		Offices []struct {
+			Elected  []string
+			WriteIns []string `json:"write_ins"`
+		}
+		Seated []struct {
+			Name    string
+			Sitting bool
+		}
+	}
+}
+
+// names is a set of people.
+type names map[string]bool
+
+func (n names) add(all ...string) {
+	for _, name := range all {
+		n[identity.FoldName(name)] = true
+	}
+}
+
+func (n names) has(name string) bool { return n[identity.FoldName(name)] }
+
+// election checks the committee whose result the street has filed: everybody was vetted or written in, and nobody's election is void.
+func (c *checker) election() {
+	eligible, voided, ballot := names{}, names{}, 0
+	var last ballotResult
+	for _, e := range c.entries {
+		switch {
+		case e.answers("vetting", procedure.Agree):
+			for _, p := range form[electionForm](c, e).People {
+				eligible.add(p.Name)
+			}
+		case e.Type == procedure.TaskAnswered && e.Stage == "bar":
+			voided.add(form[electionForm](c, e).Barred...)
+		case e.Type == procedure.BallotCounted:
+			last = ballotResult{}
+			c.decode(e.Event, e.Fields, &last)
+			for _, o := range last.Result.Offices {
+				eligible.add(o.WriteIns...)
+				for _, name := range o.Elected {
+					if e.Ballot > ballot { // elected anew, not counted again
+						delete(voided, identity.FoldName(name))
+					}
+				}
+			}
+			ballot = e.Ballot
+		case e.answers("review", procedure.Agree):
+			for _, s := range last.Result.Seated {
+				switch {
+				case s.Sitting:
+				case voided.has(s.Name):
+					c.report("election.voided", e, "%s的当选已被宣布无效，却仍作为当选人备案", s.Name)
+				case !eligible.has(s.Name):
+					c.report("election.unvetted", e, "当选人%s没有经过提名和资格审查，也不是另选的他人（城市居民委员会组织法第十八条）", s.Name)
+				}
+			}
+		}
+	}
+}
+
+type partyVote struct {
+	Name string
+	For  int64
+}
+
+type partyForm struct {
+	Due                int64
+	Votes, Again, More []partyVote
+	Secretary          string
+	Deputies           []string
+}
+
+// secretary: once the street has ruled that a majority is one of those who are due, nobody with fewer votes leads the committee.
+func (c *checker) secretary() {
+	strict := false
+	for _, e := range c.entries {
+		if e.Type == procedure.TaskAnswered && e.Stage == "base" {
+			strict = e.Answer == procedure.Object
+		}
+		if !strict || !e.answers("approval", procedure.Agree) {
+			continue
+		}
+		f := form[partyForm](c, e)
+		for _, name := range append([]string{f.Secretary}, f.Deputies...) {
+			if !c.hadMajority(name) {
+				c.report("party.leader", e, "%s得票没有过应到会人数的半数，街道认定没有当选，却被批准为书记或者副书记", name)
+			}
+		}
+	}
+}
+
+// hadMajority looks at every meeting: a later one votes only on the seats that are open.
+func (c *checker) hadMajority(name string) bool {
+	return slices.ContainsFunc(c.entries, func(e entry) bool {
+		if e.Type != procedure.TaskAnswered {
+			return false
+		}
+		f := form[partyForm](c, e)
+		return slices.ContainsFunc(slices.Concat(f.Votes, f.Again, f.More), func(v partyVote) bool { return identity.SameName(v.Name, name) && 2*v.For > f.Due })
+	})
+}

@@ -1,0 +1,86 @@
+package resultcheck
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+type offer struct {
+	Name       string
+	Price      int64
+	Void       bool
+	Correction string // the ground on which the committee has corrected the price
+}
+
+type purchaseForm struct {
+	Channel string
+	Offers  []offer
+}
+
+// minValid is the least number of valid offers that the law accepts in any circumstances.
+var minValid = map[string]struct {
+	n     int
+	basis string
+}{
+	"tender":      {3, "政府采购法第三十六条"},
+	"talks":       {2, "财库〔2015〕124号"},
+	"negotiation": {2, "政府采购非招标采购方式管理办法第二十七条"},
+}
+
+// purchase checks the award that stands, and the signing.
+func (c *checker) purchase() {
+	var award *entry
+	var round, awardRound int
+	var challengeEnds time.Time
+	registered := map[string]bool{}
+	for _, e := range c.entries {
+		switch {
+		case e.answers("start", procedure.Publish):
+			round++
+		case e.Type == procedure.NoticePosted && strings.HasPrefix(e.What, "result-"):
+			award, awardRound, challengeEnds = &e, round, time.Time{}
+		case e.Type == procedure.NoticePosted && e.What == "void":
+			award = nil
+		case e.Type == procedure.WaitOpened && e.What == "challenge":
+			c.decode(e.Event, e.Until, &challengeEnds)
+		case e.Type == procedure.ChildOpened:
+			registered[e.Child] = true
+		case e.answers("signed", procedure.Submit) && award != nil:
+			for _, l := range c.Challenges {
+				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
+					c.report("purchase.challenge", e, "%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
+				}
+			}
+		}
+	}
+	if award != nil {
+		c.award(*award, awardRound)
+	}
+}
+
+func (c *checker) award(notice entry, round int) {
+	f := form[purchaseForm](c, notice)
+	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o offer) bool { return o.Void })
+	winners := slices.DeleteFunc(slices.Clone(f.Offers), func(o offer) bool {
+		return !strings.Contains(notice.Note, "供应商："+o.Name) || !strings.Contains(notice.Note, "："+rules.Yuan(o.Price)+" 元")
+	})
+	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o offer) bool { return !o.Void }) {
+		c.report("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
+	}
+	if least := minValid[f.Channel]; len(valid) < least.n {
+		c.report("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）", len(valid), least.n, least.basis)
+	}
+	if c.SealedPrices == nil || f.Channel != "tender" && f.Channel != "below_limit" { // by other channels a last offer may differ
+		return
+	}
+	sealed := c.SealedPrices(round)
+	for _, o := range valid {
+		if prices := sealed[o.Name]; len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
+			c.report("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
+		}
+	}
+}

@@ -1,0 +1,125 @@
+// Package resultcheck finds stored cases whose result breaks a rule that can be read from their record. It changes nothing, and calls none
+// of the code that computed the results. Where the law leaves room, it takes the most lenient reading.
+package resultcheck
+
+import (
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Case is a record, with what lies beside it.
+type Case struct {
+	Events []procedure.Event
+	// Judges tells whether a stage decides on the application.
+	Judges func(stage string) bool
+	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name. It may be nil.
+	SealedPrices func(round int) map[string][]int64
+	// Challenges are the letters in which suppliers challenge the result.
+	Challenges []Challenge
+}
+
+// Challenge is a supplier's letter (质疑).
+type Challenge struct {
+	By   string
+	At   time.Time
+	Case string // as which it was registered; empty: it was not
+}
+
+// Finding is one broken rule.
+type Finding struct {
+	Code string // stable: "election.voided"
+	Seq  int64  // of the event that shows it
+	Text string // in Chinese, with the article
+}
+
+// entry is an event with the fields of its payload that the checks read.
+type entry struct {
+	procedure.Event `json:"-"`
+	Filing          struct{ Kind procedure.Kind }
+	Stage, Title    string
+	Answer          procedure.Answer
+	What            string
+	Ballot          int
+	Until           json.RawMessage // a moment of a wait; a day of a notice
+	Outcome         procedure.Outcome
+	Child           string `json:"case"`
+}
+
+func (e entry) answers(stage string, answer procedure.Answer) bool {
+	return e.Type == procedure.TaskAnswered && e.Stage == stage && e.Answer == answer
+}
+
+type checker struct {
+	Case
+	entries  []entry
+	findings []Finding
+	err      error
+}
+
+func (c *checker) report(code string, at entry, format string, args ...any) {
+	c.findings = append(c.findings, Finding{code, at.Seq, fmt.Sprintf(format, args...)})
+}
+
+// decode keeps the first error.
+func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
+	if len(raw) == 0 {
+		return
+	}
+	if err := json.Unmarshal(raw, into); err != nil && c.err == nil {
+		c.err = fmt.Errorf("event %d: %w", e.Seq, err)
+	}
+}
+
+// form is the application as the last answer that brought it had it, up to and including an event.
+func form[T any](c *checker, upTo entry) (f T) {
+	for i := len(c.entries) - 1; i >= 0; i-- {
+		if e := c.entries[i]; e.Seq <= upTo.Seq && e.Type == procedure.TaskAnswered && len(e.Fields) > 0 {
+			c.decode(e.Event, e.Fields, &f)
+			break
+		}
+	}
+	return f
+}
+
+// Check returns what is wrong with the result of a case.
+func Check(kase Case) ([]Finding, error) {
+	c := &checker{Case: kase}
+	for _, e := range kase.Events {
+		x := entry{Event: e}
+		switch e.Type {
+		case procedure.CaseStarted, procedure.TaskAnswered, procedure.NoticePosted, procedure.BallotCounted, procedure.WaitOpened, procedure.ChildOpened, procedure.CaseClosed:
+			c.decode(e, e.Data, &x)
+			c.entries = append(c.entries, x)
+		default:
+		}
+	}
+	if len(c.entries) == 0 || c.err != nil {
+		return nil, c.err
+	}
+	c.selfApproval()
+	switch c.entries[0].Filing.Kind {
+	case "election", "by-election":
+		c.seats()
+		c.election()
+	case "party":
+		c.seats()
+		c.secretary()
+	case "purchase":
+		c.purchase()
+	}
+	return c.findings, c.err
+}
+
+// selfApproval: nobody decides on his own application, in person or through a deputy.
+func (c *checker) selfApproval() {
+	applicant := c.entries[0].Actor
+	for _, e := range c.entries {
+		own := applicant.User != "" && (e.Actor.User == applicant.User || e.Actor.For == applicant.User)
+		if e.Type == procedure.TaskAnswered && own && c.Judges(e.Stage) {
+			c.report("self_approval", e, "申请人%s自己办理了「%s」，没有回避", applicant.Name, e.Title)
+		}
+	}
+}

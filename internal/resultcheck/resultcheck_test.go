@@ -1,0 +1,103 @@
+package resultcheck
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// TestCheck has each rule beside the lawful case that is nearest to it. test/system reads records that a release has really written.
+func TestCheck(t *testing.T) {
+	t.Parallel()
+	day := time.Date(2026, time.November, 16, 0, 0, 0, 0, time.UTC)
+	event := func(kind procedure.EventType, payload any, fields string) procedure.Event {
+		e := procedure.NewEvent(kind, day, procedure.Actor{User: "other"}, "", payload)
+		e.Fields = json.RawMessage(fields)
+		return e
+	}
+	answer := func(stage string, a procedure.Answer, form string) procedure.Event {
+		return event(procedure.TaskAnswered, procedure.Answered{Stage: stage, Answer: a}, form)
+	}
+	by := func(a procedure.Actor, e procedure.Event) procedure.Event { e.Actor = a; return e }
+	counted := func(n int, office string) procedure.Event {
+		return event(procedure.BallotCounted, procedure.Counted{Ballot: n}, `{"result":{"offices":[`+office+`],"seated":[{"name":"甲"},{"name":"丙","sitting":true}]}}`)
+	}
+	closed := func(result string) procedure.Event {
+		return event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Result: result}}, "")
+	}
+	notice := func(what, note string) procedure.Event {
+		e := event(procedure.NoticePosted, procedure.Posted{What: what}, "")
+		e.Note = note
+		return e
+	}
+	type events = []procedure.Event
+	vetted := func(name string) events {
+		return events{answer("nomination", "submit", `{"people":[{"name":"`+name+`"}]}`), answer("vetting", "agree", "")}
+	}
+	elected, bar, filed := counted(1, `{"elected":["甲"]}`), answer("bar", "submit", `{"barred":[" 甲"]}`), answer("review", "agree", "")
+	ruled := func(ruling procedure.Answer, votes string) events {
+		return events{answer("base", ruling, ""), answer("session", "submit", `{"due":46,"secretary":"甲","votes":[{"name":"甲","for":`+votes+`}]}`), answer("approval", "agree", "")}
+	}
+	awarded := func(channel, offers string, then ...procedure.Event) events {
+		return append(events{answer("start", "publish", ""), answer("report", "submit", `{"channel":"`+channel+`","offers":[`+offers+`]}`),
+			notice("result-1", "供应商：甲；成交价：1.00 元")}, then...)
+	}
+	const first, others = `{"name":"甲","price":100}`, `,{"name":"乙","price":200},{"name":"丙","price":300}`
+	waits := func(days int) procedure.Event {
+		return event(procedure.WaitOpened, procedure.Waiting{What: "challenge", Until: new(day.AddDate(0, 0, days))}, "")
+	}
+	signed := answer("signed", "submit", "")
+	for name, c := range map[string]struct {
+		kind   procedure.Kind
+		events events
+		want   string
+	}{
+		"another decides":          {"admission", events{answer("decision", "agree", "")}, ""},
+		"the applicant corrects":   {"admission", events{by(procedure.Actor{User: "applicant"}, answer("correction", "submit", ""))}, ""},
+		"the applicant decides":    {"admission", events{by(procedure.Actor{User: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
+		"his deputy decides":       {"admission", events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
+		"all seats filled":         {"party", events{closed("应选 5 人，当选 5 人")}, ""},
+		"one too many":             {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
+		"vetted":                   {"election", append(vetted("甲"), elected, filed), ""},
+		"written in":               {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
+		"never vetted":             {"by-election", append(vetted("乙"), elected, filed), "election.unvetted"},
+		"voided":                   {"election", append(vetted("甲"), elected, bar, elected, filed), "election.voided"},
+		"voided, not yet filed":    {"election", append(vetted("甲"), elected, bar, elected), ""},
+		"voided and elected again": {"election", append(vetted("甲"), elected, bar, counted(2, `{"elected":["甲"]}`), filed), ""},
+		"secretary with 24 of 46":  {"party", ruled("object", "24"), ""},
+		"secretary with 23 of 46":  {"party", ruled("object", "23"), "party.leader"},
+		"23 by the other reading":  {"party", ruled("agree", "23"), ""},
+		"a sound tender":           {"purchase", awarded("tender", first+others), ""},
+		"an invalid winner":        {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others), "purchase.invalid"},
+		"an award that was voided": {"purchase", awarded("talks", first, notice("void", "")), ""},
+		"talks with one":           {"purchase", awarded("talks", first), "purchase.too_few"},
+		"talks with two":           {"purchase", awarded("talks", first+`,{"name":"乙"}`), ""},
+		"a tender with two":        {"purchase", awarded("tender", first+`,{"name":"乙","void":true},{"name":"丙"}`), "purchase.too_few"},
+		"an overtyped price":       {"purchase", awarded("tender", `{"name":"甲","price":90}`+others), "purchase.price"},
+		"a corrected price":        {"purchase", awarded("tender", `{"name":"甲","price":90,"correction":"sum"}`+others), ""},
+		"a last offer in talks":    {"purchase", awarded("talks", `{"name":"甲","price":90}`+others), ""},
+		"a timely challenge":       {"purchase", awarded("talks", first+others, waits(9), signed), "purchase.challenge"},
+		"a late challenge":         {"purchase", awarded("talks", first+others, waits(8), signed), ""},
+		"a registered challenge":   {"purchase", awarded("talks", first+others, waits(9), event(procedure.ChildOpened, procedure.Child{Case: "ZY-1"}, ""), signed), ""},
+	} {
+		started := by(procedure.Actor{User: "applicant"}, event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: c.kind}}, ""))
+		all := slices.Concat(events{started}, c.events)
+		for i := range all {
+			all[i].Seq = int64(i + 1)
+		}
+		found, err := Check(Case{Events: all, Judges: func(stage string) bool { return stage == "decision" },
+			SealedPrices: func(round int) map[string][]int64 { return map[int]map[string][]int64{1: {"甲": {100}}}[round] },
+			Challenges:   []Challenge{{By: "乙", At: day.AddDate(0, 0, 8), Case: "ZY-1"}}})
+		require.NoError(t, err, name)
+		codes := ""
+		for _, f := range found {
+			codes += f.Code
+		}
+		require.Equal(t, c.want, codes, name)
+	}
+}

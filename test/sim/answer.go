@@ -107,11 +107,17 @@ func (c *Case) send(t *Turn) bool {
 		body["form"] = t.Form
 	}
 	maps.Copy(body, t.Body)
+	if offer.Needs.Form && c.W.Upset(5) && c.overtype(t, body) {
+		return true
+	}
 	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
 	if t.Done != nil {
 		t.Done(r)
 	}
 	if r.OK() {
+		if c.W.Upset(2) {
+			c.sendTwice(r)
+		}
 		return true
 	}
 	if !find(c.answers(t.By, t.Task.ID)).Allowed {
@@ -129,6 +135,9 @@ func (c *Case) request(by *Actor, o server.ActionOffer) (body Object, doubtful b
 	body = Object{"action": o.Action}
 	if o.Answer != "" {
 		body["answer"] = o.Answer
+	}
+	if o.Stage != "" {
+		body["stage"] = o.Stage
 	}
 	if needs.Opinion {
 		body["opinion"] = "情况已经核实，理由见附件。"

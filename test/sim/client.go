@@ -33,6 +33,7 @@ type Response struct {
 	Problem rest.Problem // of a refusal
 	w       *World
 	request string
+	repeat  func() *Response // sends the request again, with its idempotency key
 }
 
 // File is a file of a multipart request.
@@ -98,6 +99,13 @@ var unlogged = []string{"/session", "/session/post", "/attachments"}
 
 // send makes one request. A write takes a second of the world's time, after which signals between cases are delivered.
 func (c *Client) send(method, path, contentType string, body []byte, summary string) *Response {
+	if method != http.MethodGet {
+		c.w.requests++
+	}
+	return c.sendAs(fmt.Sprintf("sim-%020d-%08d", c.w.Seed, c.w.requests), method, path, contentType, body, summary)
+}
+
+func (c *Client) sendAs(key, method, path, contentType string, body []byte, summary string) *Response {
 	w := c.w
 	if c.signIn != nil && len(c.cookies) == 0 && path != "/session" {
 		c.signIn()
@@ -109,9 +117,8 @@ func (c *Client) send(method, path, contentType string, body []byte, summary str
 	req := httptest.NewRequest(method, target, bytes.NewReader(body))
 	req.RemoteAddr = c.address
 	if method != http.MethodGet {
-		w.requests++
 		req.Header.Set("Content-Type", contentType)
-		req.Header.Set("Idempotency-Key", fmt.Sprintf("sim-%020d-%08d", w.Seed, w.requests))
+		req.Header.Set("Idempotency-Key", key)
 	}
 	for name, value := range c.cookies {
 		req.AddCookie(&http.Cookie{Name: name, Value: value})
@@ -124,12 +131,13 @@ func (c *Client) send(method, path, contentType string, body []byte, summary str
 		}
 	}
 	r := &Response{Status: recorder.Code, Header: recorder.Header(), Body: recorder.Body.Bytes(), w: w, request: method + " " + path}
+	r.repeat = func() *Response { return c.sendAs(key, method, path, contentType, body, summary) }
 	if r.Status >= 400 {
 		_ = json.Unmarshal(r.Body, &r.Problem) // a page refuses in HTML
 	}
 	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(unlogged[:2], path) { // the session has ended
 		c.signIn()
-		return c.send(method, path, contentType, body, summary)
+		return r.repeat()
 	}
 	if method != http.MethodGet && !slices.Contains(unlogged, path) {
 		w.Logf("%s  %s %s → %s", c.name, r.request, summary, r)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -90,6 +91,45 @@ func (c *Case) checkSignatures(left procedure.Left) {
 		if slices.Sort(units); len(slices.Compact(units)) > 1 {
 			c.Failf("countersign.cut", "%s has passed with one signature for all that hold the post", left.Title)
 		}
+	}
+}
+
+// overtype sends an answer in which a field has been changed that its stage does not write. It tells whether that was accepted.
+func (c *Case) overtype(t *Turn, body Object) bool {
+	form, settled := maps.Clone(t.Form), c.stage(t.Task.Stage).Settled
+	if len(settled) == 0 {
+		return false
+	}
+	field := Pick(c.W, settled)
+	switch v := form[field].(type) {
+	case string:
+		form[field] = v + "0"
+	case float64:
+		form[field] = v + 1
+	case []any:
+		if len(v) < 2 {
+			return false
+		}
+		form[field] = v[1:]
+	default:
+		return false
+	}
+	forged := maps.Clone(body)
+	forged["form"] = form
+	accepted := t.By.Post("/tasks/"+t.Task.ID+"/actions", forged).OK()
+	if accepted {
+		c.Failf("field.overtyped", "%s has changed %s", t.Task.Title, field)
+	}
+	return accepted
+}
+
+// sendTwice repeats a request that was accepted, as a browser does that has lost the response. It is accepted again, and does nothing.
+func (c *Case) sendTwice(first *Response) {
+	c.W.Observe()
+	answers := len(EventsOf[procedure.Answered](c, procedure.TaskAnswered))
+	again := first.repeat()
+	if c.W.Observe(); !again.OK() || len(EventsOf[procedure.Answered](c, procedure.TaskAnswered)) != answers {
+		c.Failf("repeat.differs", "%s, sent again with its key → %s", again.request, again)
 	}
 }
 

@@ -52,6 +52,7 @@ type Activities struct {
 	Directory Directory
 	Calendars Calendars
 	Lists     Lists
+	Parties   Parties // nil: nobody is recused, as in a forecast
 }
 
 // Record writes events. It is idempotent by case and sequence number, so that the engine may repeat it. Whoever has earlier events in

@@ -30,6 +30,20 @@ type PlanRequest struct {
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
 	People  bool // false: only dates are wanted
+	// Stage and Round are set when a stage opens, and Opening with them.
+	Stage   string
+	Round   int
+	Opening *Opening
+}
+
+// Opening is what decides who must recuse himself from a stage.
+type Opening struct {
+	Kind     procedure.Kind
+	Version  int
+	Filer    procedure.Actor
+	Judges   bool // the applicant is excluded
+	Excludes []procedure.PartyKind
+	Sign     procedure.Sign
 }
 
 // Reckoning is a deadline to compute.
@@ -43,11 +57,12 @@ type Reckoning struct {
 
 // Plan is who must act on a stage and by when. It stays in the history, so a new holiday table never disturbs a running stage.
 type Plan struct {
-	Holders  []procedure.Holder `json:"holders,omitempty"`
-	Unmanned []int              `json:"unmanned,omitempty"` // indexes into Holders
-	Superior *procedure.Holder  `json:"superior,omitempty"`
-	Deadline *calendar.Deadline `json:"deadline,omitempty"` // without its ledger
-	Alarms   []procedure.Alarm  `json:"alarms,omitempty"`
+	Holders  []procedure.Holder  `json:"holders,omitempty"`
+	Unmanned []int               `json:"unmanned,omitempty"` // indexes into Holders
+	Recused  []procedure.Recused `json:"recused,omitempty"`  // those of Holders who must stay out
+	Superior *procedure.Holder   `json:"superior,omitempty"`
+	Deadline *calendar.Deadline  `json:"deadline,omitempty"` // without its ledger
+	Alarms   []procedure.Alarm   `json:"alarms,omitempty"`
 }
 
 // Plan resolves a seat to holders and reckons the dates.
@@ -102,6 +117,9 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 		if !manned {
 			p.Unmanned = append(p.Unmanned, i)
 		}
+	}
+	if p.Recused, err = a.recused(ctx, r, holders); err != nil {
+		return err
 	}
 	if r.EscalateTo.Role == "" {
 		return nil

@@ -28,6 +28,8 @@ type InProcess struct {
 	Handler http.Handler
 	// Activities are the values whose methods are the activities of cases and of housekeeping.
 	Activities []any
+	// Reseat is what every sweep does first: open tasks follow the posts and parties of today.
+	Reseat func(context.Context) error
 }
 
 // NewInProcess joins the same packages as New does, on a Temporal client and a clock of the caller's.
@@ -68,5 +70,5 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 		return nil, err
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
-	return &InProcess{App: a, Handler: api.Handler(), Activities: append(acts, housekeeping(s, eng, k), batches)}, nil
+	return &InProcess{App: a, Handler: api.Handler(), Reseat: server.NewSeater(o).Reseat, Activities: append(acts, housekeeping(s, eng, k), batches)}, nil
 }

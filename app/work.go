@@ -30,7 +30,7 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 		return err
 	}
 	chores := housekeeping(s, eng, v.clock)
-	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m)}
+	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m), Seater: server.NewSeater(cases)}
 	batches, err := batcher(cases, s, c.sweeps)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 // caseActivities are the values whose methods are the activities of cases.
 func (a *App) caseActivities(cases server.Options, s *store.Store, v *votes) ([]any, error) {
 	filer, err := server.NewFiler(cases)
-	return []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s}, v.conductor(), a.counter(s, v.clock),
+	return []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: server.NewSeater(cases)}, v.conductor(), a.counter(s, v.clock),
 		&electorate.Conductor{Store: s}, &activities.Family{Opener: filer}}, err
 }
 

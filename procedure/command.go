@@ -23,6 +23,7 @@ const (
 	ActEscalate     Action = "escalate"      // 上报上级
 	ActExtend       Action = "extend"        // 延期
 	ActSendBack     Action = "send_back"     // 退回到环节 (by an operator)
+	ActReseat       Action = "reseat"        // 调整办理人: the server sends it when posts or parties have changed
 )
 
 // Actions on a case.
@@ -72,6 +73,8 @@ type Command struct {
 	Amended  *Amended   `json:"amended,omitempty"` // of an answer that brings the application corrected
 	At       time.Time  `json:"at"`                // case time at which the API took it
 	Head     int64      `json:"head,omitempty"`    // last line of the case's record when the API took it: the reply need not repeat it
+
+	Seats []Assignment `json:"seats,omitempty"` // of ActReseat: the task's holder as he is now, or the units that have got its missing post
 }
 
 // Amended is what the case must know of a corrected application (补正). The form itself stays in the database, as the fields of the

@@ -182,12 +182,16 @@ type Opened struct {
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
 	Returns     []string   `json:"returns,omitzero"`  // stages to which the matter can be sent back from here; nil: not said
 	Lane        string     `json:"lane,omitempty"`    // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not said
+	Seat        *Holder    `json:"seat,omitempty"`    // the post whose task it is, where the holder is another
+	Recused     *Recused   `json:"recused,omitempty"` // in whose place the holder acts
+	Overdue     *Overdue   `json:"overdue,omitempty"`
 }
 
 // Tasked is the payload of TaskUnmanned, TaskRead, TaskBlocked, TaskUnblocked and TaskReopened.
 type Tasked struct {
-	Task string `json:"task"`
-	Text string `json:"text,omitempty"`
+	Task    string `json:"task"`
+	Text    string `json:"text,omitempty"`
+	Recused bool   `json:"recused,omitempty"` // of TaskUnmanned: the post is held, by parties alone
 }
 
 // Rung is a step of the reminder ladder.
@@ -213,7 +217,8 @@ type Alarm struct {
 type Reminded struct {
 	Task string  `json:"task"`
 	Rung Rung    `json:"rung"`
-	To   *Holder `json:"to,omitempty"` // the superior, on RungEscalate
+	To   *Holder `json:"to,omitempty"`   // the superior, on RungEscalate
+	Late *Holder `json:"late,omitempty"` // who is reported, where it is not the holder
 }
 
 // Urged is the payload of TaskUrged.
@@ -224,16 +229,21 @@ type Urged struct {
 
 // Moved is the payload of TaskMoved.
 type Moved struct {
-	Task   string `json:"task"`
-	How    Action `json:"how"` // transfer, or delegate (to the helper), or answer (back from the helper)
-	Holder Holder `json:"holder"`
+	Task     string   `json:"task"`
+	How      Action   `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
+	Holder   Holder   `json:"holder"`
+	Seat     *Holder  `json:"seat,omitempty"`     // the post whose task it is, where the holder is another
+	Recused  *Recused `json:"recused,omitempty"`  // of reseat; nil there: the vacant post was filled
+	Deadline *Redated `json:"deadline,omitempty"` // of the new holder, when that of the stage has passed
+	Late     bool     `json:"late,omitempty"`     // the former holder was
 }
 
 // Redated is the payload of TaskRedated.
 type Redated struct {
-	Task string     `json:"task"`
-	Due  *time.Time `json:"due"` // nil while the clock stands
-	Day  string     `json:"day"`
+	Task    string     `json:"task"`
+	Due     *time.Time `json:"due"` // nil while the clock stands
+	Day     string     `json:"day"`
+	Overdue *Overdue   `json:"overdue,omitempty"`
 }
 
 // Answered is the payload of TaskAnswered.

@@ -37,7 +37,7 @@ var actionTitles = map[Action]string{
 	ActRemoveSigner: "减签", ActTakeBack: "撤回", ActUrge: "催办", ActRead: "已阅", ActEscalate: "上报上级", ActExtend: "延期", ActSendBack: "退回到环节",
 	ActStart: "发起", ActWithdraw: "撤销",
 	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停时钟", ActResume: "恢复时钟", ActComplain: "反映加码",
-	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更",
+	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更", ActReseat: "调整办理人",
 }
 
 // Title is the action as a screen names it.
@@ -140,6 +140,9 @@ var tellings = map[EventType]telling{
 	ClockStopped: told("clock", func(_ Event, p Clocked) string { return "「" + p.Title + "」停止计时。" }),
 	TaskOpened: told("task", func(e Event, p Opened) string {
 		text := "交 " + p.Holder.Title() + " "
+		if p.Recused != nil {
+			text = p.Recused.Text() + "，改" + text
+		}
 		switch p.Added {
 		case "before":
 			text = by(e) + " 前加签：" + text + AsksOpinion
@@ -156,7 +159,7 @@ var tellings = map[EventType]telling{
 		} else if p.Due != nil {
 			text += "，" + dayOf(p.Due.Add(-time.Nanosecond), e.At) + " 前"
 		}
-		return text + "。"
+		return text + p.Overdue.text() + "。"
 	}),
 	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return orElse(p.Text, "无人可办：岗位空缺。") }),
 	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + " 已阅。" }),
@@ -165,26 +168,20 @@ var tellings = map[EventType]telling{
 		if p.To != nil {
 			text += "：" + p.To.Told()
 		}
+		if p.Late != nil {
+			text += "（超期时在 " + p.Late.Title() + " 手上）"
+		}
 		return text + "。"
 	}),
-	TaskUrged: told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s 催办（今日第 %d 次）。", by(e), p.Nth) }),
-	TaskMoved: told("move", func(e Event, p Moved) string {
-		if p.How == ActAnswer {
-			return by(e) + " 已协办，交回 " + p.Holder.Title() + "。"
-		}
-		how := p.How.Title()
-		if p.How == ActTransfer && e.Actor.Role == Operator {
-			how = Reassign
-		}
-		return by(e) + " " + how + "给 " + p.Holder.Title() + "。"
-	}),
+	TaskUrged:     told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s 催办（今日第 %d 次）。", by(e), p.Nth) }),
+	TaskMoved:     told("move", toldMoved),
 	TaskBlocked:   told("pause", func(_ Event, p Tasked) string { return orElse(p.Text, "等加签或受委派人先办。") }),
 	TaskUnblocked: told("resume", func(_ Event, p Tasked) string { return orElse(p.Text, "可以继续办理。") }),
 	TaskRedated: told("clock", func(e Event, p Redated) string {
 		if p.Due == nil {
 			return "办理期限暂停。"
 		}
-		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + "。"
+		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.text() + "。"
 	}),
 	TaskAnswered: told("answer", func(e Event, p Answered) string {
 		text := by(e) + "（" + p.Holder.UnitName + "）" + p.Title + "：" + p.Words()
@@ -248,6 +245,24 @@ var tellings = map[EventType]telling{
 		}
 		return FullStop(text)
 	}),
+}
+
+func toldMoved(e Event, p Moved) string {
+	text := by(e) + " " + p.How.Title() + "给 " + p.Holder.Title()
+	switch {
+	case p.Recused != nil:
+		text = p.Recused.Text() + "，改交 " + p.Holder.Title()
+	case p.How == ActReseat:
+		text = p.Holder.Post() + "有人到岗，待办送达"
+	case p.How == ActAnswer:
+		text = by(e) + " 已协办，交回 " + p.Holder.Title()
+	case p.How == ActTransfer && e.Actor.Role == Operator:
+		text = by(e) + " " + Reassign + "给 " + p.Holder.Title()
+	}
+	if p.Deadline != nil && p.Deadline.Due.After(e.At) {
+		text += p.Deadline.Overdue.text()
+	}
+	return text + "。"
 }
 
 func basis(b Basis) string {

@@ -1,6 +1,15 @@
 package procedure
 
-import "context"
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongzhi/internal/identity"
+)
+
+// Recusal (回避) is judged on the person who acts, however a task reached him. The server refuses; a workflow never does, so that
+// recorded histories replay.
 
 // PartyKind says why somebody has a stake in a case: "candidate", "accused".
 type PartyKind string
@@ -10,11 +19,88 @@ type Party struct {
 	Kind PartyKind
 	User string // an account; empty: the person is known by Name, or the whole Unit is meant
 	Name string // of a person with a post in Unit
-	Unit string
+	Unit string // empty: the unit that filed the case
 	Why  string // completes «您……，应当回避»: 是本次选举的候选人
 }
 
 // PartyNamer is an Intake whose forms name parties. Stage.Excludes says from which stages they recuse themselves.
 type PartyNamer interface {
 	Parties(ctx context.Context, form []byte) ([]Party, error)
+}
+
+// Person is an account with the units in which it holds a post.
+type Person struct {
+	User, Name string
+	Units      []string
+	Since      string // of an incumbent: the civil day from which he holds the post
+}
+
+func (p Party) includes(who Person) bool {
+	if p.User != "" {
+		return p.User == who.User
+	}
+	return slices.Contains(who.Units, p.Unit) && (p.Name == "" || identity.SameName(p.Name, who.Name))
+}
+
+// ExcludesApplicant tells whether a stage judges an application that was filed in a post. Every stage does, except the applicant's own
+// work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage says Judges.
+func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
+	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
+		return false
+	}
+	own := p.Opens(s.Seat.Role) && (filedAs == "" || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
+	return s.Judges || !own
+}
+
+// Recusal is who must stay out of one stage of one case. The zero value excludes nobody.
+type Recusal struct {
+	Applicant *Actor  // nil: the stage does not judge the application
+	Parties   []Party // of the kinds that the stage excludes
+}
+
+// NewRecusal excludes whoever filed a case, if a stage judges his application, and the parties of some kinds.
+func NewRecusal(filer Actor, judges bool, kinds []PartyKind, parties []Party) Recusal {
+	var r Recusal
+	if judges {
+		r.Applicant = &filer
+	}
+	for _, party := range parties {
+		if slices.Contains(kinds, party.Kind) {
+			party.Unit = cmp.Or(party.Unit, filer.Unit)
+			r.Parties = append(r.Parties, party)
+		}
+	}
+	return r
+}
+
+// Empty tells whether nobody is excluded.
+func (r Recusal) Empty() bool { return r.Applicant == nil && len(r.Parties) == 0 }
+
+// Reason says why a person may not act on a task whose post lies in a unit; empty: he may. The applicant's colleagues may act where the
+// post is one of their own unit, as the head who approves what his clerk has filed.
+func (r Recusal) Reason(who Person, postUnit string) string {
+	for _, p := range r.Parties {
+		if p.includes(who) {
+			return cmp.Or(p.Why, "是本件的当事人")
+		}
+	}
+	switch a := r.Applicant; {
+	case a == nil:
+	case who.User != "" && (who.User == a.User || who.User == a.For):
+		return "是本件的申请人"
+	case postUnit != a.Unit && slices.Contains(who.Units, a.Unit):
+		return "属于本件的申请单位"
+	}
+	return ""
+}
+
+// MustRecuse refuses somebody who is a party. subject is 您, or the person for whom he acts.
+func MustRecuse(subject, why, stage string) *Error {
+	return Errorf(Forbidden, "task.recused", "%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。", subject, why, stage)
+}
+
+// TargetRecused refuses to give a task to somebody who is a party.
+func TargetRecused(h Holder, why, stage string) *Error {
+	return Errorf(Invalid, "target.recused", "%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
+		h.Post(), why, stage)
 }

@@ -22,19 +22,22 @@ func (p Procedure) Private() (map[string][]string, error) {
 	return ui.Only, nil
 }
 
-// Hidden lists the fields that somebody may not read who has, or had, tasks of these stages and nothing else to do with the case.
-// Whoever corrects the form reads all of it.
+// Hidden lists the fields that somebody may not read who holds the posts of these stages and has nothing else to do with the case.
+// A stage reads the fields that it writes.
 func (p Procedure) Hidden(stages []string) ([]string, error) {
 	private, err := p.Private()
 	if err != nil || len(private) == 0 {
 		return nil, err
 	}
-	if slices.ContainsFunc(stages, func(name string) bool { s, _ := p.Stage(name); return s.Corrects }) {
-		return nil, nil
+	var written []string
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(stages))) {
+		if s, _ := p.Stage(name); s.Corrects {
+			written = append(written, p.Writable(name)...)
+		}
 	}
 	var hidden []string
 	for _, field := range slices.Sorted(maps.Keys(private)) {
-		if !slices.ContainsFunc(stages, func(name string) bool { return slices.Contains(private[field], name) }) {
+		if !slices.Contains(written, field) && !slices.ContainsFunc(stages, func(name string) bool { return slices.Contains(private[field], name) }) {
 			hidden = append(hidden, field)
 		}
 	}

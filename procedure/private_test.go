@@ -9,16 +9,19 @@ import (
 func TestHidden(t *testing.T) {
 	t.Parallel()
 	p := Procedure{
+		Schema: []byte(`{"properties":{"name":{},"phone":{},"result":{}}}`),
 		UI:     []byte(`{"only":{"phone":["dispatch","callback"],"name":["callback"]}}`),
-		Stages: []Stage{{Name: "dispatch"}, {Name: "handle"}, {Name: "callback"}, {Name: "correct", Corrects: true}},
+		Stages: []Stage{{Name: "dispatch"}, {Name: "handle"}, {Name: "callback"}, {Name: "correct", Corrects: true, Writes: []string{Application}},
+			{Name: "enter", Corrects: true, Asks: []string{"result"}, Writes: []string{"result"}}},
 	}
 	for name, c := range map[string]struct{ stages, want []string }{
-		"nothing to do with it":   {nil, []string{"name", "phone"}},
-		"the unit it is about":    {[]string{"handle"}, []string{"name", "phone"}},
-		"who gives it away":       {[]string{"dispatch"}, []string{"name"}},
-		"who calls back":          {[]string{"handle", "callback"}, nil},
-		"who corrects the form":   {[]string{"handle", "correct"}, nil},
-		"a stage of another time": {[]string{"gone"}, []string{"name", "phone"}},
+		"nothing to do with it":    {nil, []string{"name", "phone"}},
+		"the unit it is about":     {[]string{"handle"}, []string{"name", "phone"}},
+		"who gives it away":        {[]string{"dispatch"}, []string{"name"}},
+		"who calls back":           {[]string{"handle", "callback"}, nil},
+		"who corrects the form":    {[]string{"handle", "correct"}, nil},
+		"who enters another field": {[]string{"enter"}, []string{"name", "phone"}},
+		"a stage of another time":  {[]string{"gone"}, []string{"name", "phone"}},
 	} {
 		got, err := p.Hidden(c.stages)
 		require.NoError(t, err)

@@ -56,6 +56,8 @@ type Procedure struct {
 	Also []Role `json:"also,omitempty"`
 	// Within are further posts in whose name another case may open it: a street has the Party organisations of its communities elect.
 	Within []Role `json:"-"`
+	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse themselves from no stage.
+	ExOfficio []Role `json:"-"`
 	// Child: nobody starts it by hand, another case opens it.
 	Child   bool     `json:"child,omitempty"`
 	Decides []string `json:"decides"` // who will decide, in order, in words
@@ -246,6 +248,8 @@ type Stage struct {
 	Amends *Amendment `json:"-"`
 	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
 	Excludes []PartyKind `json:"-"`
+	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
+	Judges bool `json:"-"`
 }
 
 // Option is one answer open to the holder of a task.

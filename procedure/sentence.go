@@ -81,7 +81,9 @@ type Pending struct {
 	Escalated   string     // the superior who was told
 	EscalatedAt *time.Time // nil: not known
 	Unmanned    bool
-	Blocked     bool // waits for a signer added before it, or for a helper
+	Recused     bool   // it is unmanned because parties alone hold its post
+	Delay       *Delay // of its stage, before the task came to the holder
+	Blocked     bool   // waits for a signer added before it, or for a helper
 	Pause       *Standing
 	Still       *Stillness // of the whole case
 }
@@ -119,7 +121,16 @@ func (s Situation) Say() Sentence {
 
 // Say says in whose court one task is, and until when.
 func (p Pending) Say(now time.Time) Sentence {
-	return Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
+	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
+	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the case is late, he is not
+		said.Tone = ToneYellow
+	}
+	return said
+}
+
+// late tells whether the holder is. Who waits for another signer is not, unless he was before.
+func (p Pending) late() bool {
+	return p.Card == CardRed || p.Left != nil && p.Left.Late && !p.Blocked
 }
 
 var endings = map[CaseState]string{
@@ -200,17 +211,19 @@ func (s Situation) open() Sentence {
 	}
 	var w words
 	tone := ToneNormal
-	late := first.Left != nil && first.Left.Late
 	switch {
 	case first.Unmanned:
-		w, tone = w.plain(first.Title+"无人可办：").strong(first.Holder.Title()).plain(" 的「"+first.Holder.Role.Title()+"」岗位空缺，请尽快补岗或改派"), ToneRed
-	case first.Card == CardRed || late:
+		w, tone = first.unmanned(w), ToneRed
+	case first.late():
 		w, tone = s.late(first, same), ToneRed
 	default:
 		if first.Card == CardYellow {
 			w, tone = w.plain("已黄牌："), ToneYellow
 		}
 		w = s.due(w.plain("现在等 "), first, same)
+	}
+	if d := first.Delay; d != nil && !(first.late() && d.By != nil && *d.By == first.Holder) {
+		w, tone = d.say(w), ToneRed
 	}
 	if rest := len(s.Open) - len(same); rest > 0 {
 		w = w.plain(fmt.Sprintf("；另有 %d 项待办", rest))

@@ -87,7 +87,7 @@ func TestSituationSay(t *testing.T) {
 		{"the task that waits for a signer", Situation{State: Running, Open: []Pending{blocked}},
 			"现在等 **梧桐里街道办事处** 填报意见（等加签或受委派人先办）。", ToneNormal},
 		{"nobody", Situation{State: Running, Open: []Pending{empty}},
-			"会审无人可办：**区财政局** 的「联审成员」岗位空缺，请尽快补岗或改派。", ToneRed},
+			"会审无人可办：**区财政局** 的「联审成员」岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派。", ToneRed},
 		{"provisional, next year", Situation{State: Running, Open: []Pending{provisional}},
 			"现在等 **梧桐里街道办事处** 填报意见，**2027年1月5日（周二）（暂定）** 前，还剩 **3 个工作日**。", ToneNormal},
 		{"a wait", Situation{State: Executing, Waits: []Waiting{{For: "执行期届满", Court: "时间", Until: end(t, "2026-12-20")}}},

@@ -105,7 +105,7 @@ func (s *Server) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[O
 		p.ID, p.User, p.From = "", to.ID, max(p.From, today)
 		change.Posts = append(change.Posts, p)
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	if err := s.People.Staff(ctx, change); err != nil {
 		return nil, err
 	}
@@ -115,6 +115,12 @@ func (s *Server) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[O
 	for i, t := range w.Tasks {
 		if !t.Named {
 			continue
+		}
+		if err := s.fitSuccessor(ctx, t, target); said(err) != "" {
+			w.Tasks[i].Refused = said(err) + "这件待办请运行监控改派。"
+			continue
+		} else if err != nil {
+			return nil, err
 		}
 		c, _, err := s.Commands.SubmitCommand(ctx, record.Command{Opinion: "工作交接：" + reason, Request: call.Digest, State: record.CommandPending, Stored: s.Now(),
 			Command: procedure.Command{ID: subKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: whoIs(ctx).actor(),

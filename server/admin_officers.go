@@ -142,7 +142,7 @@ func (s *Server) confirmWatched(ctx context.Context, area string, p ops.Proposal
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	if _, err := s.Operations.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, whoIs(ctx).User.ID, whoIs(ctx).User.Name, s.now()); err != nil {
 		return nil, err
 	}

@@ -147,7 +147,7 @@ func (s *Server) changeUser(ctx context.Context, in *userChangeInput) (*rest.Rep
 		}
 		in.Body.Name = &name
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
 	if in.Body.Password != nil {
 		if err := CheckPassword(u.ID, *in.Body.Password); err != nil {
@@ -201,7 +201,7 @@ func (s *Server) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.
 	if err := s.provenForPost(ctx, in.Body.Role); err != nil {
 		return nil, err
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	p := record.Post{
 		ID: rest.NewID(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
@@ -226,7 +226,7 @@ func (s *Server) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, erro
 	if err := s.provenForPost(ctx, p.Role); err != nil {
 		return nil, err
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	yesterday := calendar.DateOf(s.now()).AddDays(-1)
 	return &rest.Done{}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }

@@ -73,7 +73,7 @@ func (s *Server) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
-	defer s.directory.forget()
+	defer s.staffChanged(ctx)
 	return rest.Answer(v), s.People.Staff(ctx, change)
 }
 

@@ -48,15 +48,15 @@ func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) 
 	if err != nil {
 		return matter{}, err
 	}
-	kind, err := s.procedureOf(ctx, desk.Case.Kind, desk.Case.Version)
+	m, err := s.matterOf(ctx, desk)
 	if err != nil {
 		return matter{}, err
 	}
-	m := matter{who: who, now: s.now(), kind: kind, kase: desk.Case, tasks: desk.Tasks, stages: desk.Stages}
+	m.who = who
 	if m, err = s.withWindows(ctx, m); err != nil {
 		return m, err
 	}
-	m.missing, err = s.lacks(ctx, kind, number, desk.Tasks)
+	m.missing, err = s.lacks(ctx, m.kind, number, desk.Tasks)
 	return m, err
 }
 
@@ -368,6 +368,7 @@ func (s *Server) pending(t record.Task, cal *calendar.Calendar) procedure.Pendin
 	return procedure.Pending{
 		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
 		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.taskLeft(t, cal),
+		Recused: t.AllRecused, Delay: s.delay(t, cal),
 	}
 }
 

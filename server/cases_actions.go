@@ -88,6 +88,9 @@ func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error
 	if no := m.docket.Fits(c); no != nil {
 		return a, no
 	}
+	if err := s.fitTarget(ctx, m, t, c); err != nil {
+		return a, err
+	}
 	corrected, err := s.amending(ctx, m, t, a.offer, b.Form)
 	if err != nil {
 		return a, err

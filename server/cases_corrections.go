@@ -85,6 +85,9 @@ func (s *Server) written(ctx context.Context, m matter, t record.Task, sent json
 	if err != nil {
 		return procedure.Written{}, err
 	}
+	if sent, err = m.keepHidden(filing.Form, sent); err != nil {
+		return procedure.Written{}, err
+	}
 	return m.kind.Write(t.Stage, filing.Form, sent)
 }
 

@@ -102,6 +102,9 @@ func (s *Server) deliver(ctx context.Context, c record.Command, t *record.Task) 
 			Command: c.ID, State: record.CommandPending, Where: rest.Prefix + "/commands/" + c.ID,
 		}}, nil
 	}
+	if c.Amended != nil {
+		s.formChanged(ctx, c.Case)
+	}
 	kase, err := s.visibleCase(ctx, c.Case)
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
 	var gone *procedure.Error

@@ -23,6 +23,7 @@ type matter struct {
 	notices   []record.Notice
 	missing   map[string]map[procedure.Answer]polls.Lack // of the tasks of a vote
 	windows   windows
+	parties   []procedure.Party // whom its form names
 	docket    *procedure.Docket // the same for the rules of who may do what; nil until somebody asks them
 }
 
@@ -56,7 +57,7 @@ func (o offer) refuse(err *procedure.Error) offer {
 // ask puts an offer before the rules that the case asks too. Beyond them it says where there would be no use in it.
 func (m matter) ask(o offer, by procedure.Actor) offer {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
-	return o.refuse(m.docket.May(c)).refuse(m.docket.Idle(c))
+	return o.refuse(m.docket.May(c)).refuse(m.barred(c)).refuse(m.docket.Idle(c))
 }
 
 func views(offers []offer) []ActionOffer {

@@ -47,6 +47,7 @@ func (m matter) hand(t record.Task, action procedure.Action) offer {
 	if action == procedure.ActTransfer && m.who.Active.Role == procedure.Operator && !m.mine(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
 	}
+	o.Next += m.staysPrivate(t, action)
 	return m.ask(o, m.as(t))
 }
 

@@ -2,9 +2,11 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -25,13 +27,71 @@ func (m matter) hidden() ([]string, error) {
 	if _, ok := m.initiator(); ok || slices.Contains(examiners, m.who.Active.Role) {
 		return nil, nil
 	}
-	var stages []string
+	var stages, entered []string
 	for _, t := range m.tasks {
-		if m.mine(t) {
+		stage, _ := m.kind.Stage(t.Stage)
+		switch {
+		case m.recusedFrom(t) != nil:
+		case m.inPostOf(t):
 			stages = append(stages, t.Stage)
+		case unfinished(t) && m.mine(t) && m.corrects(t): // he was handed a task in which he enters these
+			entered = append(entered, stage.Asks...)
 		}
 	}
-	return m.kind.Hidden(stages)
+	hidden, err := m.kind.Hidden(stages)
+	return slices.DeleteFunc(hidden, func(field string) bool { return slices.Contains(entered, field) }), err
+}
+
+// inPostOf tells whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
+func (m matter) inPostOf(t record.Task) bool {
+	stage, known := m.kind.Stage(t.Stage)
+	post := t.Post()
+	if post.Missing() {
+		post = t.Holder
+	}
+	by, acts := m.who.actorFor(post, m.kase.Kind)
+	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
+	named := !known || by.Role == m.post(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget
+	return acts && named && t.Added == ""
+}
+
+// staysPrivate tells whoever hands a task on which fields do not go with it; empty: its post reads none that others do not.
+func (m matter) staysPrivate(t record.Task, action procedure.Action) string {
+	all, _ := m.kind.Hidden(nil) // a layout that cannot be read fails the page of the case
+	if len(all) == 0 {
+		return ""
+	}
+	named, _ := m.kind.Fields()
+	left, _ := m.kind.Hidden([]string{t.Stage})
+	if stage, _ := m.kind.Stage(t.Stage); action == procedure.ActTransfer {
+		left = append(left, stage.Asks...)
+	}
+	var titles []string
+	for _, field := range all {
+		if !slices.Contains(left, field) {
+			titles = append(titles, cmp.Or(named[field], field))
+		}
+	}
+	if len(titles) == 0 {
+		return ""
+	}
+	return "「" + strings.Join(titles, "」「") + "」只有本环节的岗位能看，不随待办交给对方。"
+}
+
+// keepHidden gives a form that was sent the stored values of the fields that its sender may not read: he neither clears them by leaving
+// them out, nor learns from a refusal whether a guess was right.
+func (m matter) keepHidden(stored, sent json.RawMessage) (json.RawMessage, error) {
+	hidden, err := m.hidden()
+	var was, form map[string]json.RawMessage
+	if err != nil || len(hidden) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
+		return sent, err // Write refuses what is no form
+	}
+	for _, field := range hidden {
+		if delete(form, field); was[field] != nil {
+			form[field] = was[field]
+		}
+	}
+	return json.Marshal(form)
 }
 
 // readable is what the session may read of an application and its files.
@@ -53,7 +113,7 @@ func (v FilingView) without(fields []string) (FilingView, error) {
 	if v.Form, err = omit(v.Form, fields); err != nil {
 		return v, err
 	}
-	if v.Schema, err = omitWithin(v.Schema, "properties", fields); err != nil {
+	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
 		return v, err
 	}
 	v.FormHash, v.Versions = "", slices.Clone(v.Versions)
@@ -65,6 +125,20 @@ func (v FilingView) without(fields []string) (FilingView, error) {
 		}
 	}
 	return v, nil
+}
+
+// schemaWithout takes fields out of the schema of a form: whoever fills in the rest is not asked for them.
+func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, error) {
+	return edit(schema, func(name string, v json.RawMessage) (json.RawMessage, error) {
+		var required []string
+		switch {
+		case name == "properties":
+			return omit(v, fields)
+		case name == "required" && json.Unmarshal(v, &required) == nil:
+			return json.Marshal(slices.DeleteFunc(required, func(field string) bool { return slices.Contains(fields, field) }))
+		}
+		return v, nil
+	})
 }
 
 // withheld are the files of an event that the session may not read: those that came in with fields that are hidden from it, as the report of

@@ -66,3 +66,34 @@ func TestPrivateFields(t *testing.T) {
 	require.Equal(t, `{"title":"路灯不亮","place":"槐荫社区"}`, string(detail.Filing.Form))
 	require.Equal(t, `{"type":"object","properties":{"title":{"title":"什么事"},"place":{"title":"在哪里"}}}`, string(detail.Filing.Schema))
 }
+
+// A private field goes with the post that the stage names, not with whoever is handed its task.
+func TestPrivateFieldsStayWithThePost(t *testing.T) {
+	t.Parallel()
+	const phone, number = "13800138000", "XW-ZR-2026-014"
+	director := procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
+	for how, hand := range map[string]func(task *record.Task) *record.Task{
+		"转办":                       func(t *record.Task) *record.Task { t.Seat, t.Holder = new(t.Holder), director; return nil },
+		"转办 by an earlier release": func(t *record.Task) *record.Task { t.Holder = director; return nil },
+		"委派":                       func(t *record.Task) *record.Task { t.Owner, t.Holder = new(t.Holder), director; return nil },
+		"加签": func(t *record.Task) *record.Task {
+			return &record.Task{ID: number + ".8", Case: number, Kind: t.Kind, Stage: t.Stage, State: record.TaskOpen, Holder: director, Added: "before", Parent: t.ID}
+		},
+	} {
+		w := newWorld(t)
+		w.kind.Schema = []byte(`{"type":"object","properties":{"phone":{"title":"联系电话"}}}`)
+		w.kind.UI = []byte(`{"only":{"phone":["review"]}}`)
+		w.filed = record.Filing{Form: []byte(`{"phone":"` + phone + `"}`)}
+		page := w.as("member").do(http.MethodGet, "/cases/"+number, nil).Body.String()
+		require.Contains(t, page, phone)
+		require.Contains(t, page, "「联系电话」只有本环节的岗位能看，不随待办交给对方。")
+
+		if added := hand(&w.tasks[1]); added != nil {
+			w.tasks = append(w.tasks, *added)
+		}
+		r := w.as("director").do(http.MethodGet, "/cases/"+number, nil)
+		require.Equal(t, http.StatusOK, r.Code, how)
+		require.NotContains(t, r.Body.String(), phone, how)
+		refusedWith(t, w.as("director").do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 403, "archive.hidden")
+	}
+}

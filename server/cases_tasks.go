@@ -31,6 +31,16 @@ func (s *Server) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[rec
 		return nil, err
 	}
 	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
+	var numbers []string
+	for _, t := range page.Items {
+		if unfinished(t) {
+			numbers = append(numbers, t.Case)
+		}
+	}
+	filers, err := s.Reader.Filers(ctx, numbers)
+	if err != nil {
+		return nil, err
+	}
 	clocks := map[string][]record.Deadline{} // of cases with a paused task only
 	for _, t := range page.Items {
 		if t.Paused && clocks[t.Case] == nil {
@@ -40,7 +50,11 @@ func (s *Server) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[rec
 		}
 		// A row offers the answers only; the rest of the offers needs the whole case and is on its page.
 		m := s.alone(who, t)
-		if m.mine(t) {
+		if by := filers[t.Case]; unfinished(t) && m.mine(t) {
+			m.kase.Initiator, m.kase.Unit, m.kase.InitiatorRole = by.User, by.Unit, by.Role
+			if m.parties, err = s.parties(ctx, m.kind, t.Case); err != nil {
+				return nil, err
+			}
 			if m.missing, err = s.lacks(ctx, m.kind, t.Case, m.tasks); err != nil {
 				return nil, err
 			}

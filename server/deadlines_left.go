@@ -71,6 +71,15 @@ func (s *Server) taskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left 
 	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
 }
 
+// delay is how late the stage of a task is that reached its holder after the deadline; nil for any other.
+func (s *Server) delay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
+	if t.Overdue == nil {
+		return nil
+	}
+	t.Due, t.Day = &t.Overdue.Due, t.Overdue.Day
+	return &procedure.Delay{By: t.Overdue.By, Left: s.taskLeft(t, cal)}
+}
+
 // caseLeft is what is left of the nearest deadline of a case, whose row names the stage by its title.
 func (s *Server) caseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage

@@ -48,6 +48,10 @@ type CaseReader interface {
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	// CaseDesk is a case with its tasks and stages, as of one moment.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	// OpenDesks gives the cases with open tasks, each with these and with the tasks that stood for a missing post.
+	OpenDesks(ctx context.Context) ([]record.Desk, error)
+	// Filers tells who filed each of some cases.
+	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	// RunningDeadlines gives those that run in the open cases of a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
@@ -74,6 +78,7 @@ type TaskReader interface {
 
 // PeopleReader reads units, accounts, posts and delegations.
 type PeopleReader interface {
+	procedure.Staffing
 	Units(ctx context.Context) ([]record.Unit, error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	// Users finds accounts, in the order of their logins. Posts are included.

@@ -76,9 +76,10 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 			UNION ALL SELECT u, r, p, coalesce((SELECT users.name FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.p = held.p AND NOT valid.disabled)
 		)
-		SELECT tasks.body, vacant.disabled FROM vacant
-		JOIN tasks ON tasks.holder_unit = vacant.u AND tasks.holder_role = vacant.r AND tasks.holder_user = vacant.p AND tasks.open = TRUE
-		WHERE tasks.state = 'open' ORDER BY tasks.case_number, tasks.id`, day, day)
+		SELECT tasks.body, coalesce(vacant.disabled, '') FROM tasks
+		LEFT JOIN vacant ON tasks.holder_unit = vacant.u AND tasks.holder_role = vacant.r AND tasks.holder_user = vacant.p
+		WHERE tasks.open = TRUE AND tasks.state = 'open' AND (vacant.u IS NOT NULL OR tasks.body LIKE '%"all_recused":true%')
+		ORDER BY tasks.case_number, tasks.id`, day, day)
 }
 
 // HeldWaits implements ops.HeldWaits.

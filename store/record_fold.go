@@ -158,7 +158,9 @@ func (f *fold) summarize() error {
 	}
 	for _, it := range open {
 		c.OpenTasks++
-		c.Card = worse(c.Card, it.value.Card)
+		if c.Card = worse(c.Card, it.value.Card); it.value.Overdue != nil {
+			c.Card = red
+		}
 		c.Unmanned = c.Unmanned || it.value.Unmanned
 		c.Paused = c.Paused || it.value.Paused
 	}
@@ -169,6 +171,11 @@ func (f *fold) summarize() error {
 	c.NextDay = next.Day
 	c.NextTitle = next.Title
 	c.NextWho = next.Holder.Title()
+	if o := next.Overdue; o != nil { // the case is late, whoever has it now
+		if c.NextDue, c.NextDay = ptr(db.Clean(o.Due)), o.Day; next.Card != red || o.By == nil || *o.By != next.Holder {
+			c.NextWho += "（接手时已超期）"
+		}
+	}
 	if c.Paused || c.NextDue != nil {
 		return nil
 	}

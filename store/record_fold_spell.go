@@ -97,7 +97,7 @@ func (f *fold) spell(row spellRow) {
 // spellOf folds the end of a task, or that it is open again.
 func (f *fold) spellOf(t *taskDoc) {
 	row := spellRow{
-		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(t.OpenedAt), Closed: db.Never,
+		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
 		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,
 	}
 	if t.ClosedAt != nil {
@@ -106,6 +106,13 @@ func (f *fold) spellOf(t *taskDoc) {
 		row.Stood = stood(t.Stood, *t.ClosedAt)
 	}
 	f.spell(row)
+}
+
+// spellLeft folds the time of a holder who was late when a task left him: the delay stays with his unit.
+func (f *fold) spellLeft(t *taskDoc, e procedure.Event) {
+	left := *t
+	left.ID, left.State, left.ClosedAt, left.Late = t.ID+"/"+t.Holder.Unit, record.TaskDone, ptr(db.Clean(e.At)), true
+	f.spellOf(&left)
 }
 
 // waited folds a wait for somebody that ended.

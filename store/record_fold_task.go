@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"gongzhi/internal/record"
@@ -21,7 +22,7 @@ func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 		Round: p.Round, Subject: p.Subject, State: record.TaskOpen, Holder: p.Holder, Sign: p.Sign, Added: p.Added,
 		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
 		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,
-		Handed: handed(e, procedure.Action("add_"+p.Added)),
+		Handed: handed(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue,
 	}})
 }
 
@@ -49,7 +50,9 @@ func (f *fold) task(e procedure.Event, id string) (*taskDoc, error) {
 func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
 	if err == nil {
-		t.Unmanned = true
+		if t.Unmanned, t.AllRecused = true, p.Recused; e.Command != "" {
+			t.VacatedAt = ptr(db.Clean(e.At))
+		}
 	}
 	return err
 }
@@ -71,7 +74,7 @@ func taskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if err != nil {
 		return err
 	}
-	t.Unmanned = false
+	t.Unmanned = t.AllRecused
 	if t.ReadAt == nil {
 		t.ReadAt, t.ReadBy = ptr(db.Clean(e.At)), e.Actor.Title()
 	}
@@ -88,7 +91,9 @@ func taskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	case procedure.RungYellow, procedure.RungDue:
 		t.Card = worse(t.Card, yellow)
 	case procedure.RungRed, procedure.RungEscalate:
-		t.Card = red
+		if p.Late == nil {
+			t.Card = red
+		}
 	}
 	t.Worst = worse(t.Worst, t.Card)
 	if p.To != nil { // the superior must be able to see what was reported
@@ -116,6 +121,16 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	if err != nil {
 		return err
 	}
+	if p.Late && p.How != procedure.ActDelegate { // who lends a task gets it back, and is counted then
+		f.spellLeft(t, e)
+	}
+	if p.Deadline != nil {
+		t.redate(e, *p.Deadline)
+	}
+	t.Unmanned, t.AllRecused = false, false
+	if p.How == procedure.ActReseat && p.Recused == nil { // the same post, with somebody in it
+		return nil
+	}
 	switch p.How {
 	case procedure.ActDelegate:
 		if t.Owner == nil {
@@ -125,8 +140,7 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	default:
 		t.Owner = nil
 	}
-	t.Holder = p.Holder
-	t.Unmanned = false
+	t.Holder, t.Seat, t.Recused = p.Holder, p.Seat, cmp.Or(t.Recused, p.Recused)
 	t.ReadAt = nil
 	t.ReadBy = ""
 	t.Handed = handed(e, p.How)
@@ -153,15 +167,26 @@ func taskUnblocked(f *fold, e procedure.Event, p procedure.Tasked) error {
 // taskRedated: without a moment the clock stands. A card falls when the new deadline still lies ahead.
 func taskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	t, err := f.task(e, p.Task)
-	if err != nil {
-		return err
+	if err == nil {
+		t.redate(e, p)
 	}
-	t.Due, t.Day, t.Paused = db.CleanPtr(p.Due), p.Day, p.Due == nil
+	return err
+}
+
+func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
+	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
 	t.stand(t.Paused, db.Clean(e.At))
-	if p.Due == nil || p.Due.After(e.At) {
+	ahead := p.Due == nil || p.Due.After(e.At)
+	if ahead {
 		t.Card, t.Escalated = "", ""
 	}
-	return nil
+	switch {
+	case p.Overdue == nil:
+	case ahead: // its holder begins afresh
+		t.Worst, t.Since, t.Stood = "", ptr(db.Clean(e.At)), nil
+	default: // it is back with one who was late
+		t.Card, t.Worst, t.Since = red, red, nil
+	}
 }
 
 func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
@@ -176,7 +201,7 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	t.ClosedAt = ptr(db.Clean(e.At))
 	t.Card = ""
 	t.Paused = false
-	t.Unmanned = false
+	t.Unmanned, t.AllRecused = false, false
 	t.Answer = p.Answer
 	t.Label = p.Words()
 	t.Opinion = e.Note
@@ -256,7 +281,7 @@ func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 		t.ClosedAt = ptr(db.Clean(e.At))
 		t.WhyClosed = p.Why
 		t.Card = ""
-		t.Paused, t.Unmanned, t.Suspended = false, false, nil
+		t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil
 	}
 	if err == nil && p.Why == procedure.WhySilent {
 		f.spellOf(t)

@@ -194,9 +194,10 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 // taskDoc is a task with what its page does not show.
 type taskDoc struct {
 	record.Task
-	Back  string `json:"back,omitempty"`  // the stage to which its answer sent the case back
-	Worst string `json:"worst,omitempty"` // the worst card that it ever had
-	Stood []span `json:"stood,omitempty"` // while its clock stood
+	Back  string     `json:"back,omitempty"`  // the stage to which its answer sent the case back
+	Worst string     `json:"worst,omitempty"` // the worst card that it ever had
+	Stood []span     `json:"stood,omitempty"` // while its clock stood
+	Since *time.Time `json:"since,omitempty"` // when it came to a holder with a deadline of his own; nil: when it was opened
 }
 
 func taskIsOpen(t record.Task) bool {

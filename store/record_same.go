@@ -26,7 +26,7 @@ var wording = []string{
 }
 
 // later are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
-var later = []string{"lane", "returns", "what", "least", "outside"}
+var later = []string{"lane", "returns", "what", "least", "outside", "seat"}
 
 // unworded leaves the words out of a payload.
 func unworded(data json.RawMessage) json.RawMessage {

@@ -91,12 +91,6 @@ type round struct {
 	off    bool    // an operator has sent back what runs beside it
 }
 
-// turn is a place in a stage that is answered one after the other.
-type turn struct {
-	holder procedure.Holder
-	empty  bool // nobody is there
-}
-
 // ask opens a stage's tasks, waits for the answers while the alarms go off, and closes it. It returns nil when the case is over.
 func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if c.over() {
@@ -153,6 +147,10 @@ func (c Case) mark(step string) {
 // enter resolves who must act and by when, and opens the tasks.
 func (c Case) enter(r *round, a asking) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
+	reminds := req
+	req.Stage, req.Round = r.stage.Name, r.n
+	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
+		Judges: c.excludesApplicant(r.stage)}
 	running := c.running(r.stage.Clock)
 	switch {
 	case running != nil:
@@ -174,8 +172,6 @@ func (c Case) enter(r *round, a asking) bool {
 	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
 		Stage: r.stage.Name, Title: r.stage.Title, Segment: r.stage.Segment, Round: r.n})
 	r.superior = p.Superior
-	reminds := req
-	reminds.Running, reminds.Reckon = nil, nil
 	switch {
 	case running != nil:
 		r.clock = running
@@ -192,52 +188,19 @@ func (c Case) enter(r *round, a asking) bool {
 	return true
 }
 
-// seats opens a task for each holder, or for the first only where they act in turn.
-func (c Case) seats(r *round, p activities.Plan, a asking) {
-	empty := map[int]bool{}
-	for _, i := range p.Unmanned {
-		empty[i] = true
-	}
-	for i, h := range p.Holders {
-		kept := standing(a.kept, h)
-		switch {
-		case kept != nil:
-			kept.round = r
-			r.tickets = append(r.tickets, kept)
-		case r.stage.Sign == procedure.InTurn && len(r.tickets) > 0:
-			r.waiting = append(r.waiting, turn{h, empty[i]})
-		case a.undone != nil && a.undone.seat == h: // he may have got the task from somebody else
-			c.issue(r, a.undone.holder, "", nil).seat = h
-		default:
-			c.seat(r, turn{h, empty[i]})
-		}
-	}
-	if len(p.Holders) == 0 { // no such post anywhere: somebody must be found, the case must not pass in silence
-		t := c.issue(r, procedure.Holder{Unit: c.filing.District, UnitName: "未设岗位", Role: r.stage.Seat.Role, RoleName: r.stage.Seat.Role.Title()}, "", nil)
-		c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: t.id,
-			Text: fmt.Sprintf("没有任何单位设有%s岗位", r.stage.Seat.Role.Title())})
-	}
-}
-
-// seat opens the task of a post. An empty post is an incident at once, never a silent pass.
-func (c Case) seat(r *round, s turn) {
-	t := c.issue(r, s.holder, "", nil)
-	if s.empty {
-		c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: t.id,
-			Text: fmt.Sprintf("%s的%s岗位空缺或账号停用", s.holder.UnitName, s.holder.RoleName)})
-	}
-}
-
 // next waits for one thing to happen to a round: an answer, an alarm, a change of its clock.
 func (c Case) next(r *round) {
 	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tickets, (*ticket).live) {
-		c.seat(r, r.waiting[0])
+		c.seat(r, r.waiting[0], "")
 		r.waiting = r.waiting[1:]
 	}
 	for _, t := range r.tickets { // an extra signer before or after has answered, or has been removed
 		if t.state == blocked && !t.hindered(r) {
 			t.state = opened
 			c.emit(c.ctx, procedure.TaskUnblocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id})
+			if !t.unmanned {
+				c.resumeTask(t)
+			}
 		}
 	}
 	var until *time.Time
@@ -250,13 +213,29 @@ func (c Case) next(r *round) {
 			until = &alarm.At
 		}
 	}
-	changed := func() bool { return c.suspended != still || r.clock != nil && r.clock.version != version }
+	own := r.nextOwn()
+	var due *ownDeadline
+	if own != nil {
+		due = own.own
+	}
+	ownFirst := own != nil && still == nil && (until == nil || due.alarm.At.Before(*until))
+	if ownFirst {
+		until = &due.alarm.At
+	}
+	changed := func() bool {
+		return c.suspended != still || r.clock != nil && r.clock.version != version || r.nextOwn() != own || own != nil && own.own != due
+	}
 	progress := r.progress()
-	if c.park(until, r.step, func() bool { return r.settled() || r.dead() || changed() || r.progress() != progress }) || c.over() || alarm == nil {
+	if c.park(until, r.step, func() bool { return r.settled() || r.dead() || changed() || r.progress() != progress }) || c.over() {
 		return
 	}
-	r.clock.climb(alarm)
-	c.alarm(r, *alarm)
+	switch {
+	case ownFirst:
+		c.ownAlarm(own)
+	case alarm != nil:
+		r.clock.climb(alarm)
+		c.alarm(r, *alarm)
+	}
 }
 
 // dead tells whether the round ends without an answer of its own.
@@ -280,9 +259,9 @@ func (c Case) alarm(r *round, a procedure.Alarm) {
 		if !t.live() {
 			continue
 		}
-		p := procedure.Reminded{Task: t.id, Rung: a.Rung}
-		if a.Rung == procedure.RungEscalate {
-			p.To = r.superior
+		p, concerned := c.reminder(t, a.Rung)
+		if !concerned {
+			continue
 		}
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
 		if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {

@@ -22,11 +22,13 @@ type clock struct {
 	held     bool // stands still because the procedure says so (补正)
 	ordered  bool // stands still because an official said so
 	stopped  bool
-	watched  bool                   // something happens when it runs out
-	extended bool                   // an operator has lengthened it
-	fixed    bool                   // its day is named by the matter: no pause moves it
-	reminds  activities.PlanRequest // whom its alarms concern, for reckoning them again
-	version  int                    // grows whenever the dates change
+	watched  bool                           // something happens when it runs out
+	extended bool                           // an operator has lengthened it
+	fixed    bool                           // its day is named by the matter: no pause moves it
+	reminds  activities.PlanRequest         // whom its alarms concern, for reckoning them again
+	missedBy *procedure.Holder              // who had the matter when it ran out
+	missed   map[procedure.Holder]time.Time // the deadline that each holder of a task has missed
+	version  int                            // grows whenever the dates change
 }
 
 // stands tells whether the clock stands still.
@@ -204,7 +206,7 @@ func (f *file) redate(ctx workflow.Context, k *clock, stands bool) {
 		if t.round.clock == k {
 			p := procedure.Redated{Task: t.id}
 			if !stands {
-				p.Due, p.Day, _ = k.due()
+				p = f.redated(ctx, t)
 			}
 			f.emit(ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 		}

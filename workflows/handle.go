@@ -85,6 +85,9 @@ func (c Case) check(cmd procedure.Command) error {
 		}
 		return nil
 	}
+	if cmd.Action == procedure.ActReseat {
+		return c.mayReseat(cmd)
+	}
 	d := c.docket(cmd)
 	no := d.May
 	if p := c.copies[cmd.Task]; p != nil {
@@ -136,6 +139,8 @@ func (c Case) act(cmd procedure.Command) error {
 		return c.openAmendment(cmd)
 	case procedure.ActRedate:
 		return c.redateAll(cmd)
+	case procedure.ActReseat:
+		c.reseat(cmd)
 	default:
 		return c.actOnTask(cmd)
 	}

@@ -44,22 +44,25 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 			t.read[cmd.Actor.User] = true
 			c.emit(c.ctx, procedure.TaskRead, cmd.Actor, cmd.ID, procedure.Tasked{Task: t.id})
 		}
+		if t.unmanned { // he is in the post before the case was told
+			c.resumeTask(t)
+		}
 	case procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack:
 		return c.operate(t, cmd)
 	case procedure.ActUrge:
 		t.urges = append(t.urges, c.now(c.ctx))
 		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.urgedOn(calendar.DateOf(c.now(c.ctx)))})
 	case procedure.ActTransfer:
-		t.holder, t.owner = *cmd.Target, nil
-		c.moved(t, cmd)
+		t.owner = nil
+		c.handOver(t, *cmd.Target, cmd, nil)
 	case procedure.ActDelegate:
-		owner := t.holder
-		t.owner, t.holder = &owner, *cmd.Target
-		c.moved(t, cmd)
+		t.owner = new(t.holder)
+		c.handOver(t, *cmd.Target, cmd, nil)
 	case procedure.ActAddBefore, procedure.ActAddAfter:
 		c.addSigner(t, cmd)
 	case procedure.ActRemoveSigner:
 		o := c.tickets[cmd.Removed]
+		c.release(c.ctx, o)
 		o.state, o.shut = closed, "减签"
 		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, procedure.Dropped{Task: o.id, Why: o.shut})
 		c.awaken(t.round)
@@ -85,8 +88,17 @@ func (c Case) provided(t *ticket, cmd procedure.Command) error {
 	return c.check(cmd)
 }
 
-func (c Case) moved(t *ticket, cmd procedure.Command) {
-	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, procedure.Moved{Task: t.id, How: cmd.Action, Holder: t.holder})
+// handOver gives a task to another holder, or to the same post with somebody new in it.
+func (c Case) handOver(t *ticket, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
+	late := c.release(c.ctx, t)
+	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // what his predecessor has missed is not his
+		_, late = k.missed[to]
+		delete(k.missed, to)
+	}
+	t.holder = to
+	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.otherPost(), Recused: recused, Deadline: c.takeOver(c.ctx, t)}
+	p.Late = late && p.Deadline != nil
+	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, p)
 }
 
 // addSigner opens a task for an extra person: before me, my own waits for it; after me, it waits for mine.
@@ -95,7 +107,9 @@ func (c Case) addSigner(t *ticket, cmd procedure.Command) {
 	if cmd.Action == procedure.ActAddAfter {
 		kind = after
 	}
-	o := c.issueOn(c.ctx, t.round, *cmd.Target, kind, t, cmd.Actor, cmd.ID)
+	c.release(c.ctx, t)
+	o := &ticket{round: t.round, seat: *cmd.Target, post: *cmd.Target, holder: *cmd.Target, added: kind, parent: t}
+	c.issue(c.ctx, o, cmd.Actor, cmd.ID)
 	waits := t
 	if kind == after {
 		waits = o
@@ -155,7 +169,7 @@ func (c Case) unturn(t *ticket) {
 		}
 		c.drop(c.ctx, o, "前一位已撤回决定")
 		if o.added == "" {
-			again = append(again, turn{holder: o.holder})
+			again = append(again, turn{Holder: o.holder})
 		}
 	}
 	r.waiting = append(again, r.waiting...)
@@ -164,10 +178,15 @@ func (c Case) unturn(t *ticket) {
 // answer records a decision, or a helper's advice, which goes back to the owner.
 func (c Case) answer(t *ticket, cmd procedure.Command) {
 	if t.owner != nil {
-		t.holder, t.owner = *t.owner, nil
-		c.moved(t, cmd)
+		owner := *t.owner
+		t.owner = nil
+		c.handOver(t, owner, cmd, nil)
 		return
 	}
+	if t.unmanned && cmd.Action == procedure.ActAnswer { // he is in the post before the case was told
+		c.resumeTask(t)
+	}
+	c.release(c.ctx, t)
 	t.state, t.answer, t.actor, t.returnTo, t.mode = done, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
 		t.to = addressed(*cmd.Target)
@@ -178,9 +197,10 @@ func (c Case) answer(t *ticket, cmd procedure.Command) {
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: t.round.late(c.now(c.ctx))})
+		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: t.late(c.now(c.ctx))})
 	if t.added == after && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
 		c.reopen(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
+		c.resumeTask(t.parent)
 	}
 	c.awaken(t.round)
 }

@@ -63,7 +63,7 @@ func TestLate_FromTheFirstMomentAfterTheDay(t *testing.T) {
 	}
 }
 
-func TestLate_AlsoInAStageThatBeganAfterTheDay(t *testing.T) {
+func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	c := trialCourt(t)
 	first, second := stageA, stageC
 	first.Clock, second.Clock = "whole", "whole"
@@ -78,8 +78,9 @@ func TestLate_AlsoInAStageThatBeganAfterTheDay(t *testing.T) {
 
 	require.Len(t, c.of(procedure.ClockStarted), 1, "both stages run on one clock")
 	for _, a := range all[procedure.Answered](c, procedure.TaskAnswered) {
-		require.True(t, a.Late, a.Stage)
+		require.Equal(t, a.Stage == "a", a.Late, a.Stage)
 	}
+	require.Equal(t, office.Unit, c.openedAt("c", "")[0].Overdue.By.Unit, "the delay stays with who caused it")
 }
 
 func TestUrge_IntervalAndDailyCap(t *testing.T) {

@@ -30,17 +30,22 @@ const (
 
 // ticket is a task of one holder.
 type ticket struct {
-	id     string
-	round  *round
-	seat   procedure.Holder // to whom the stage gave it, before any 转办
-	holder procedure.Holder
-	owner  *procedure.Holder // while a helper has it (委派)
-	added  string
-	parent *ticket
-	state  ticketState
-	read   map[string]bool
-	urges  []time.Time
-	told   []time.Time // when an operator had the superior told
+	id      string
+	round   *round
+	seat    procedure.Holder // to whom the stage gave it, before any 转办
+	post    procedure.Holder // whose task it is: the seat, or the post above it where that is recused
+	recused *procedure.Recused
+	holder  procedure.Holder
+	owner   *procedure.Holder // while a helper has it (委派)
+	added   string
+	parent  *ticket
+	state   ticketState
+	read    map[string]bool
+	urges   []time.Time
+	told    []time.Time // when an operator had the superior told
+
+	unmanned bool         // nobody can act on it
+	own      *ownDeadline // nil: that of its round holds
 
 	answer   procedure.Answer
 	actor    procedure.Actor
@@ -69,27 +74,34 @@ func (t *ticket) hindered(r *round) bool {
 	return slices.ContainsFunc(r.tickets, func(o *ticket) bool { return o.parent == t && o.added == before && o.live() })
 }
 
-// issue opens a task.
-func (c Case) issue(r *round, h procedure.Holder, added string, parent *ticket) *ticket {
-	return c.issueOn(c.ctx, r, h, added, parent, procedure.SystemEngine, "")
-}
-
-func (f *file) issueOn(ctx workflow.Context, r *round, h procedure.Holder, added string, parent *ticket, by procedure.Actor, command string) *ticket {
-	t := &ticket{id: f.taskID(), round: r, seat: h, holder: h, added: added, parent: parent, read: map[string]bool{}}
-	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.stage.Does, Round: r.n, Holder: h,
-		Sign: r.stage.Sign, Added: added, Options: r.stage.Options, Subject: r.subject, Lane: r.lane.name, Returns: r.lane.returns(r.stage.Name)}
-	if parent != nil {
-		e.Parent = parent.id
+// issue opens a task of which the round and the people are given.
+func (f *file) issue(ctx workflow.Context, t *ticket, by procedure.Actor, command string) {
+	r := t.round
+	t.id, t.read = f.taskID(), map[string]bool{}
+	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.stage.Does, Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
+		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Lane: r.lane.name, Returns: r.lane.returns(r.stage.Name)}
+	if t.parent != nil {
+		e.Parent = t.parent.id
 		e.Options = procedure.SignerOptions()
 	}
 	if r.clock != nil {
 		e.Clock = r.clock.name
 		e.Due, e.Day, e.Provisional = r.clock.due()
 	}
+	if own := f.takeOver(ctx, t); own != nil {
+		e.Due, e.Day, e.Provisional, e.Overdue = own.Due, own.Day, false, own.Overdue
+	}
 	f.emit(ctx, procedure.TaskOpened, by, command, e)
 	f.add(t)
 	r.tickets = append(r.tickets, t)
-	return t
+}
+
+// otherPost is the post whose task it is; nil while that holds it.
+func (t *ticket) otherPost() *procedure.Holder {
+	if t.post == t.holder {
+		return nil
+	}
+	return new(t.post)
 }
 
 // drop closes a task that nobody needs to answer any more.

@@ -93,6 +93,7 @@ func (p *play) activity(name string, args []any) (any, error) {
 		p.diary.write(args[1].([]procedure.Event)...)
 	case "Plan":
 		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
+		plan = p.asSeated(args[0].(activities.PlanRequest), plan)
 		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
 		return plan, err
 	case "DatePoll":

@@ -41,6 +41,7 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		Task string            `json:"task"`
 		Rung procedure.Rung    `json:"rung"`
 		To   *procedure.Holder `json:"to"`
+		How  procedure.Action  `json:"how"`
 	}
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return m, err
@@ -60,7 +61,9 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	case procedure.TaskReopened:
 		m.Kind = Reopened
 	case procedure.TaskMoved:
-		m.Kind, m.From = Moved, e.Actor.Title()
+		if m.Kind, m.From = Moved, e.Actor.Title(); p.How == procedure.ActReseat { // nobody has handed it on
+			m.Kind, m.From = Opened, ""
+		}
 	case procedure.TaskUrged:
 		m.Kind, m.From = Urged, e.Actor.Title()
 	case procedure.TaskReminded:
@@ -69,6 +72,9 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		}
 		if p.To != nil { // 上报上级
 			m.Who, m.To = t.Holder.Title(), *p.To
+			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
+				m.Who, m.Day = o.By.Title(), o.Day
+			}
 		}
 	}
 	return m, nil

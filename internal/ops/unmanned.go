@@ -1,6 +1,7 @@
 package ops
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -20,7 +21,7 @@ type UnmannedTask struct {
 // UnmannedTasks reads what UnmannedDetector needs.
 type UnmannedTasks interface {
 	// UnmannedTasks are the open tasks whose post nobody with an open account holds on a civil day, and those handed by name to
-	// somebody who has no post any more, or whose account is disabled.
+	// somebody who has no post any more, or whose account is disabled, and those whose holders are all recused.
 	UnmannedTasks(ctx context.Context, day string) ([]UnmannedTask, error)
 }
 
@@ -45,6 +46,9 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		cause := "post/" + t.Holder.Unit + "/" + string(t.Holder.Role)
 		if t.Holder.User != "" {
 			cause = "user/" + t.Holder.User
+		}
+		if t.AllRecused { // the post is held: it is a matter of this case alone
+			cause = "recused/" + t.ID
 		}
 		if posts[cause] == nil {
 			order = append(order, cause)
@@ -71,8 +75,8 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 			stages = append(stages, t.Title)
 		}
 		// Of a task that found its post empty it is known since when; of others, since a sweep sees it.
-		if t.Unmanned && (f.Since.IsZero() || t.OpenedAt.Before(f.Since)) {
-			f.Since = t.OpenedAt
+		if since := *cmp.Or(t.VacatedAt, &t.OpenedAt); t.Unmanned && (f.Since.IsZero() || since.Before(f.Since)) {
+			f.Since = since
 		}
 	}
 	what := "「" + stages[0] + "」"
@@ -81,6 +85,10 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	}
 	who, why := first.Holder.UnitName+"的「"+first.Holder.Role.Title()+"」岗位", "空缺"
 	switch {
+	case first.AllRecused:
+		who, why = first.Holder.Post(), "应当回避，上级也没有人能接办"
+	case first.Holder.Missing():
+		who, why = "「"+first.Holder.Role.Title()+"」岗位", "还没有任何单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
 	case first.Holder.User != "":

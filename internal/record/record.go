@@ -42,6 +42,11 @@ type Case struct {
 	Parent    string               `json:"parent,omitempty"` // number of the case that opened it
 }
 
+// Filer is who filed the case, in which unit and post.
+func (c Case) Filer() procedure.Actor {
+	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole}
+}
+
 // Family are the cases linked with a case (关联办件), in the order in which they were opened.
 type Family struct {
 	Parent   *Case  `json:"parent,omitempty"` // 主办件

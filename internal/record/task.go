@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"time"
 
 	"gongzhi/procedure"
@@ -69,7 +70,16 @@ type Task struct {
 	Disputed    []string             `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
 	Returns     []string             `json:"returns,omitzero"`   // stages to which the matter can be sent back from here; nil: not known
 	Lane        string               `json:"lane,omitempty"`     // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not known
+
+	Seat       *procedure.Holder  `json:"seat,omitempty"`        // the post whose task it is, where the holder is another
+	Recused    *procedure.Recused `json:"recused,omitempty"`     // in whose place the holder acts
+	VacatedAt  *time.Time         `json:"vacated_at,omitempty"`  // when it became unmanned, if that was after it opened
+	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
+	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is his own then
 }
+
+// Post is the post to which the stage gave the task, whoever has been handed it since.
+func (t Task) Post() procedure.Holder { return *cmp.Or(t.Seat, t.Owner, &t.Holder) }
 
 // Handed is how a task came to its holder from another person, and what that person asked of him.
 type Handed struct {

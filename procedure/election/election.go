@@ -150,6 +150,9 @@ func Procedure() procedure.Procedure {
 		Decides:  []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},
 		Voters:   "居民",
 		Prefix:   "XJ", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
+
+		ExOfficio: []procedure.Role{procedure.StreetOffice},
+
 		Start:  "部署一个社区的选举",
 		Sealed: Roll.Name, SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},

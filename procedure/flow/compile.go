@@ -18,6 +18,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
 	}
 	d.describe(&p, nil, d.Order)
+	d.markJudging(&p)
 	return p
 }
 

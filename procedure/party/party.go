@@ -123,6 +123,9 @@ func Procedure() procedure.Procedure {
 		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
 		Decides: []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委批准"},
 		Voters:  "党员", Prefix: "DZ", Pack: PackID, Initiator: procedure.PartySecretary, Within: []procedure.Role{procedure.StreetOffice},
+
+		ExOfficio: []procedure.Role{procedure.StreetOffice},
+
 		Pauses: procedure.StreetOffice,
 		Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。",
 		Stages:   []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Assembly, Base, Runoff, Session, Approval, Handover},

@@ -66,6 +66,9 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"现任成员和缺额", "由居民会议还是居民代表会议补选", "投票日"},
 		Decides:  []string{"居民选举委员会组织", "居民或者居民代表投票", "街道备案并颁发当选证书"},
 		Voters:   "居民", Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+
+		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
+
 		Pauses: procedure.StreetOffice, Start: "发起补选",
 		Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},

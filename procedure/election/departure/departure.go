@@ -61,6 +61,9 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"书面辞职，或者证明职务终止的文书", "居民委员会现有几名成员"},
 		Decides:  []string{"居民会议或者居民代表会议审议辞职", "街道核实、公布并备案"},
 		Prefix:   "ZZ", Pack: election.PackID, Initiator: procedure.CommunityDirector, Also: []procedure.Role{procedure.StreetOffice},
+
+		ExOfficio: []procedure.Role{procedure.StreetOffice},
+
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止",
 		Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。",
 		Stages: []procedure.Stage{Adopt, Verify, Change}, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,

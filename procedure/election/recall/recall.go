@@ -86,6 +86,9 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"联名的罢免要求，写明理由", "联名人数和全体人数", "选举时的方式和名单"},
 		Decides:  []string{"街道核实联名", "居民委员会召集", "居民投票表决"},
 		Voters:   "居民", Prefix: "BM", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+
+		ExOfficio: []procedure.Role{procedure.StreetOffice},
+
 		Pauses: procedure.StreetOffice, Start: "登记罢免要求",
 		Sealed: Count.Name, SealedWhy: "居民已经投票，罢免要求不能撤回。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},

@@ -7922,6 +7922,17 @@ export interface components {
             to?: components["schemas"]["ProcedureAddressee"];
             told?: boolean;
         };
+        ProcedureOverdue: {
+            by?: components["schemas"]["ProcedureHolder"];
+            day: string;
+            /** Format: date-time */
+            due: string;
+        };
+        ProcedureRecused: {
+            from: components["schemas"]["ProcedureHolder"];
+            to?: components["schemas"]["ProcedureHolder"];
+            why: string;
+        };
         ProcedureSeat: {
             role: string;
             where: string;
@@ -8781,6 +8792,7 @@ export interface components {
             actor_name?: string;
             actor_user?: string;
             added?: string;
+            all_recused?: boolean;
             answer?: string;
             applicant?: string;
             asked?: components["schemas"]["Asked"];
@@ -8815,6 +8827,7 @@ export interface components {
             opened_at: string;
             opinion?: string;
             options: components["schemas"]["ProcedureOption"][];
+            overdue?: components["schemas"]["ProcedureOverdue"];
             owner?: components["schemas"]["ProcedureHolder"];
             parent?: string;
             paused?: boolean;
@@ -8822,11 +8835,13 @@ export interface components {
             /** Format: date-time */
             read_at?: string;
             read_by?: string;
+            recused?: components["schemas"]["ProcedureRecused"];
             /** Format: int64 */
             reminded?: number;
             returns?: string[];
             /** Format: int64 */
             round: number;
+            seat?: components["schemas"]["ProcedureHolder"];
             /** Format: int64 */
             seq: number;
             sign?: string;
@@ -8846,6 +8861,8 @@ export interface components {
             urged_at?: string;
             /** Format: int64 */
             urged_today?: number;
+            /** Format: date-time */
+            vacated_at?: string;
             /** Format: int64 */
             version?: number;
             why_closed?: string;

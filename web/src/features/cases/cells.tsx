@@ -14,7 +14,7 @@ export function Who({ of: c }: { of: Case }) {
     <span>
       {c.next_who}
       {c.open_tasks > 1 ? <span className="muted who-more">等 {c.open_tasks} 项待办</span> : null}
-      {c.unmanned ? <span className="tag tag-yellow">岗位空缺</span> : null}
+      {c.unmanned ? <span className="tag tag-yellow">无人可办</span> : null}
     </span>
   );
 }

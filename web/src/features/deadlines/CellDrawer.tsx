@@ -58,7 +58,7 @@ function TaskLine({ of: t }: { of: DueTask }) {
         </dd>
         <dt>等谁</dt>
         <dd>
-          <HolderTag holder={t.holder} /> {t.unmanned && <span className="tag tag-yellow">岗位空缺</span>}
+          <HolderTag holder={t.holder} /> {t.unmanned && <span className="tag tag-yellow">无人可办</span>}
         </dd>
         <dt>还剩</dt>
         <dd>

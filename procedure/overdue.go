@@ -1,0 +1,58 @@
+package procedure
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Overdue says that the period of a stage had run out when a task came to its holder. He is late only from the end of that day: the day
+// on which a period begins does not count (民法典第二百零一条). The delay before stays with whoever had the matter then.
+type Overdue struct {
+	Due time.Time `json:"due"` // of the stage
+	Day string    `json:"day"`
+	By  *Holder   `json:"by,omitempty"` // who had the matter when it ran out; nil: nobody did
+}
+
+// text is the remark of the record; empty for a task that came in time.
+func (o *Overdue) text() string {
+	switch {
+	case o == nil:
+		return ""
+	case o.By == nil:
+		return "（本环节此前已超期，不计在接手人名下）"
+	}
+	return "（本环节已在 " + o.By.Title() + " 手上超期，不计在接手人名下）"
+}
+
+// Delay is an Overdue as the sentence needs it.
+type Delay struct {
+	By   *Holder
+	Left *calendar.Left // of the stage
+}
+
+func (d *Delay) say(w words) words {
+	w = w.plain("；本环节已超期")
+	if d.Left != nil && d.Left.Overdue > 0 {
+		w = w.plain(" " + amount(d.Left.Overdue, d.Left.Unit))
+	}
+	if d.By == nil {
+		return w.plain("，超期发生在接手以前")
+	}
+	return w.plain("，超期时在 ").strong(d.By.Title()).plain(" 手上")
+}
+
+// unmanned says why nobody can act on a task, and what makes it go on.
+func (p Pending) unmanned(w words) words {
+	w = w.plain(p.Title + "无人可办：")
+	role := "「" + p.Holder.Role.Title() + "」"
+	switch {
+	case p.Recused:
+		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
+	case p.Holder.Missing():
+		return w.plain("还没有任何单位设有").strong(role).plain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+	case p.Holder.User != "":
+		return w.strong(p.Holder.Title()).plain(" 的账号已停用或已没有岗位，请系统管理员办理交接，或由运行监控改派")
+	}
+	return w.strong(p.Holder.Title()).plain(" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派")
+}

@@ -1,0 +1,148 @@
+package procedure
+
+import (
+	"context"
+	"fmt"
+	"slices"
+)
+
+// Staffing tells who holds a seat, and which people can act for a holder.
+type Staffing interface {
+	Seats
+	// Incumbents are the people with open accounts who hold a post on a civil day, or the person whom a holder names.
+	Incumbents(ctx context.Context, h Holder, day string) ([]Person, error)
+}
+
+// Assignment is a holder of a stage, with what keeps him from acting.
+type Assignment struct {
+	Holder   Holder   `json:"holder"`
+	Vacant   bool     `json:"vacant,omitempty"`
+	Recused  *Recused `json:"recused,omitempty"`
+	Newcomer bool     `json:"newcomer,omitempty"` // nobody who holds the post now held it on the last day of the task
+}
+
+// Recused says that everybody who could act for a holder must recuse himself, and who acts instead.
+type Recused struct {
+	From Holder  `json:"from"`
+	To   *Holder `json:"to,omitempty"` // nil: nobody above can act either
+	Why  string  `json:"why"`
+}
+
+// Text says it for the record.
+func (r Recused) Text() string { return r.From.Post() + r.Why + "，应当回避" }
+
+const noPost = "未设岗位"
+
+// NoPost is the holder of a task for which no unit of a district has the post.
+func NoPost(district string, r Role) Holder {
+	return Holder{Unit: district, UnitName: noPost, Role: r, RoleName: r.Title()}
+}
+
+// Missing tells whether a holder stands for a post that no unit has.
+func (h Holder) Missing() bool { return h.UnitName == noPost && h.User == "" }
+
+// WhySeated is why the task of a missing post is closed: those who have the post now get tasks of their own.
+const WhySeated = "岗位已经任命，改交任职的单位办理"
+
+// Post names a holder with his post: «槐荫社区的社区主任», or the person.
+func (h Holder) Post() string {
+	if h.User != "" || h.Role == "" {
+		return h.Title()
+	}
+	return h.UnitName + "的" + h.Role.Title()
+}
+
+// Seating decides who acts on one stage of one case on a civil day.
+type Seating struct {
+	Staffing  Staffing
+	District  string
+	Initiator string // unit
+	Day       string
+	Recusal   Recusal
+	Sign      Sign
+	Above     Seat // the stage's EscalateTo
+}
+
+// Check tells whether anybody can act for a holder of a task whose post lies in a unit. why is set when all who could are recused.
+func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
+	if h.User == "" { // the unit itself may be the party, whoever works there
+		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
+			return false, why, nil
+		}
+	}
+	people, err := s.Staffing.Incumbents(ctx, h, s.Day)
+	if err != nil {
+		return false, "", fmt.Errorf("incumbents of %s in %s: %w", h.Role, h.Unit, err)
+	}
+	for _, p := range people {
+		if why = s.Recusal.Reason(p, postUnit); why == "" {
+			break
+		}
+	}
+	return len(people) == 0, why, nil
+}
+
+// Assign checks the holders of a stage, and finds a substitute for each who is recused. taken are the holders of the round so far.
+func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignment, error) {
+	taken = slices.Concat(taken, holders)
+	list := make([]Assignment, len(holders))
+	for i, h := range holders {
+		vacant, why, err := s.Check(ctx, h, h.Unit)
+		if err != nil {
+			return nil, err
+		}
+		if list[i] = (Assignment{Holder: h, Vacant: vacant}); why == "" {
+			continue
+		}
+		to, err := s.Substitute(ctx, h, taken)
+		if err != nil {
+			return nil, err
+		}
+		if list[i].Recused = (&Recused{From: h, To: to, Why: why}); to != nil {
+			taken = append(taken, *to)
+		}
+	}
+	return list, nil
+}
+
+// Substitute finds the nearest post above another in which somebody can act; nil: there is none. It begins with the stage's own superior.
+// Where all must sign, nobody signs twice: posts that are taken are passed over.
+func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
+	above := []Seat{s.Above}
+	switch post.Role.Level() {
+	case Community:
+		above = append(above, Seat{StreetOffice, AtStreets}, Seat{StreetHead, AtStreets})
+	case Street:
+		above = append(above, Seat{StreetHead, AtStreets})
+	}
+	for _, seat := range append(above, Seat{GovernmentOffice, AtDistrict}, Seat{Supervision, AtDistrict}) {
+		if seat.Role == "" {
+			continue
+		}
+		holders, err := s.Staffing.Holders(ctx, HolderQuery{District: s.District, InitiatorUnit: s.Initiator, Communities: []string{post.Unit},
+			Seat: seat, Target: post.Unit, Day: s.Day})
+		if err != nil {
+			return nil, fmt.Errorf("holders of %s: %w", seat.Role, err)
+		}
+		for _, h := range holders {
+			if s.Sign.Unanimous() && slices.ContainsFunc(taken, h.Same) {
+				continue
+			}
+			unit := h.Unit
+			if unit == s.Initiator { // what another body judges does not pass to the applying unit
+				unit = post.Unit
+			}
+			vacant, why, err := s.Check(ctx, h, unit)
+			if err != nil || !vacant && why == "" {
+				return &h, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// Same tells whether two holders are the same post or person, whatever they are called.
+func (h Holder) Same(o Holder) bool { return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User }
+
+// Unanimous tells whether every holder must sign, each by a different person.
+func (s Sign) Unanimous() bool { return s == All || s == InTurn }

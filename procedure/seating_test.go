@@ -1,0 +1,55 @@
+package procedure
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// office is a district with one unit for each kind of post.
+type office map[Role][]Person
+
+var unitOf = map[Role]string{ElectionCommittee: "0101", StreetOffice: "01", StreetHead: "01", GovernmentOffice: "ZFB", Supervision: "DC"}
+
+func (office) Holders(_ context.Context, q HolderQuery) ([]Holder, error) {
+	return []Holder{{Unit: unitOf[q.Seat.Role], Role: q.Seat.Role}}, nil
+}
+
+func (o office) Incumbents(_ context.Context, h Holder, _ string) ([]Person, error) {
+	return o[h.Role], nil
+}
+
+func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
+	t.Parallel()
+	chair, other := Person{User: "chi", Name: "池 选", Units: []string{"0101"}}, Person{User: "deng", Name: "邓选", Units: []string{"0101"}}
+	clerk, namesake := Person{User: "jin", Name: "金街", Units: []string{"01"}}, Person{User: "chi2", Name: "池选", Units: []string{"01"}}
+	candidate, unit := Party{Kind: "candidate", Name: "池选", Why: "是候选人"}, Party{Kind: "candidate", Unit: "0101"}
+	committee := Holder{Unit: "0101", Role: ElectionCommittee}
+	for name, row := range map[string]struct {
+		staff   office
+		party   Party
+		sign    Sign
+		recused bool
+		to      Role
+	}{
+		"a colleague stays":                {office{ElectionCommittee: {chair, other}}, candidate, Single, false, ""},
+		"a party of another kind stays":    {office{ElectionCommittee: {chair}}, Party{Kind: "accused", User: "chi"}, Single, false, ""},
+		"the only holder, spelt otherwise": {office{ElectionCommittee: {chair}, StreetOffice: {clerk}}, candidate, Single, true, StreetOffice},
+		"a namesake elsewhere is no party": {office{ElectionCommittee: {chair}, StreetOffice: {namesake}}, candidate, Single, true, StreetOffice},
+		"he holds the post above too":      {office{ElectionCommittee: {chair}, StreetOffice: {chair}, StreetHead: {clerk}}, candidate, Single, true, StreetHead},
+		"a whole unit":                     {office{ElectionCommittee: {other}, Supervision: {clerk}}, unit, Single, true, Supervision},
+		"nobody signs twice":               {office{ElectionCommittee: {chair}, StreetOffice: {clerk}, GovernmentOffice: {namesake}}, candidate, All, true, GovernmentOffice},
+		"nobody above":                     {office{ElectionCommittee: {chair}}, candidate, Single, true, ""},
+	} {
+		s := Seating{Staffing: row.staff, Sign: row.sign, Recusal: NewRecusal(Actor{Unit: "0101"}, false, []PartyKind{"candidate"}, []Party{row.party})}
+		got, err := s.Assign(t.Context(), []Holder{committee}, []Holder{{Unit: "01", Role: StreetOffice}})
+		require.NoError(t, err)
+		r := got[0].Recused
+		require.Equal(t, row.recused, r != nil, name)
+		if r != nil && (r.To != nil || row.to != "") {
+			require.NotNil(t, r.To, name)
+			require.Equal(t, row.to, r.To.Role, name)
+		}
+	}
+}

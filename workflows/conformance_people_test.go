@@ -1,0 +1,94 @@
+package workflows
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/flow"
+)
+
+// withTemplates are the procedures of the catalogue and the templates of the library, by kind or name.
+func withTemplates() map[string]procedure.Procedure {
+	all := map[string]procedure.Procedure{}
+	for _, p := range catalog.All() {
+		all[string(p.Kind)] = p
+	}
+	for _, name := range flow.Templates() {
+		all["template "+name] = flow.Template(name).Procedure()
+	}
+	return all
+}
+
+// Whatever a procedure declares, an applicant is excluded from every stage of a post that cannot file it, and from none that is his own work.
+func TestConformance_ApplicantRecusal(t *testing.T) {
+	t.Parallel()
+	for name, p := range withTemplates() {
+		for _, filer := range slices.Concat([]procedure.Role{p.Initiator}, p.Also, p.Within) {
+			for _, s := range p.Stages {
+				excluded := p.ExcludesApplicant(s, filer)
+				switch {
+				case slices.Contains(p.ExOfficio, filer):
+					require.False(t, excluded, "%s: %s filed as %s", name, s.Name, filer)
+				case !p.Opens(s.Seat.Role):
+					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant", name, s.Name)
+				case s.Seat.Role == filer: // no procedure that is shipped has its filer approve himself
+					require.False(t, excluded, "%s: %s takes the applicant's own work from him", name, s.Name)
+				}
+				require.False(t, p.ExcludesApplicant(s, procedure.Resident), "%s: a resident holds no post", name)
+			}
+		}
+		for _, r := range p.ExOfficio {
+			require.True(t, p.Opens(r), "%s: %s cannot file it", name, r)
+		}
+	}
+}
+
+func TestConformance_ApplicantRecusalByExample(t *testing.T) {
+	t.Parallel()
+	all := withTemplates()
+	for _, row := range []struct {
+		kind, stage string
+		filer       procedure.Role
+		excluded    bool
+	}{
+		{"admission", "decision", procedure.DepartmentClerk, true},
+		{"admission", "correction", procedure.DepartmentClerk, false},
+		{"revision", "publication", procedure.AdmissionOffice, false},
+		{"consent", "advice", procedure.CommunityDirector, true},
+		{"consent", "roll", procedure.OwnersCommittee, false},
+		{"election", "count", procedure.StreetOffice, false},
+		{"departure", "verify", procedure.CommunityDirector, true},
+		{"departure", "verify", procedure.StreetOffice, false},
+		{"purchase", "general", procedure.StreetOffice, true},
+		{"template fund", "claim", procedure.PartySecretary, false},
+		{"template fund", "witness_signs", procedure.PartySecretary, true},
+		{"template pairing", "match", procedure.PartySecretary, true},
+	} {
+		s, known := all[row.kind].Stage(row.stage)
+		require.True(t, known, row)
+		require.Equal(t, row.excluded, all[row.kind].ExcludesApplicant(s, row.filer), row)
+	}
+}
+
+// A stage that excludes parties needs somebody to name them, and a private field a stage that may read it.
+func TestConformance_PartiesAndPrivateFields(t *testing.T) {
+	t.Parallel()
+	intakes := catalog.Intakes(nil)
+	for _, p := range catalog.All() {
+		_, names := intakes[p.Kind].(procedure.PartyNamer)
+		excludes := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 })
+		require.Equal(t, excludes, names, "%s: Stage.Excludes and PartyNamer go together", p.Kind)
+		private, err := p.Private()
+		require.NoError(t, err)
+		for field, stages := range private {
+			for _, name := range stages {
+				_, known := p.Stage(name)
+				require.True(t, known, "%s: %s is private to the unknown stage %s", p.Kind, field, name)
+			}
+		}
+	}
+}

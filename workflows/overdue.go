@@ -1,0 +1,145 @@
+package workflows
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// A person is late only from the moment a task became his. One that reaches him after its stage's deadline gets a deadline of its own
+// (procedure.Overdue); the clock of the stage is not touched.
+
+// ownDeadline is the deadline of a task that reached its holder late.
+type ownDeadline struct {
+	due   time.Time
+	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
+}
+
+// countsOwn tells whether deadlines of tasks are counted at this point of a history. Earlier programs counted none.
+func (f *file) countsOwn(ctx workflow.Context) bool {
+	return workflow.GetVersion(ctx, fmt.Sprintf("own-deadline#%d", f.seq), workflow.DefaultVersion, 1) > workflow.DefaultVersion
+}
+
+// late tells whether the holder of a task is late at a moment.
+func (t *ticket) late(now time.Time) bool {
+	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
+}
+
+// release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
+func (f *file) release(ctx workflow.Context, t *ticket) bool {
+	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {
+		return false
+	}
+	k := t.round.clock
+	if k.missed == nil {
+		k.missed = map[procedure.Holder]time.Time{}
+	}
+	if k.missed[t.holder] = k.deadline.Due; t.own != nil {
+		k.missed[t.holder] = t.own.due
+	} else if k.missedBy == nil {
+		k.missedBy = new(t.holder)
+	}
+	return true
+}
+
+// takeOver notes that a holder can act on a task from now on. It returns the task's new deadline; nil: it has not changed.
+func (f *file) takeOver(ctx workflow.Context, t *ticket) *procedure.Redated {
+	now := f.now(ctx)
+	t.unmanned = false
+	if !t.round.late(now) || t.round.stage.Silence != procedure.Duty {
+		return nil
+	}
+	due, wasLate := t.round.clock.missed[t.holder]
+	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.countsOwn(ctx)) {
+		return nil
+	}
+	if t.own = (&ownDeadline{due: due}); !wasLate {
+		t.own.due = calendar.DateOf(now).End()
+		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
+	}
+	return t.deadline()
+}
+
+// resumeTask is takeOver for a holder who had the task before, and could not act on it.
+func (c Case) resumeTask(t *ticket) {
+	if p := c.takeOver(c.ctx, t); p != nil {
+		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
+	}
+}
+
+// deadline is the own deadline of a task, beside that of its stage.
+func (t *ticket) deadline() *procedure.Redated {
+	k := t.round.clock
+	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
+		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
+}
+
+// redated is the deadline of a task whose clock runs with new dates.
+func (f *file) redated(ctx workflow.Context, t *ticket) procedure.Redated {
+	p := procedure.Redated{Task: t.id}
+	p.Due, p.Day, _ = t.round.clock.due()
+	switch {
+	case !t.round.late(f.now(ctx)):
+		t.own, t.round.clock.missed, t.round.clock.missedBy = nil, nil, nil
+	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause took none of his time
+		return *f.takeOver(ctx, t)
+	case t.own != nil:
+		return *t.deadline()
+	}
+	return p
+}
+
+// nextOwn is the task of a round whose own alarm comes first; nil: none has one.
+func (r *round) nextOwn() *ticket {
+	var first *ticket
+	for _, t := range r.tickets {
+		if t.state == opened && t.own != nil && t.own.alarm != nil && !r.clock.stands() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+			first = t
+		}
+	}
+	return first
+}
+
+// ownAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
+func (c Case) ownAlarm(t *ticket) {
+	r, own := t.round, t.own
+	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
+	if own.alarm = nil; p.Rung == procedure.RungEscalate {
+		p.To = r.superior
+	}
+	c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+	if p.Rung != procedure.RungRed || r.superior == nil {
+		return
+	}
+	req := r.clock.reminds
+	req.Reckon = &activities.Reckoning{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
+	plan, _ := c.plan(req, r.step+"：上报")
+	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
+		own.alarm = &plan.Alarms[i]
+	}
+}
+
+// reminder is what an alarm of a stage's clock means for one task; ok is false when it does not concern the task. Who waits for another
+// signer, or got the task after the deadline, gets no red card. The superior is told who had it then.
+func (c Case) reminder(t *ticket, rung procedure.Rung) (p procedure.Reminded, ok bool) {
+	p = procedure.Reminded{Task: t.id, Rung: rung}
+	if rung == procedure.RungEscalate {
+		p.To = t.round.superior
+	}
+	_, wasLate := t.round.clock.missed[t.holder]
+	switch {
+	case wasLate || t.round.stage.Silence != procedure.Duty:
+	case t.own != nil:
+		p.Late = t.round.clock.missedBy
+		return p, rung == procedure.RungEscalate && p.Late != nil && t.parent == nil
+	case t.state == blocked && (rung == procedure.RungRed || rung == procedure.RungEscalate):
+		return p, !c.countsOwn(c.ctx)
+	}
+	return p, true
+}

@@ -1,0 +1,150 @@
+package workflows
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/activities"
+	"gongzhi/procedure"
+)
+
+// turn is a place in a stage: who holds it, and what keeps him from acting.
+type turn = procedure.Assignment
+
+// turns are the places that a plan gives out.
+func turns(p activities.Plan) []turn {
+	list := make([]turn, len(p.Holders))
+	for i, h := range p.Holders {
+		list[i] = turn{Holder: h, Vacant: slices.Contains(p.Unmanned, i)}
+		if n := slices.IndexFunc(p.Recused, func(r procedure.Recused) bool { return r.From == h }); n >= 0 {
+			list[i].Recused = &p.Recused[n]
+		}
+	}
+	return list
+}
+
+// excludesApplicant goes by the stage as the procedure declares it, as the server does: a case may ask it of another post.
+func (c Case) excludesApplicant(asked procedure.Stage) bool {
+	if declared, known := c.def.Stage(asked.Name); known {
+		asked = declared
+	}
+	return c.def.ExcludesApplicant(asked, c.filing.Initiator.Role)
+}
+
+// seats opens a task for each holder, or for the first only where they act in turn.
+func (c Case) seats(r *round, p activities.Plan, a asking) {
+	for _, s := range turns(p) {
+		kept := standing(a.kept, s.Holder)
+		switch {
+		case kept != nil:
+			kept.round = r
+			r.tickets = append(r.tickets, kept)
+		case r.stage.Sign == procedure.InTurn && len(r.tickets) > 0:
+			r.waiting = append(r.waiting, s)
+		case a.undone != nil && a.undone.seat == s.Holder: // he may have got the task from somebody else
+			c.issue(c.ctx, &ticket{round: r, seat: s.Holder, post: a.undone.post, holder: a.undone.holder}, procedure.SystemEngine, "")
+		default:
+			c.seat(r, s, "")
+		}
+	}
+	if len(p.Holders) == 0 { // no such post anywhere: somebody must be found, the case must not pass in silence
+		c.seat(r, turn{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
+	}
+}
+
+// seat opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
+// once, never a silent pass.
+func (c Case) seat(r *round, s turn, command string) {
+	t := &ticket{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
+	if s.Recused != nil && s.Recused.To != nil {
+		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
+	}
+	c.issue(c.ctx, t, procedure.SystemEngine, command)
+	if s.Vacant || s.Recused != nil && s.Recused.To == nil {
+		c.unman(t, s.Recused, "")
+	}
+}
+
+// unman records that nobody can act on a task.
+func (c Case) unman(t *ticket, recused *procedure.Recused, command string) {
+	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
+	switch h := t.holder; {
+	case recused != nil:
+		p.Text = recused.Text() + "，上级也没有人能接办"
+	case h.Missing():
+		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
+	case h.User != "":
+		p.Text = h.Title() + "的账号已停用或已没有岗位"
+	default:
+		p.Text = fmt.Sprintf("%s的%s岗位空缺或账号停用", h.UnitName, h.RoleName)
+	}
+	t.unmanned = true
+	c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, command, p)
+}
+
+// awaitsPosts tells whether a task stands, or stood, for a post that no unit had when its stage opened.
+func (t *ticket) awaitsPosts() bool {
+	return t.holder.Missing() && (t.live() || t.shut == procedure.WhySeated)
+}
+
+// unseated are those of some places that a round does not have yet.
+func (r *round) unseated(places []turn) []turn {
+	return slices.DeleteFunc(slices.Clone(places), func(s turn) bool {
+		return slices.ContainsFunc(r.waiting, func(o turn) bool { return o.Holder.Same(s.Holder) }) ||
+			slices.ContainsFunc(r.tickets, func(o *ticket) bool { return o.added == "" && !o.seat.Missing() && o.seat.Same(s.Holder) })
+	})
+}
+
+// mayReseat refuses a change of seats that the case has overtaken. The server decides such changes from the rows, which may lag.
+func (c Case) mayReseat(cmd procedure.Command) error {
+	switch t := c.tickets[cmd.Task]; {
+	case c.over():
+		return procedure.CaseOver()
+	case t == nil || !c.asking(t.round):
+	case t.awaitsPosts() && len(t.round.unseated(cmd.Seats)) > 0:
+		return nil
+	case t.live() && !t.holder.Missing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder == t.holder:
+		return nil
+	}
+	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")
+}
+
+// reseat takes up a change among the people: a post was filled or left, or its holders became parties.
+func (c Case) reseat(cmd procedure.Command) {
+	t := c.tickets[cmd.Task]
+	if t.awaitsPosts() {
+		c.fillPosts(t, cmd)
+		return
+	}
+	switch s := cmd.Seats[0]; {
+	case s.Recused != nil && s.Recused.To != nil:
+		to := *s.Recused.To
+		if back := to == t.post || t.owner != nil && to == *t.owner; !back && t.parent == nil {
+			t.post = to
+		}
+		t.owner, t.recused = nil, s.Recused
+		c.handOver(t, to, cmd, s.Recused)
+	case s.Vacant || s.Recused != nil:
+		c.release(c.ctx, t)
+		c.unman(t, s.Recused, cmd.ID)
+	default:
+		c.handOver(t, t.holder, cmd, nil)
+	}
+}
+
+// fillPosts gives every unit that has the post now a task of its own, also one that is appointed after the first.
+func (c Case) fillPosts(missing *ticket, cmd procedure.Command) {
+	r := missing.round
+	places := r.unseated(cmd.Seats)
+	if missing.live() {
+		missing.state, missing.shut = closed, procedure.WhySeated
+		c.emit(c.ctx, procedure.TaskClosed, procedure.SystemEngine, cmd.ID, procedure.Dropped{Task: missing.id, Why: missing.shut})
+	}
+	for _, s := range places {
+		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tickets, (*ticket).live) {
+			r.waiting = append(r.waiting, s)
+			continue
+		}
+		c.seat(r, s, cmd.ID)
+	}
+}

@@ -114,7 +114,7 @@ func (r applying) ContractBook(ctx context.Context, number string) (*procedure.C
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Case == number && !c.Void })
+	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) })
 	if i < 0 {
 		return nil, nil
 	}
@@ -123,6 +123,11 @@ func (r applying) ContractBook(ctx context.Context, number string) (*procedure.C
 		return nil, err
 	}
 	return book.ForCase(), nil
+}
+
+// WithContracts implements procedure.Books.
+func (r applying) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
+	return contracts.Purchases(ctx, r, unit, "", cases)
 }
 
 // OpenedOffers implements procedure.Offers.

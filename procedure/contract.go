@@ -16,15 +16,19 @@ type Contractor interface {
 
 // SignedContract is a contract as the purchase that led to it knows it. Money is in fen.
 type SignedContract struct {
-	Title       string
-	Item        string // 采购品目
-	Communities []string
-	Channel     rules.Channel
-	Provider    string
-	Budget      int64
-	Signed      calendar.Date
-	Term        rules.Term
-	Parts       []ContractPart
+	Title        string
+	Item         string // 采购品目
+	Communities  []string
+	Channel      rules.Channel
+	Provider     string
+	ProviderCode string            // its unified social credit code; empty: the case does not know it
+	Others       map[string]string // the names of the other bidders, by their codes
+	Budget       int64
+	BudgetLine   string
+	// The date on the paper lies between Earliest and Signed. Both are the same where the case has asked for it.
+	Earliest, Signed calendar.Date
+	Term             rules.Term
+	Parts            []ContractPart
 }
 
 // ContractPart is a part of the service that is accepted and paid by itself.
@@ -33,6 +37,12 @@ type ContractPart struct {
 	Due     calendar.Date // the last day of its service
 	Fen     int64
 	Advance bool // paid by then without an acceptance
+}
+
+// Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
+type Purchaser interface {
+	// Purchases are those that the filer's unit has made in cases.
+	Purchases(ctx context.Context, who Filer) ([]rules.Bought, error)
 }
 
 // Hearer is an Intake that asks the communities what they think of a service before it is accepted.
@@ -59,24 +69,32 @@ type Settlement struct {
 
 // ContractBook is a contract as its book has it now.
 type ContractBook struct {
+	Signed     calendar.Date
 	Milestones []BookedMilestone
 	// Left is what is still to be done, in Chinese: to accept, to pay, to give back.
 	Left []string
-	// Spent is what of a grant is recognised as spent; nil: it is not settled. Back is what still has to come back, Returns what has, in Chinese.
-	Spent   *int64
-	Back    int64
-	Returns []string
+	// Termination says in Chinese when and why the contract was ended early; empty: it was not.
+	Termination string
+	// Spent is the final sum that a settlement or a termination has fixed; nil: there is none. PaidBefore is what was paid until then.
+	Spent      *int64
+	PaidBefore int64
+	// Owed is what is still to be paid, Back what still has to come back, and Returns what has, in Chinese.
+	Owed, Back int64
+	Returns    []string
 }
 
 // BookedMilestone is a part of the work as the book has it. Money is in fen.
 type BookedMilestone struct {
-	Name     string
-	Due      calendar.Date  // as it was agreed at first
-	Items    []AcceptedItem // those that were judged, as they were judged last; none of an advance
-	Unjudged bool           // an item has no verdict at all
-	Judged   time.Time      // when somebody last did
-	Owed     int64          // accepted, and not paid
-	Payments []string       // that count, in Chinese
+	Name             string
+	Due              calendar.Date  // as it was agreed at first
+	Items            []AcceptedItem // those that were judged, as they were judged last; none of an advance
+	Unjudged         bool           // an item has no verdict at all
+	Judged           time.Time      // when somebody last did
+	Advance          bool           // paid without an acceptance
+	Stopped          bool           // an item was given up unaccepted
+	Asked, Satisfied int64          // people who took part in the last acceptance
+	Owed             int64          // accepted, and not paid
+	Payments         []string       // that count, in Chinese
 }
 
 // AcceptedItem is an item of an acceptance.

@@ -140,6 +140,8 @@ type Electorates interface {
 type Books interface {
 	// ContractBook is the book of the contract that a case has led to; nil: none is registered.
 	ContractBook(ctx context.Context, number string) (*ContractBook, error)
+	// WithContracts adds to the purchases that a unit has made in cases those that only its contracts show.
+	WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error)
 }
 
 // Offers reads what suppliers have handed in for a purchase.

@@ -32,27 +32,30 @@ type ContractFilter struct {
 
 // ContractView is one contract with everything that was written down about it.
 type ContractView struct {
-	ID       string            `json:"id"`
-	Terms    contracts.Terms   `json:"terms"`
-	Channel  string            `json:"channel" doc:"in Chinese"`
-	Buyer    string            `json:"buyer"`
-	Places   []ContractPlace   `json:"places" doc:"the communities that are served"`
-	Total    int64             `json:"total" doc:"price with supplements"`
-	Stages   []contracts.Stage `json:"stages"`
-	Dues     []contracts.Due   `json:"dues" doc:"what is to be done, and by when"`
-	Years    []ContractYear    `json:"years"`
-	Bonds    []ContractDeposit `json:"bonds"`
-	Accounts []ContractAccount `json:"accounts" doc:"of the ledger; together they are always zero"`
-	Lines    []ContractLine    `json:"lines" doc:"the newest first"`
-	Settles  bool              `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
-	Back     int64             `json:"back,omitempty" doc:"what was paid of a grant, not spent, and has to come back"`
-	Finished bool              `json:"finished"`
-	Void     bool              `json:"void,omitempty" doc:"it was registered by mistake"`
-	Head     string            `json:"head" doc:"hash over everything that was written down (核对码)"`
-	Broken   int               `json:"broken,omitempty" doc:"the first entry that was changed in the database; 0: none"`
-	May      ContractRights    `json:"may"`
-	Today    string            `json:"today"`
-	Said     []string          `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
+	ID          string                 `json:"id"`
+	Terms       contracts.Terms        `json:"terms"`
+	Channel     string                 `json:"channel" doc:"in Chinese"`
+	Buyer       string                 `json:"buyer"`
+	Places      []ContractPlace        `json:"places" doc:"the communities that are served"`
+	Total       int64                  `json:"total" doc:"price with supplements"`
+	Stages      []contracts.Stage      `json:"stages"`
+	Dues        []contracts.Due        `json:"dues" doc:"what is to be done, and by when"`
+	Years       []ContractYear         `json:"years"`
+	Bonds       []ContractDeposit      `json:"bonds"`
+	Accounts    []ContractAccount      `json:"accounts" doc:"of the ledger; together they are always zero"`
+	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
+	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
+	Back        int64                  `json:"back,omitempty" doc:"what was paid beyond the final sum, and has to come back"`
+	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
+	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
+	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
+	Finished    bool                   `json:"finished"`
+	Void        bool                   `json:"void,omitempty" doc:"it was registered by mistake"`
+	Head        string                 `json:"head" doc:"hash over everything that was written down (核对码)"`
+	Broken      int                    `json:"broken,omitempty" doc:"the first entry that was changed in the database; 0: none"`
+	May         ContractRights         `json:"may"`
+	Today       string                 `json:"today"`
+	Said        []string               `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
 }
 
 // ContractPlace is a community that is served.
@@ -221,7 +224,8 @@ func (s *Server) contractView(h heldContract, l contracts.Limits) ContractView {
 		h.may = ContractRights{}
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
-		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.today()}
+		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.today(),
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Freed}
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}

@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 	"gongzhi/server/polls"
 	"gongzhi/server/rest"
 )
@@ -42,7 +41,7 @@ func (s *Server) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Repl
 			return nil, err
 		}
 		for _, c := range cases.Items {
-			if c.Unit != by.Unit || slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Case == c.Number && !o.Void }) {
+			if c.Unit != by.Unit || slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Of(c.Number) }) {
 				continue
 			}
 			signed, err := contractor.SignedContract(ctx, c.Number)
@@ -147,44 +146,8 @@ func (s *Server) toBook(ctx context.Context, number, label string) (*polls.First
 // bookOf is the contract that is registered for a case; empty: none is.
 func (s *Server) bookOf(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
-	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Case == number && !c.Void }); i >= 0 {
+	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) }); i >= 0 {
 		return all[i].ID, err
 	}
 	return "", err
-}
-
-// fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
-// what was awarded is what is signed. The bid bond goes back in the purchase itself.
-// id is that of the contract if the request was sent before.
-func (s *Server) fromPurchase(ctx context.Context, id string, terms contracts.Terms) error {
-	kase, err := s.visibleCase(ctx, terms.Case)
-	if err != nil {
-		return err
-	}
-	contractor, ok := s.Intakes[kase.Kind].(procedure.Contractor)
-	if !ok || kase.Unit != terms.Unit {
-		return rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
-	}
-	signed, err := contractor.SignedContract(ctx, terms.Case)
-	if err != nil {
-		return err
-	}
-	if signed == nil {
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
-	}
-	switch other, err := s.bookOf(ctx, terms.Case); {
-	case err != nil:
-		return err
-	case other != "" && other != id:
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记。", terms.Case)
-	}
-	known := contracts.FromPurchase(terms.Case, *signed)
-	switch {
-	case terms.Price != known.Price || terms.Provider.Name != known.Provider.Name || terms.Signed != known.Signed:
-		return rest.Invalid(contracts.CodePurchase, "采购 %s 的合同由%s承接，%s签订，金额 %s 元：登记须与采购一致（政府采购法第四十六条）。",
-			terms.Case, known.Provider.Name, known.Signed.Long(), rules.Yuan(known.Price))
-	case slices.ContainsFunc(terms.Bonds, func(b contracts.Bond) bool { return b.Kind == contracts.BidBond }):
-		return rest.Invalid(contracts.CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
-	}
-	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
@@ -103,7 +104,8 @@ type buying struct{ intake }
 
 func (buying) SignedContract(context.Context, string) (*procedure.SignedContract, error) {
 	terms := storetest.AContract("HT-1")
-	return &procedure.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Signed: terms.Signed, Parts: []procedure.ContractPart{{Fen: 400_000}, {Fen: 600_000}}}, nil
+	return &procedure.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
+		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []procedure.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
 }
 
 // A street finds the contracts that its purchases have led to, until they are registered.
@@ -121,7 +123,7 @@ func TestAwaitedContracts(t *testing.T) {
 	require.Len(t, list, 1)
 	require.Equal(t, number, list[0].Terms.Case)
 	require.Equal(t, int64(1_000_000), list[0].Terms.Price)
-	require.Equal(t, "第 2 期", list[0].Terms.Milestones[1].Name)
+	require.Equal(t, "第 1 期", list[0].Terms.Milestones[0].Name)
 	require.Empty(t, awaited("street2"))
 	require.Empty(t, awaited("auditor"))
 	of := func(login string) *CaseContract {
@@ -140,6 +142,29 @@ func TestAwaitedContracts(t *testing.T) {
 	refusedWith(t, register(map[string]any{"case": number, "number": "HT-2"}), 409, contracts.CodePurchase)
 	require.Empty(t, awaited("street"))
 	require.Equal(t, &CaseContract{ID: made.ID}, of("auditor"))
+	annul := `{"termination":{"ground":"annulled","day":"2026-09-20","why":"投诉成立"}}`
+	refusedWith(t, w.as("street").do(http.MethodPost, "/contracts/"+made.ID+"/entries", annul), 422, contracts.CodePurchase)
+}
+
+// A contract without a case obeys the purchase limit, together with the others of its item. One that ended early counts with its final sum.
+func TestContractWithoutCase(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.stock()
+	register := func(key, number string, budget int64) *httptest.ResponseRecorder {
+		return w.as("street").keyed(key, http.MethodPost, "/contracts", contractBody(t, map[string]any{"number": number, "budget": budget}))
+	}
+	require.Contains(t, refusedWith(t, register(newKey(), "HT-1", 5_000_000_00), 422, rules.CodePurchaseChannel).Detail, "须公开招标")
+	key := newKey()
+	id := read[ContractView](t, register(key, "HT-1", 290_000_00)).ID
+	require.Equal(t, id, read[ContractView](t, register(key, "HT-1", 290_000_00)).ID, "sent twice, it does not count against itself")
+	require.Contains(t, refusedWith(t, register(newKey(), "HT-2", 290_000_00), 422, rules.CodePurchaseSplit).Detail, "HT-1")
+
+	v := read[ContractView](t, w.as("street").do(http.MethodPost, "/contracts/"+id+"/entries", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
+	require.Equal(t, "2026-10-20", v.Termination.PayBy.String())
+	require.Equal(t, int64(10_000_00), v.Freed)
+	require.False(t, v.Terminable)
+	require.NotEmpty(t, read[ContractView](t, register(newKey(), "HT-2", 290_000_00)).ID)
 }
 
 // stockContract puts the contract of the samples into the world.

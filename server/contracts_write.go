@@ -26,11 +26,13 @@ type ContractEntry struct {
 	Refund     *contracts.Refund     `json:"refund,omitempty"`
 	Settlement *contracts.Settlement `json:"settlement,omitempty"`
 	Return     *contracts.Return     `json:"return,omitempty"`
+
+	Termination *contracts.Termination `json:"termination,omitempty"`
 }
 
 // parts is how many of them are there.
 func (e ContractEntry) parts() (n int) {
-	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil} {
+	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil, e.Termination != nil} {
 		if there {
 			n++
 		}
@@ -95,12 +97,15 @@ func (s *Server) registerContract(ctx context.Context, in *rest.Body[contracts.T
 	call := rest.CallOf(ctx)
 	const length = 16 // of an id: short enough for an address
 	id := rest.Digest("contract", call.User, call.Key)[:length]
-	if terms.Case != "" {
-		if err := s.fromPurchase(ctx, id, terms); err != nil {
-			return nil, err
-		}
-	}
 	limits, err := contracts.LoadLimits()
+	if err != nil {
+		return nil, err
+	}
+	if terms.Case != "" {
+		terms, err = s.fromPurchase(ctx, id, terms)
+	} else {
+		err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: districtOf(by.Unit, units)}, limits)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -146,8 +151,16 @@ func (s *Server) writeContract(ctx context.Context, in *contractEntryInput) (*re
 			return nil, err
 		}
 	}
+	if t := b.Termination; t != nil {
+		if t.PayBy, err = s.after(ctx, t.Day, h.book.PayWithin, calendar.Day); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.inForce(ctx, h.book, b); err != nil {
+		return nil, err
+	}
 	return s.write(ctx, in.ID, by, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
-		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return})
+		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination})
 }
 
 type scheduleInput struct {

@@ -24,6 +24,8 @@ func (s *Server) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.S
 		switch {
 		case c.Void:
 			state = "已作废"
+		case c.Terminated:
+			state = "已解除"
 		case c.Finished:
 			state = "已办结"
 		case c.Late:

@@ -92,6 +92,9 @@ func (c projectCase) accept() {
 // settle compares what was spent with what was paid: the rest is paid, or comes back.
 func (c projectCase) settle() (back int64) {
 	c.Decide(project.Settlement)
+	if c.matter.Paid != nil { // an instalment may have been reduced
+		*c.paid = *c.matter.Paid
+	}
 	c.pay(project.Rest, c.matter.Spent-*c.paid)
 	if back = *c.paid - c.matter.Spent; back > 0 {
 		c.Decide(project.Refund)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/rules"
 )
 
 // Book is a contract as its entries have left it.
@@ -16,7 +17,9 @@ type Book struct {
 	Entries  []Entry           `json:"entries"`
 	Postings []Posting         `json:"postings"`
 	Balances map[Account]int64 `json:"balances"`
-	Void     bool              `json:"void,omitempty"` // registered by mistake
+	Void     bool              `json:"void,omitempty"`  // registered by mistake
+	Freed    int64             `json:"freed,omitempty"` // budget that a termination has given back
+	closing  *closing          // nil: the final sum is not fixed
 
 	// Head is the hash of the last entry, which covers all of them. Broken is the first entry that was changed behind the program's back; it and
 	// what follows are left out; 0: none. The store knows both.
@@ -56,6 +59,11 @@ type ItemState struct {
 // Settled tells whether nothing is left to accept.
 func (s Stage) Settled() bool {
 	return !slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.open() })
+}
+
+// stopped tells whether an item was given up unaccepted.
+func (s Stage) stopped() bool {
+	return slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict == Stopped })
 }
 
 func (i ItemState) open() bool { return i.Verdict == "" || i.Verdict == Rework }
@@ -136,6 +144,8 @@ func (b *Book) apply(e Entry) {
 		b.post(e.Seq, Held, Forfeit, e.Refund.Kept)
 	case e.Settlement != nil:
 		b.settle(e.Seq, *e.Settlement)
+	case e.Termination != nil:
+		b.terminate(e.Seq, *e.Termination)
 	case e.Return != nil:
 		b.post(e.Seq, Paid, Granted, e.Return.Fen)
 	}
@@ -203,28 +213,19 @@ func (b *Book) pay(seq int, p Payment, fen int64) {
 
 // payBy is the day by which the next fen of a milestone must be paid: that of the first acceptance whose money is not all paid.
 func (b *Book) payBy(milestone int, paid int64) calendar.Date {
-	if e := b.settled(); e != nil {
-		if paid < b.Stages[milestone-1].Accepted {
-			return e.Settlement.PayBy
-		}
+	switch s := b.Stages[milestone-1]; {
+	case paid >= s.Accepted:
 		return calendar.Date{}
-	}
-	if s := b.Stages[milestone-1]; s.Advance && paid < s.Accepted {
+	case b.closing != nil && (s.Advance || b.Channel == rules.Grant):
+		return b.closing.payBy
+	case s.Advance:
 		return s.Due
 	}
 	for _, e := range b.Entries {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {
 			continue
 		}
-		for _, j := range e.Acceptance.Items {
-			switch j.Verdict {
-			case Passed:
-				paid -= b.Stages[milestone-1].Items[j.Item-1].Fen
-			case Reduced:
-				paid -= j.Fen
-			}
-		}
-		if paid < 0 {
+		if paid -= b.value(*e.Acceptance); paid < 0 {
 			return e.Acceptance.PayBy
 		}
 	}
@@ -265,10 +266,9 @@ func (b *Book) Undone(seq int) bool {
 	return slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Undo != nil && e.Undo.Seq == seq })
 }
 
-// Undoable tells whether an entry is a payment that can be taken back. The settlement of a grant counts on those before it.
+// Undoable tells whether an entry is a payment that can be taken back. A settlement or a termination counts on those before it.
 func (b *Book) Undoable(seq int) bool {
-	s := b.settled()
-	return b.Entries[seq-1].Payment != nil && !b.Undone(seq) && (s == nil || seq > s.Seq)
+	return b.Entries[seq-1].Payment != nil && !b.Undone(seq) && (b.closing == nil || seq > b.closing.seq)
 }
 
 // Refund is how a deposit was given back; its day is zero while it is held.

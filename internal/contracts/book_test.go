@@ -92,6 +92,16 @@ func paid(t *testing.T, milestone int, fen int64, voucher string) Entry {
 	return Entry{Payment: &Payment{Milestone: milestone, Fen: fen, Day: day(t, "2027-06-20"), Voucher: voucher}}
 }
 
+// on moves an acceptance or a payment to another day.
+func on(d calendar.Date, e Entry) Entry {
+	if e.Acceptance != nil {
+		e.Acceptance.Day, e.Acceptance.PayBy = d, d.AddDays(30)
+		return e
+	}
+	e.Payment.Day = d
+	return e
+}
+
 // TestContract plays a contract from its registration to the last fen, with one item that is refused at first.
 func TestContract(t *testing.T) {
 	t.Parallel()
@@ -119,11 +129,11 @@ func TestContract(t *testing.T) {
 	p.does(Entry{Supplement: &Supplement{Number: "HT-2026-08-1", Signed: day(t, "2027-08-01"), Why: "新增两栋楼", Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}}}})
 	p.refused("rules.supplement_too_high", Entry{Supplement: &Supplement{Number: "HT-2026-08-2", Signed: day(t, "2027-08-01"), Why: "再加", Milestone: Milestone{Name: "再加", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
+	p.does(on(p.today, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
 	p.refused(CodeBudget, paid(t, 2, 220_000_01, "P3")) // 660,000 were granted for 2027, 440,000 are paid
 	p.does(Entry{Fund: &Fund{Year: 2027, Fen: 400_000_00, Basis: "调整〔2027〕9号"}})
 	p.does(paid(t, 2, 456_000_00, "P3"))
-	p.does(paid(t, 3, 91_200_00, "P4"))
+	p.does(on(p.today, paid(t, 3, 91_200_00, "P4")))
 	require.False(t, p.book.Finished())
 	p.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
 	p.refused(CodeBond, Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
@@ -322,7 +332,7 @@ func TestLedgerBalances(t *testing.T) {
 		for i := range 40 {
 			m := 1 + r.IntN(len(b.Stages)+r.IntN(2))
 			e := Entry{Key: strconv.Itoa(i + 1 - r.IntN(20)/19)}
-			switch r.IntN(8) {
+			switch r.IntN(8 + i/30) {
 			case 0, 1:
 				a := accepted(t, m)
 				for n := range b.Stages[min(m, len(b.Stages))-1].Items {
@@ -344,6 +354,8 @@ func TestLedgerBalances(t *testing.T) {
 					Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: some(60_000_00)}}}}
 			case 6:
 				e.Fund = &Fund{Year: 2025 + r.IntN(4), Fen: some(100_000_00), Basis: "文"}
+			case 8:
+				e.Termination = &Termination{Ground: ByAgreement, Day: today, Why: "协议", Earned: some(10_000_00), PayBy: today.AddDays(30)}
 			case 7:
 				e.Refund = &Refund{Kind: []BondKind{BidBond, PerformanceBond, "x"}[r.IntN(3)], Day: today}
 				if r.IntN(2) == 0 {
@@ -364,7 +376,7 @@ func TestLedgerBalances(t *testing.T) {
 			}
 		}
 	}
-	for _, what := range []string{"验收", "支付", "冲销", "补充合同", "年度预算", "退还投标保证金"} {
-		require.Greater(t, admitted[what], 50, "%v", admitted)
+	for _, what := range []string{"验收", "支付", "冲销", "补充合同", "年度预算", "退还投标保证金", "解除合同"} {
+		require.Greater(t, admitted[what], 20, "%v", admitted)
 	}
 }

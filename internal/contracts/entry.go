@@ -27,6 +27,8 @@ type Entry struct {
 	Refund     *Refund     `json:"refund,omitempty"`
 	Settlement *Settlement `json:"settlement,omitempty"`
 	Return     *Return     `json:"return,omitempty"`
+
+	Termination *Termination `json:"termination,omitempty"`
 }
 
 // Work is a record of service (服务记录).
@@ -49,9 +51,10 @@ const (
 	Passed  Verdict = "passed"
 	Rework  Verdict = "rework"  // to be done better, and judged again
 	Reduced Verdict = "reduced" // taken for less money
+	Stopped Verdict = "stopped" // still open when the contract was terminated or settled; no acceptance gives it
 )
 
-var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收"}
+var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收", Stopped: "不再履行"}
 
 // Title is the verdict in Chinese.
 func (v Verdict) Title() string { return verdictTitles[v] }
@@ -144,6 +147,8 @@ func (e Entry) What() string {
 		return "结算"
 	case e.Return != nil:
 		return "退回结余"
+	case e.Termination != nil:
+		return "解除合同"
 	}
 	return ""
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/rules"
 )
 
@@ -21,6 +22,8 @@ func (b *Book) judge(e Entry, l Limits, today calendar.Date) error {
 		return conflict(CodeNone, "合同还没有登记。")
 	case b.Void:
 		return conflict(CodeVoid, "合同登记已经作废，不能再登记。")
+	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.Supplement != nil || e.Change != nil):
+		return conflict(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
 	case e.Void != nil:
 		return b.judgeVoid(*e.Void)
 	case e.Work != nil:
@@ -41,6 +44,8 @@ func (b *Book) judge(e Entry, l Limits, today calendar.Date) error {
 		return b.judgeRefund(*e.Refund, today)
 	case e.Settlement != nil:
 		return b.judgeSettlement(*e.Settlement, today)
+	case e.Termination != nil:
+		return b.judgeTermination(*e.Termination, today)
 	case e.Return != nil:
 		return b.judgeReturn(*e.Return, today)
 	}
@@ -53,14 +58,6 @@ func (b *Book) at(milestone int) (Stage, error) {
 		return Stage{}, invalid(CodeMilestone, "合同没有第 %d 个节点。", milestone)
 	}
 	return b.Stages[milestone-1], nil
-}
-
-// since refuses a day before the contract or after today.
-func (b *Book) since(day, today calendar.Date) error {
-	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
-		return invalid(CodeDay, "日期须在合同签订日 %s 和今天 %s 之间。", b.Signed, today)
-	}
-	return nil
 }
 
 func (b *Book) judgeWork(w Work, today calendar.Date) error {
@@ -81,7 +78,7 @@ func (b *Book) judgeWork(w Work, today calendar.Date) error {
 	case !slices.Contains(b.Communities, w.Community):
 		return invalid(CodeEntry, "这个社区不在合同的服务范围内。")
 	}
-	return b.since(w.Day, today)
+	return first(b.since(w.Day, today), b.begun(w.Day))
 }
 
 func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
@@ -100,7 +97,7 @@ func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
 		seen[j.Item] = true
 		item := s.Items[j.Item-1]
 		switch {
-		case j.Verdict.Title() == "":
+		case j.Verdict.Title() == "" || j.Verdict == Stopped:
 			return invalid(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
 		case j.Verdict != Passed && blank(j.Why):
 			return invalid(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
@@ -119,7 +116,7 @@ func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
 	if a.PayBy.Before(a.Day) {
 		return invalid(CodeDay, "付款期限早于验收日。")
 	}
-	return b.since(a.Day, today)
+	return b.judgeAcceptanceDay(a, today)
 }
 
 func (b *Book) judgePayment(p Payment, today calendar.Date) error {
@@ -133,14 +130,15 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if blank(p.Voucher) {
 		return invalid(CodeEntry, "请填写支付凭证号。")
 	}
-	for i, e := range b.Entries {
-		if e.Payment != nil && e.Payment.Voucher == p.Voucher && !b.Undone(i+1) {
-			return conflict(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记，不能重复支付。", p.Voucher, rules.Yuan(e.Payment.Fen), e.Payment.Day)
-		}
+	if err := b.checkVoucher(Entry{Payment: &p}, anyYear); err != nil {
+		return err
 	}
 	if due := s.Accepted - s.Paid; p.Fen > due {
 		return conflict(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
 			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.by("政府采购法实施条例第四十五条、第五十一条"))
+	}
+	if err := b.judgePaymentDay(p); err != nil {
+		return err
 	}
 	if left := b.FundsOf(p.Day.Year) - b.PaidIn(p.Day.Year); p.Fen > left {
 		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算剩余的 %s 元%s。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
@@ -156,7 +154,7 @@ func (b *Book) judgeUndo(u Undo) error {
 		return invalid(CodeEntry, "请写明为什么冲销。")
 	}
 	if !b.Undoable(u.Seq) {
-		return conflict(CodeEntry, "结算以前的支付不能再冲销：结算是按它们算的。")
+		return conflict(CodeEntry, "结算、解除以前的支付不能再冲销：结算是按它们算的。")
 	}
 	return nil
 }
@@ -180,7 +178,7 @@ func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) erro
 	}
 	earlier := int64(0)
 	for _, stage := range b.Stages {
-		if stage.Supplement == s.Number || stage.Name == s.Milestone.Name {
+		if stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number) || stage.Name == s.Milestone.Name {
 			return conflict(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {
@@ -197,6 +195,9 @@ func (b *Book) judgeSupplement(s Supplement, l Limits, today calendar.Date) erro
 	}
 	if err := first(s.Milestone.check(from, until), b.since(s.Signed, today)); err != nil {
 		return err
+	}
+	if s.Milestone.Due.Before(s.Signed) {
+		return invalid(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
 	}
 	if s.Signed.After(until) {
 		return conflict(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)

@@ -12,6 +12,7 @@ type Limits struct {
 	BondReturn         int   // working days from the signature to give the bid bond back
 	LateInterest       int64 // a day, in ten thousandths, when the contract says nothing
 	Remind             int   // days before something is due
+	GrantMonths        int   // the longest term of a grant
 }
 
 // LoadLimits reads them.
@@ -20,7 +21,12 @@ func LoadLimits() (Limits, error) {
 	if err != nil {
 		return Limits{}, err
 	}
+	grants, err := rules.Load("grant")
+	if err != nil {
+		return Limits{}, err
+	}
 	figures := pack.Values()
 	rule, err := rules.NewPurchaseRule(figures)
-	return Limits{rule, int(figures["payment"]), int(figures["payment_longest"]), int(figures["bond_winner"]), figures["late_interest"], int(figures["contract_reminder"])}, err
+	return Limits{rule, int(figures["payment"]), int(figures["payment_longest"]), int(figures["bond_winner"]), figures["late_interest"], int(figures["contract_reminder"]),
+		int(grants.Figures["project_term"].Value)}, err
 }

@@ -5,12 +5,16 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // FromPurchase is what a purchase knows of the terms. Whoever registers the contract adds the rest.
 func FromPurchase(number string, c procedure.SignedContract) Terms {
-	t := Terms{Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider}, Budget: c.Budget,
+	t := Terms{Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode}, Budget: c.Budget,
 		Signed: c.Signed, Term: c.Term, Funds: []Fund{}, Milestones: []Milestone{}}
+	if c.BudgetLine != "" {
+		t.Funds = append(t.Funds, Fund{Year: c.Signed.Year, Fen: c.Budget, Basis: c.BudgetLine})
+	}
 	for i, p := range c.Parts {
 		t.Price += p.Fen
 		name := p.Name
@@ -24,17 +28,20 @@ func FromPurchase(number string, c procedure.SignedContract) Terms {
 
 // ForCase is what the purchase is told that has led to the contract.
 func (b *Book) ForCase() *procedure.ContractBook {
-	told := &procedure.ContractBook{}
+	told := &procedure.ContractBook{Signed: b.Signed}
 	for i, s := range b.Stages {
-		m := procedure.BookedMilestone{Name: s.Name, Due: s.Due, Owed: s.Accepted - s.Paid}
+		m := procedure.BookedMilestone{Name: s.Name, Due: s.Due, Advance: s.Advance, Stopped: s.stopped(), Owed: s.Accepted - s.Paid}
 		if i < len(b.Milestones) {
 			m.Due = b.Milestones[i].Due // whatever was changed since
 		}
 		for _, item := range s.Items {
 			switch {
-			case s.Advance:
+			case s.Advance || item.Verdict == Stopped:
 			case item.Verdict == "":
 				m.Unjudged = true
+			case item.Verdict == Reduced:
+				note := fmt.Sprintf("减价接收，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
+				m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: true, Note: note})
 			default:
 				m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why})
 			}
@@ -42,18 +49,24 @@ func (b *Book) ForCase() *procedure.ContractBook {
 		for _, e := range b.Entries {
 			switch {
 			case e.Acceptance != nil && e.Acceptance.Milestone == i+1:
-				m.Judged = e.At
+				m.Judged, m.Asked, m.Satisfied = e.At, e.Acceptance.Asked, e.Acceptance.Satisfied
 			case e.Payment != nil && e.Payment.Milestone == i+1 && !b.Undone(e.Seq):
 				m.Payments = append(m.Payments, b.Line(e, nil))
 			}
 		}
 		told.Milestones = append(told.Milestones, m)
 	}
-	if s := b.settled(); s != nil {
-		told.Spent = &s.Settlement.Spent
+	if t := b.Termination(); t != nil {
+		told.Termination = b.terminated(*t)
 	}
-	told.Back = b.Back()
+	if b.closing != nil {
+		told.Spent = &b.closing.total
+	}
+	told.Back, told.Owed = b.Back(), b.Balances[Owed]
 	for _, e := range b.Entries {
+		if e.Payment != nil && !b.Undone(e.Seq) && !b.Undoable(e.Seq) {
+			told.PaidBefore += e.Payment.Fen
+		}
 		if e.Return != nil {
 			told.Returns = append(told.Returns, b.Line(e, nil))
 		}

@@ -142,7 +142,7 @@ func (b *Book) Release(id string, p Publication) Release {
 	switch {
 	case b.Void:
 		c.Status = "cancelled"
-	case b.Finished():
+	case b.Finished() || b.Termination() != nil:
 		c.Status = "terminated" // the standard's word for a contract that has been fulfilled, too
 	}
 	from, _ := calendar.ParseDate(b.Term.From) // both were checked when the contract was written down
@@ -160,6 +160,8 @@ func (b *Book) Release(id string, p Publication) Release {
 			c.Implementation.Transactions = append(c.Implementation.Transactions, ocdsTransaction{number, e.Payment.Day.Start(), cny(e.Payment.Fen), buyer, supplier})
 		case e.Supplement != nil:
 			c.Amendments = append(c.Amendments, ocdsAmendment{number, e.Supplement.Signed.Start(), e.Supplement.Why, b.Line(e, nil)})
+		case e.Termination != nil:
+			c.Amendments = append(c.Amendments, ocdsAmendment{number, e.Termination.Day.Start(), e.Termination.Ground.Title(), b.terminated(*e.Termination)})
 		case e.Change != nil:
 			c.Amendments = append(c.Amendments, ocdsAmendment{number, e.At, e.Change.Why, b.Line(e, nil)})
 		}
@@ -195,8 +197,13 @@ func (b *Book) milestone(n int, s Stage) ocdsMilestone {
 			m.Status, m.DateMet = "met", &met
 		}
 	}
-	if s.Advance {
+	switch {
+	case s.Advance:
 		m.Status = "met"
+	case s.stopped() && s.Accepted > 0:
+		m.Status, m.DateMet = "partiallyMet", nil
+	case s.stopped():
+		m.Status, m.DateMet = "notMet", nil
 	}
 	return m
 }

@@ -25,12 +25,20 @@ type Summary struct {
 	WorkBy      calendar.Date `json:"work_by,omitzero"` // the first day by which a milestone must be done
 	Finished    bool          `json:"finished"`
 	Void        bool          `json:"void,omitempty"`
+	Terminated  bool          `json:"terminated,omitempty"` // ended early
+	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
 }
+
+// Of tells whether this is the contract in force of a case.
+func (s Summary) Of(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
 
 // Summary sums the book up.
 func (b *Book) Summary(id string) Summary {
 	s := Summary{ID: id, Number: b.Number, Title: b.Title, Unit: b.Unit, Communities: b.Communities, Case: b.Case, Provider: b.Provider.Name, Signed: b.Signed,
 		Until: b.Term.Until, Owed: b.Balances[Owed], Paid: b.Balances[Paid], Finished: b.Finished(), Void: b.Void}
+	if t := b.Termination(); t != nil {
+		s.Terminated, s.Annulled = true, t.Ground == Annulled
+	}
 	if b.Void {
 		return s // nothing is due
 	}
@@ -66,6 +74,6 @@ type Reader interface {
 type Store interface {
 	Reader
 	// WriteContract adds an entry to the book of a contract, or begins the book when the entry agrees on terms. The same entry again changes
-	// nothing. It refuses what the book does not admit, and a number that the buyer has used (CodeNumber).
+	// nothing. It refuses what the book does not admit, and a number or a voucher that the buyer has used (Book.CheckUnique).
 	WriteContract(ctx context.Context, id string, e Entry, l Limits, today calendar.Date) (*Book, error)
 }

@@ -41,6 +41,7 @@ type Terms struct {
 	Communities []string      `json:"communities" minItems:"1" maxItems:"200" doc:"unit codes of those that are served"`
 	Case        string        `json:"case,omitempty" maxLength:"40" doc:"number of the purchase"`
 	Channel     rules.Channel `json:"channel" enum:"tender,talks,negotiation,sole_source,below_limit,grant"`
+	Approval    string        `json:"approval,omitempty" maxLength:"80" doc:"of a contract without a case: the paper by which finance has admitted another method than a tender"`
 	Provider    Provider      `json:"provider"`
 	Price       int64         `json:"price" doc:"fen, as all money here"`
 	Budget      int64         `json:"budget" doc:"of the purchase"`
@@ -241,7 +242,11 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 		if slices.ContainsFunc(t.Milestones[:i], func(o Milestone) bool { return o.Name == m.Name }) {
 			return invalid(CodeMilestone, "节点“%.60s”写了两次。", m.Name)
 		}
-		if err := m.check(from, until); err != nil {
+		earliest := from
+		if m.Advance && t.Signed.Before(from) { // it may be due before the service begins
+			earliest = t.Signed
+		}
+		if err := m.check(earliest, until); err != nil {
 			return err
 		}
 		sum += m.Sum()

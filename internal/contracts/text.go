@@ -40,8 +40,10 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		return text
 	case e.Settlement != nil:
 		return fmt.Sprintf("%s结算，认定支出 %s 元：%s", on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
+	case e.Termination != nil:
+		return b.terminated(*e.Termination) + e.Termination.Why
 	case e.Return != nil:
-		return fmt.Sprintf("%s退回结余 %s 元，凭证 %s。", on(e.Return.Day), yuan(e.Return.Fen), e.Return.Voucher)
+		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。", on(e.Return.Day), b.surplus(), yuan(e.Return.Fen), e.Return.Voucher)
 	}
 	return ""
 }
@@ -102,7 +104,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 	}
 	if back := b.Back(); back > 0 {
-		add(b.settled().Settlement.PayBy, "收回结余 %s 元", rules.Yuan(back))
+		add(b.closing.payBy, "收回%s %s 元", b.surplus(), rules.Yuan(back))
 	}
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {

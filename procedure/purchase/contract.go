@@ -1,11 +1,10 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"slices"
-	"strings"
 
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -24,8 +23,10 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 	if err != nil {
 		return nil, err
 	}
-	if _, signed := h.Days[Signed]; !signed {
-		return nil, nil
+	_, signed := h.Days[Signed]
+	earliest, err := signableFrom(events)
+	if !signed || earliest.IsZero() || err != nil {
+		return nil, err
 	}
 	f, err := Parse(filed.Form)
 	if err != nil {
@@ -36,36 +37,15 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 		return nil, err
 	}
 	c := &procedure.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: f.Channel, Provider: firm.Name,
-		Budget: f.Budget, Signed: f.signingDay(h), Term: f.period()}
+		Budget: f.Budget, BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, earliest), Signed: f.signingDay(h), Term: f.period()}
+	c.ProviderCode, _ = identity.CreditCode(firm.Code)
+	if c.Others, err = i.rivals(ctx, number, filed.Form, events, firm); err != nil {
+		return nil, err
+	}
 	for _, p := range f.Parts {
 		c.Parts = append(c.Parts, procedure.ContractPart{Due: p.Day, Fen: p.Price})
 	}
 	return c, nil
-}
-
-// Heard implements procedure.Hearer.
-func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
-	events, err := i.Events(ctx, number, 0, 0)
-	for _, e := range events {
-		if e.Type != procedure.TaskAnswered && e.Type != procedure.StageLeft {
-			continue
-		}
-		var p procedure.Answered // of a stage that was left it has the name
-		if err := json.Unmarshal(e.Data, &p); err != nil {
-			return nil, err
-		}
-		switch {
-		case e.Type == procedure.StageLeft && p.Stage == Payment.Name: // the next part begins
-			said = nil
-		case e.Type == procedure.TaskAnswered && p.Stage == Opinion.Name:
-			line := p.Holder.UnitName + "：" + p.Label
-			if e.Note != "" {
-				line += "，" + e.Note
-			}
-			said = append(said, line)
-		}
-	}
-	return said, err
 }
 
 // period is how long the service is given, and whether it may be longer than a year.
@@ -73,84 +53,24 @@ func (f Form) period() rules.Term {
 	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
 }
 
-// booked are the milestones in the book of the contract that belong to a part of it, from 1: those that were to be done by its last day.
-func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.BookedMilestone) {
-	if b == nil || part < 1 || part > len(f.Parts) {
-		return nil
+// rivals are the names of the other bidders, by their credit codes.
+func (i intake) rivals(ctx context.Context, number string, raw []byte, events []procedure.Event, winner identity.Firm) (map[string]string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
 	}
-	for _, m := range b.Milestones {
-		before := part > 1 && !m.Due.After(f.Parts[part-2].Day)
-		after := part < len(f.Parts) && m.Due.After(f.Parts[part-1].Day)
-		if !before && !after {
-			in = append(in, m)
+	firms := f.bidderFirms()
+	tender, err := i.Tender(raw, events)
+	if last := tender.Last(); err == nil && last != nil && last.Opened {
+		var sealed []procedure.OpenedOffer
+		sealed, err = i.OpenedOffers(ctx, number, tender)
+		firms = append(firms, sealedFirms(sealed)...)
+	}
+	names := map[string]string{}
+	for _, firm := range firms {
+		if code, valid := identity.CreditCode(firm.Code); valid && !firm.Same(winner) {
+			names[code] = firm.Name
 		}
 	}
-	return in
-}
-
-// Judged is what the book says of the items of a part. Items of several milestones may have one name.
-func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
-	for _, m := range milestones {
-		for _, item := range m.Items {
-			name := item.Name
-			if len(milestones) > 1 {
-				name = m.Name + "：" + name
-			}
-			all = append(all, Checked{Item: name, Passed: item.Passed, Note: item.Note})
-		}
-	}
-	return all
-}
-
-// Settles implements procedure.Settler: acceptance, payment and archive stand on the book of the contract.
-func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.Settlement, error) {
-	if !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {
-		return nil, nil
-	}
-	book, err := i.ContractBook(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	lacks := func(first, code, format string, args ...any) (*procedure.Settlement, error) {
-		return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
-	}
-	switch {
-	case book == nil:
-		return lacks("", "purchase.unregistered", "合同还没有登记。验收和支付登记在合同里，这里直接读取。")
-	case stage == Archive.Name && len(book.Left) > 0:
-		return lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
-	case stage == Archive.Name:
-		return &procedure.Settlement{}, nil
-	}
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
-		return nil, err
-	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
-	owed, s := int64(0), &procedure.Settlement{}
-	for _, m := range f.booked(book, h.Paid+1) {
-		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
-		switch {
-		case stage == Payment.Name:
-			owed += m.Owed
-			s.Says += strings.Join(m.Payments, "")
-		case m.Unjudged || bad && !m.Judged.After(h.Checked):
-			return lacks("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
-		}
-	}
-	if owed > 0 {
-		return lacks("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", h.Paid+1, rules.Yuan(owed))
-	}
-	return s, nil
+	return names, err
 }

@@ -43,6 +43,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Earlier, err = i.earlier(ctx, who); err != nil {
 		return procedure.Check{}, err
 	}
+	if c.Earlier, err = i.WithContracts(ctx, who.Actor.Unit, c.Earlier); err != nil {
+		return procedure.Check{}, err
+	}
 	if who.Case != "" {
 		events, err := i.Events(ctx, who.Case, 0, 0)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -123,8 +124,12 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 				return fmt.Errorf("begin a contract: %w", err)
 			}
 		}
+		others, err := lockOthers(tx, id, e)
+		if err != nil {
+			return err
+		}
 		var row contractRow
-		err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&row).Error
+		err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&row).Error
 		switch {
 		case errors.Is(err, gorm.ErrRecordNotFound) && e.Agreed != nil:
 			return db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
@@ -144,12 +149,35 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		if b, added, err = before.Add(e, l, today); err != nil || !added {
 			return err
 		}
+		for _, o := range others {
+			other, err := book(tx, o)
+			if err != nil {
+				return err
+			}
+			if err := other.CheckUnique(e); err != nil {
+				return err
+			}
+		}
 		return keep(tx, row, b, before.Head)
 	})
 	if err != nil {
 		return nil, err
 	}
 	return b, nil
+}
+
+// lockOthers returns the other contracts of the same buyer when an entry must be compared with them. It locks all of the buyer's contracts in
+// one order, so that two requests cannot write one voucher into two books.
+func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error) {
+	if !e.Numbered() {
+		return nil, nil
+	}
+	var rows []contractRow
+	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("unit IN (SELECT unit FROM contracts WHERE id = ?)", id).Order("id").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("lock the contracts of a buyer: %w", err)
+	}
+	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
 }
 
 // keep stores the last entry of a book, and what the list says of it.

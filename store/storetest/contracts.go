@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -93,8 +94,26 @@ func testContracts(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, "c5", all[0].ID, "the last signed first")
 
+	again := AContract("ｈｔ－２")
+	Refused(t, write("c7", "k1", contracts.Entry{Agreed: &again}), contracts.CodeNumber)
+
 	require.NoError(t, write("c5", "k2", contracts.Entry{Void: &contracts.Void{Why: "重复登记"}}))
 	require.NoError(t, write("c6", "k1", contracts.Entry{Agreed: &later}), "its number may be used again")
+
+	require.NoError(t, write("c6", "k2", accepted))
+	for i, id := range []string{"c1", "c6", "c1", "c6"} { // one voucher, in two books at the same moment
+		crowd.Go(func() error {
+			voucher := []string{"P-1", "p-1", "Ｐ－１", "P-1 "}[i]
+			refused[i] = write(id, "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher}})
+			return nil
+		})
+	}
+	require.NoError(t, crowd.Wait())
+	twice := slices.DeleteFunc(refused[:4], func(err error) bool { return err == nil })
+	require.Len(t, twice, 3)
+	for _, err := range twice {
+		Refused(t, err, contracts.CodeTwice)
+	}
 
 	raw := b.Raw(t)
 	for seq, how := range []string{ // the first entry that is wrong, from 1

@@ -44,9 +44,10 @@ type Need struct {
 
 // Proposal is a project that an organisation has proposed (申报书).
 type Proposal struct {
-	Name   string `json:"name"`  // of the organisation
-	Title  string `json:"title"` // of the project
-	Price  int64  `json:"price"` // what it asks for
+	Name   string `json:"name"`           // of the organisation
+	Code   string `json:"code,omitempty"` // its unified social credit code
+	Title  string `json:"title"`          // of the project
+	Price  int64  `json:"price"`          // what it asks for
 	Passed bool   `json:"passed,omitempty"`
 	Why    string `json:"why,omitempty"` // it has not passed, or what it still lacks
 }

@@ -4,6 +4,7 @@ import { useToday } from "../app/now";
 import { useDayCells } from "./useDayCells";
 
 interface Props {
+  disabled?: boolean;
   id?: string;
   /** Where no label stands beside it. */
   label?: string;
@@ -14,12 +15,13 @@ interface Props {
 }
 
 /** A civil day: 2026-09-28; empty: none. */
-export function DayInput({ id, label, value, min, onChange }: Props) {
+export function DayInput({ id, label, value, min, disabled = false, onChange }: Props) {
   const today = useToday();
   const cells = useDayCells();
   return (
     <DatePicker
       id={id}
+      disabled={disabled}
       aria-label={label}
       value={value ? dayjs(value) : null}
       defaultPickerValue={dayjs(value || min || today)}

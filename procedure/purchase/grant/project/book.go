@@ -14,10 +14,10 @@ import (
 // What is paid, accepted and settled stands in the book of the agreement. The case reads it there.
 
 // booked are the milestones in the book that belong to an instalment, by the stage in which it is paid: what is paid at once, what was to be done
-// by half time, and the rest. One that is paid at once has no items to judge.
+// by half time, and the rest.
 func (f Form) booked(b *procedure.ContractBook, stage string) []procedure.BookedMilestone {
 	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m procedure.BookedMilestone) bool {
-		switch advance, early := len(m.Items) == 0 && !m.Unjudged, !m.Due.After(f.Mid); stage {
+		switch advance, early := m.Advance, f.Second > 0 && !m.Due.After(f.Mid); stage {
 		case First.Name:
 			return !advance
 		case Second.Name:

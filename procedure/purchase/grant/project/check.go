@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,13 +15,15 @@ import (
 
 // Context is what a form is judged by.
 type Context struct {
-	Today calendar.Date
-	Pack  rules.Pack
-	Call  *grant.Form // nil: there is no such call
-	Paid  int64       // so far
-	Spent *int64      // what the book of the agreement recognises; nil: nothing yet
-	// Accepted are the items of the last instalment, as the book has them.
-	Accepted []purchase.Checked
+	Today   calendar.Date
+	Pack    rules.Pack
+	Call    *grant.Form   // nil: there is no such call
+	Granted calendar.Date // the day on which the project was opened
+	Paid    int64         // before the settlement, by the book
+	Spent   *int64        // what the book of the agreement recognises; nil: nothing yet
+	// Accepted are the items of the last instalment, as the book has them, with the people who took part.
+	Accepted         []purchase.Checked
+	Heard, Satisfied int64
 }
 
 // checker collects what stands against a form at a stage.
@@ -64,11 +67,17 @@ func (k *checker) agreement() {
 	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {
 		k.block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
+	signed := cmp.Or(f.SignedOn, k.Today)
+	if signed.Before(k.Granted) || signed.After(k.Today) {
+		k.block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", k.Granted.Long())
+	}
 	switch most := int(k.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
 		k.block("form.required", "until", "请填写项目开始和结束的日期")
 	case f.Until.Before(f.From) || f.Until.Before(k.Today):
 		k.block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
+	case f.From.Before(signed):
+		k.block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
 		k.block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
 	case f.From.After(k.Today.AddMonths(most)):
@@ -106,6 +115,12 @@ func (k *checker) acceptance() {
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
 		k.block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
 	}
+	if len(k.Accepted) > 0 && !slices.Equal(f.Checked, k.Accepted) {
+		k.block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(verdicts(k.Accepted), "；"))
+	}
+	if k.Heard > 0 && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
+		k.block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
+	}
 	if refused > 0 {
 		k.add(procedure.Warn, "project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
 	}
@@ -136,11 +151,17 @@ func proposed(f Form, stage string, c Context) map[string]any {
 	case stage == Agreement.Name && c.Call != nil && f.From.IsZero():
 		first, second, rest := instalments(f.Fen, c.Pack)
 		from, until := c.Call.From, c.Call.Until
+		if from.Before(c.Today) {
+			from = c.Today
+		}
+		if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
+			until = from.AddDays(c.Call.From.DaysUntil(until))
+		}
 		return map[string]any{"communities": c.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2), "first": first, "second": second, "rest": rest}
 	case stage == Settlement.Name && f.Spent == nil && c.Spent != nil:
 		return map[string]any{"spent": *c.Spent}
 	case stage == Acceptance.Name && len(f.Checked) == 0 && len(c.Accepted) > 0: // it stands in the book of the agreement
-		return map[string]any{"checked": c.Accepted}
+		return map[string]any{"checked": c.Accepted, "heard": c.Heard, "satisfied": c.Satisfied}
 	}
 	return nil
 }

@@ -1,17 +1,20 @@
 package project
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
-// parts are the instalments as the book of the agreement has them. The first is paid at once.
-func (f Form) parts() (all []procedure.ContractPart) {
+// parts are the instalments as the book of the agreement has them. The first is an advance, due on the day that the case has set.
+func (f Form) parts(firstDue calendar.Date) (all []procedure.ContractPart) {
 	for _, p := range []procedure.ContractPart{
-		{Name: "首期款", Due: f.From, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},
+		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},
 	} {
 		if p.Fen > 0 {
 			all = append(all, p)
@@ -46,7 +49,38 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 	if err != nil || call == nil {
 		return nil, err
 	}
+	due, err := firstDue(events)
+	if err != nil {
+		return nil, err
+	}
+	if due = cmp.Or(due, f.From); due.After(f.Until) {
+		due = f.Until
+	}
 	p, _ := call.At(f.Place)
-	return &procedure.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
-		Budget: f.Fen, Signed: day, Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts()}, nil
+	c := &procedure.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name, ProviderCode: p.Code,
+		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, calendar.DateOf(events[0].At)), Signed: cmp.Or(f.SignedOn, day),
+		Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
+	for _, other := range call.Proposals {
+		if other.Code != "" && other.Code != p.Code {
+			c.Others[other.Code] = other.Name
+		}
+	}
+	return c, nil
+}
+
+// firstDue is the last day for the first instalment; zero: there is none.
+func firstDue(events []procedure.Event) (calendar.Date, error) {
+	for _, e := range events {
+		if e.Type != procedure.TaskOpened {
+			continue
+		}
+		var task procedure.Opened
+		if err := json.Unmarshal(e.Data, &task); err != nil {
+			return calendar.Date{}, err
+		}
+		if task.Stage == First.Name && task.Day != "" {
+			return calendar.ParseDate(task.Day)
+		}
+	}
+	return calendar.Date{}, nil
 }

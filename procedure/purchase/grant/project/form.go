@@ -1,7 +1,6 @@
 package project
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"gongzhi/calendar"
@@ -18,6 +17,7 @@ type Form struct {
 	Fen   int64  `json:"fen"`
 
 	Communities []string      `json:"communities,omitempty"` // that the project serves, of those of the call
+	SignedOn    calendar.Date `json:"signed_on,omitzero"`    // the date on the paper; zero: the day of the answer
 	From        calendar.Date `json:"from,omitzero"`
 	Until       calendar.Date `json:"until,omitzero"`
 	Mid         calendar.Date `json:"mid,omitzero"` // of the check at half time
@@ -41,6 +41,7 @@ type Facts struct {
 	First       int64         `json:"first,omitempty"`
 	Second      int64         `json:"second,omitempty"`
 	Spent       int64         `json:"spent,omitempty"`
+	Paid        *int64        `json:"paid,omitempty"`    // before the settlement, by the book; nil: not settled, or by an earlier release
 	Refused     int           `json:"refused,omitempty"` // items of the last acceptance
 }
 
@@ -59,27 +60,6 @@ func (f Form) Facts(title, street string) Facts {
 		}
 	}
 	return facts
-}
-
-// paid is what the organisation has got so far, by the record of the case.
-func (f Form) paid(events []procedure.Event) (fen int64, err error) {
-	for _, e := range events {
-		if e.Type != procedure.StageLeft {
-			continue
-		}
-		var left procedure.Left
-		if err := json.Unmarshal(e.Data, &left); err != nil {
-			return 0, err
-		}
-		switch {
-		case left.Answer != procedure.Paid:
-		case left.Stage == First.Name:
-			fen += f.First
-		case left.Stage == Second.Name:
-			fen += f.Second
-		}
-	}
-	return fen, nil
 }
 
 // instalments proposes how a grant is paid, by the shares of the rule pack. What cannot be halved stays with the last one.

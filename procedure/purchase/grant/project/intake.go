@@ -46,14 +46,8 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Call, err = i.call(ctx, form.Call); err != nil {
 		return procedure.Check{}, err
 	}
-	if who.Stage == Settlement.Name {
-		events, err := i.Events(ctx, who.Case, 0, 0)
-		if err != nil {
-			return procedure.Check{}, err
-		}
-		if c.Paid, err = form.paid(events); err != nil {
-			return procedure.Check{}, err
-		}
+	if !who.Filed.IsZero() {
+		c.Granted = calendar.DateOf(who.Filed)
 	}
 	if who.Stage == Settlement.Name || who.Stage == Acceptance.Name {
 		book, err := i.ContractBook(ctx, who.Case)
@@ -61,7 +55,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			return procedure.Check{}, err
 		}
 		if book != nil {
-			c.Accepted, c.Spent = purchase.Judged(form.booked(book, who.Stage)), book.Spent
+			milestones := form.booked(book, who.Stage)
+			c.Accepted, c.Spent, c.Paid = purchase.Judged(milestones), book.Spent, book.PaidBefore
+			for _, m := range milestones {
+				c.Heard, c.Satisfied = c.Heard+m.Asked, c.Satisfied+m.Satisfied
+			}
 		}
 	}
 	return procedure.Check{Findings: Check(form, who.Stage, c), Proposed: proposed(form, who.Stage, c)}, nil
@@ -86,6 +84,15 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	}
 	p, _ := call.At(form.Place)
 	facts := form.Facts(title(p), names[0])
+	if form.Spent != nil && who.Case != "" {
+		book, err := i.ContractBook(ctx, who.Case)
+		if err != nil {
+			return procedure.Filing{}, "", err
+		}
+		if book != nil {
+			facts.Paid = &book.PaidBefore
+		}
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

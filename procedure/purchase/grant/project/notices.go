@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -23,8 +24,19 @@ func (intake) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string
 	if err != nil {
 		return "", err
 	}
-	var lines []string
-	for _, c := range f.Checked {
+	lines := verdicts(f.Checked)
+	if f.Heard > 0 {
+		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
+	}
+	if f.Spent != nil {
+		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
+	}
+	return strings.Join(lines, "\n"), nil
+}
+
+// verdicts are the items of an acceptance in words.
+func verdicts(checked []purchase.Checked) (lines []string) {
+	for _, c := range checked {
 		line := c.Item + "：合格"
 		if !c.Passed {
 			line = c.Item + "：不合格"
@@ -34,13 +46,7 @@ func (intake) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string
 		}
 		lines = append(lines, line)
 	}
-	if f.Heard > 0 {
-		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
-	}
-	if f.Spent != nil {
-		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
-	}
-	return strings.Join(lines, "\n"), nil
+	return lines
 }
 
 // Announce implements procedure.Announcer.

@@ -34,18 +34,11 @@ func pays(name, title, segment, why string) procedure.Stage {
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward, Attachment: true}}}
 }
 
-// What was settled before a stage.
-var (
-	granted = []string{"call", "place", "fen"}
-	agreed  = append(granted[:len(granted):len(granted)], "communities", "from", "until", "mid", "first", "second", "rest")
-	tried   = append(agreed[:len(agreed):len(agreed)], "checked", "heard", "satisfied")
-)
-
 // The stages.
 var (
 	Agreement = procedure.Stage{Name: "agreement", Title: "签订资助协议", Segment: "协议", Does: "与社会组织签订资助协议", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("名单公布后 15 个工作日内"), Within: workdays("signing"), RemindDays: 3,
-		Corrects: true, Asks: []string{"communities", "from", "until", "mid", "first", "second", "rest"}, Anew: true, Settled: granted,
+		Corrects: true, Asks: []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"}, Anew: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "协议已签订", Said: "已签订", Effect: procedure.Forward, Attachment: true, Then: []string{"first"}},
 			{Answer: purchase.Declined, Label: "社会组织放弃资助", Said: "放弃资助", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -71,7 +64,7 @@ var (
 		}}
 	Acceptance = procedure.Stage{Name: "acceptance", Title: "项目验收", Segment: "验收", Does: "请服务对象参加，逐项验收", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("社区提出意见后 15 个工作日内"), Within: workdays("acceptance"), RemindDays: 3,
-		Corrects: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true, Settled: agreed,
+		Corrects: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交验收结果", Said: "已验收", Effect: procedure.Forward, Then: []string{"settlement"}}}}
 	Rework = procedure.Stage{Name: "rework", Title: "验收整改", Segment: "验收", Does: "督促社会组织整改不合格的项目", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("15 个工作日内整改，再次验收"), Within: workdays("rectification"), RemindDays: 3,
@@ -81,7 +74,7 @@ var (
 		}}
 	Settlement = procedure.Stage{Name: "settlement", Title: "结算", Segment: "结清", Does: "核对票据，认定项目支出", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("验收后 10 个工作日内；没有用完的退回"), Within: workdays("settlement"), RemindDays: 2,
-		Corrects: true, Asks: []string{"spent"}, Anew: true, Settled: tried,
+		Corrects: true, Asks: []string{"spent"}, Anew: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "支出已认定", Said: "已结算", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
 	Rest   = pays("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
 	Refund = procedure.Stage{Name: "refund", Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,

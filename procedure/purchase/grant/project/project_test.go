@@ -73,6 +73,14 @@ func TestCheck(t *testing.T) {
 		{Acceptance.Name, func(f *Form, _ *Context) { f.Checked = nil }, "逐项填写"},
 		{Acceptance.Name, func(f *Form, _ *Context) { f.Checked[0].Passed = false }, "请写明原因"},
 		{Acceptance.Name, func(f *Form, _ *Context) { f.Checked[0] = purchase.Checked{Item: "互助活动", Note: "少 2 场"} }, ""},
+		{Agreement.Name, func(f *Form, c *Context) { c.Today = f.From.AddDays(1) }, "不能在签订协议"},
+		{Agreement.Name, func(f *Form, c *Context) { c.Today, f.SignedOn = f.From.AddDays(1), f.From }, ""},
+		{Agreement.Name, func(f *Form, c *Context) { f.SignedOn = c.Today.AddDays(1) }, "签订日期须在"},
+		{Agreement.Name, func(f *Form, c *Context) { c.Granted, f.SignedOn = c.Today, c.Today.AddDays(-1) }, "签订日期须在"},
+		{Acceptance.Name, func(_ *Form, c *Context) { c.Heard, c.Satisfied = 20, 18 }, ""},
+		{Acceptance.Name, func(f *Form, c *Context) { f.Heard, f.Satisfied, c.Heard, c.Satisfied = 200, 200, 20, 18 }, "20 名服务对象参加、18 人满意"},
+		{Acceptance.Name, func(f *Form, c *Context) { c.Accepted = f.Checked }, ""},
+		{Acceptance.Name, func(_ *Form, c *Context) { c.Accepted = []purchase.Checked{{Item: "互助活动", Note: "少 2 场"}} }, "以合同里登记的为准"},
 		{Settlement.Name, func(*Form, *Context) {}, ""},
 		{Settlement.Name, func(f *Form, _ *Context) { f.Spent = nil }, "没有支出的填 0"},
 		{Settlement.Name, func(f *Form, _ *Context) { *f.Spent = 50_000_01 }, "须在 0 至"},
@@ -105,23 +113,12 @@ func TestSettlement(t *testing.T) {
 	}
 }
 
-// TestPaid: only instalments that were paid count.
-func TestPaid(t *testing.T) {
-	t.Parallel()
-	left := func(stage string, a procedure.Answer) procedure.Event {
-		return procedure.NewEvent(procedure.StageLeft, time.Time{}, procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: a})
-	}
-	fen, err := helping(t).paid([]procedure.Event{left(First.Name, procedure.Paid), left(Midterm.Name, procedure.Agree), left(Second.Name, procedure.NoAnswer)})
-	require.NoError(t, err)
-	require.Equal(t, int64(25_000_00), fen)
-}
-
 // TestParts: the agreement comes into the book with its instalments; the first is paid at once.
 func TestParts(t *testing.T) {
 	t.Parallel()
 	f := helping(t)
 	f.Second, f.Rest = 0, f.Second+f.Rest
-	require.Equal(t, []procedure.ContractPart{{Name: "首期款", Due: f.From, Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts())
+	require.Equal(t, []procedure.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts(day(t, "2026-10-15")))
 }
 
 // shelf has one project and the book of its agreement.
@@ -180,7 +177,7 @@ func TestSettles(t *testing.T) {
 			s := shelf{form: f, events: []procedure.Event{procedure.NewEvent(procedure.StageLeft, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Left{Stage: Acceptance.Name, Answer: procedure.Submit})}}
 			if c.change != nil {
 				s.book = &procedure.ContractBook{Milestones: []procedure.BookedMilestone{
-					{Name: "首期款", Due: f.From, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
+					{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
 				c.change(s.book)
 			}
 			found, err := Intake(s).(procedure.Settler).Settles(t.Context(), "XW-XM-2026-001", c.stage)

@@ -10,6 +10,7 @@ import { contractLink, useContract } from "./api";
 import { Book } from "./Book";
 import { type Doing, EntryForm } from "./EntryForm";
 import { Stages } from "./Stages";
+import { grounds, surplusOf } from "./words";
 import "./contracts.css";
 
 /** One contract: what is due, what was accepted and paid, and everything that was written down. */
@@ -63,6 +64,7 @@ function View({ of: c }: { of: Contract }) {
           title={`第 ${c.broken} 笔起的记录在数据库里被改动过，这里没有列出，也不能再登记。请联系系统管理员，用备份核对。`}
         />
       )}
+      <Ended of={c} />
       <Dues of={c} />
       <Stages of={c} onDo={setDoing} />
       <div className="contract-columns">
@@ -75,6 +77,29 @@ function View({ of: c }: { of: Contract }) {
   );
 }
 
+/** A contract that ended early says so first. Its purchase takes the termination over in a step of its own. */
+function Ended({ of: c }: { of: Contract }) {
+  const t = c.termination;
+  if (!t || c.void) {
+    return null;
+  }
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={`合同已于${shortDay(t.day)}解除：${grounds.find((g) => g.value === t.ground)?.label}`}
+      description={
+        c.terms.case &&
+        t.ground !== "annulled" && (
+          <>
+            公告、备案和归档在 <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link> 里，从「解除合同」开始办理。
+          </>
+        )
+      }
+    />
+  );
+}
+
 /** What must be done next, the latest first. */
 function Dues({ of: c }: { of: Contract }) {
   const dues = [...c.dues].sort((a, b) => a.day.localeCompare(b.day));
@@ -83,7 +108,7 @@ function Dues({ of: c }: { of: Contract }) {
     return <p className="sentence-large tone-done">这份合同登记错了，已经作废。</p>;
   }
   if (c.finished) {
-    return <p className="sentence-large tone-done">全部验收、付清，保证金已退还。</p>;
+    return <p className="sentence-large tone-done">{c.termination ? "款项已经结清。" : "全部验收、付清，保证金已退还。"}</p>;
   }
   return (
     <ul className={`sentence-large ${late ? "tone-red" : ""}`} aria-label="到期事项">
@@ -112,19 +137,30 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: Doing) => void }) {
         <dt>已验收待付</dt>
         <dd>{formatYuan(fen("owed"))} 元</dd>
         {c.years.map((y) => (
-          <YearPair key={y.year} {...y} />
+          <YearPair key={y.year} {...y} ended={Boolean(c.termination)} />
         ))}
+        {c.termination && (
+          <>
+            <dt>解除后释放的预算</dt>
+            <dd>{formatYuan(c.freed ?? 0)} 元</dd>
+          </>
+        )}
         {c.bonds.map((b) => (
           <BondPair key={b.kind} of={b} may={c.may.buy} onDo={onDo} />
         ))}
       </dl>
       {c.may.buy && c.settles && <Button onClick={() => onDo({ kind: "settlement" })}>登记结算</Button>}
-      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "return" })}>登记退回结余</Button>}
+      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>}
       {c.may.buy && !c.finished && (
         <div className="row">
           <Button onClick={() => onDo({ kind: "fund" })}>增加年度预算</Button>
-          {c.terms.channel !== "grant" && (
+          {c.terms.channel !== "grant" && !c.termination && (
             <Button onClick={() => onDo({ kind: "supplement" })}>登记补充合同</Button>
+          )}
+          {c.terminable && (
+            <Button danger onClick={() => onDo({ kind: "termination" })}>
+              解除合同
+            </Button>
           )}
           {fen("paid") === 0 && c.bonds.every((b) => !b.returned) && (
             <Button danger onClick={() => onDo({ kind: "void" })}>
@@ -137,12 +173,12 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: Doing) => void }) {
   );
 }
 
-function YearPair({ year, granted, paid }: Contract["years"][number]) {
+function YearPair({ year, granted, paid, ended }: Contract["years"][number] & { ended: boolean }) {
   return (
     <>
       <dt>{year} 年预算</dt>
       <dd>
-        {formatYuan(granted)} 元 <span className="muted">剩余 {formatYuan(granted - paid)} 元</span>
+        {formatYuan(granted)} 元 {!ended && <span className="muted">剩余 {formatYuan(granted - paid)} 元</span>}
       </dd>
     </>
   );

@@ -110,7 +110,7 @@ function Row({ of: c }: { of: ContractRow }) {
       </div>
       <div>
         {c.finished ? (
-          <span className="tag tag-grey">{c.void ? "已作废" : "已办结"}</span>
+          <span className="tag tag-grey">{c.void ? "已作废" : c.terminated ? "已解除" : "已办结"}</span>
         ) : (
           next && (
             <>

@@ -6,15 +6,15 @@ import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { CreateModal } from "../../components/CreateModal";
 import { write } from "./api";
-import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short } from "./fields";
-import { isOpen, type Verdict } from "./words";
+import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short, TerminationFields } from "./fields";
+import { type Ground, isOpen, surplusOf, type Verdict } from "./words";
 
 /** What somebody is about to write into the book of a contract. */
 export type Doing =
   | { kind: "work" | "acceptance" | "payment" | "change"; place: number }
   | { kind: "undo"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
-  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" };
+  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" };
 
 /** The fields of all forms; each form has its own few. */
 export interface Values {
@@ -35,6 +35,8 @@ export interface Values {
   item: string;
   year: number;
   basis: string;
+  ground: Ground;
+  earned?: number;
 }
 
 const titles: Record<Doing["kind"], string> = {
@@ -48,7 +50,8 @@ const titles: Record<Doing["kind"], string> = {
   fund: "增加年度预算",
   supplement: "登记补充合同",
   settlement: "登记结算",
-  return: "登记退回结余",
+  return: "登记退回",
+  termination: "解除合同",
 };
 
 /** The entry that the values of a form stand for. */
@@ -101,6 +104,8 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
       return { settlement: { spent: v.fen, day: v.day, text: v.text } };
     case "return":
       return { return: { fen: v.fen, day: v.day, voucher: v.voucher } };
+    case "termination":
+      return { termination: { ground: v.ground, day: v.day, why: v.text, ...(v.earned ? { earned: v.earned } : {}) } };
     case "fund":
       return { fund: { year: v.year, fen: v.fen, basis: v.basis } };
     case "supplement":
@@ -141,6 +146,7 @@ export function EntryForm({ contract: c, doing, onClose }: { contract: Contract;
         }
       : {}),
   }));
+  const title = titles[doing.kind] + (doing.kind === "return" ? surplusOf(c) : "");
   const create = async (values: Values) => {
     const body = entryOf(doing, c, values);
     await write(c.id, body, header(body));
@@ -149,8 +155,8 @@ export function EntryForm({ contract: c, doing, onClose }: { contract: Contract;
   return (
     <CreateModal<Values>
       open
-      title={stage ? `${titles[doing.kind]}：${stage.name}` : titles[doing.kind]}
-      submit={titles[doing.kind]}
+      title={stage ? `${title}：${stage.name}` : title}
+      submit={title}
       initial={initial}
       create={create}
       list={keys.contracts()}
@@ -197,12 +203,14 @@ function Fields({ of: c, doing }: { of: Contract; doing: Doing }) {
     case "return":
       return (
         <>
-          <p className="muted">社会组织没有用完、退给街道的资助款。退回的钱不再用于这份协议。</p>
+          <p className="muted">结算以后多付、退给街道的款项。退回的钱不再用于这份合同。</p>
           <Money name="fen" label="退回金额" />
           <Day name="day" label="收到日期" />
           <Short name="voucher" label="收款凭证号" />
         </>
       );
+    case "termination":
+      return <TerminationFields of={c} />;
     case "change":
       return (
         <>

@@ -87,8 +87,8 @@ function Register({ known }: { known?: ContractTerms | undefined }) {
           <p className="muted">照签好的合同填写。登记以后不能改；写错的，付款以前可以作废重新登记。</p>
         </div>
       </div>
-      <What f={f} set={set} />
-      <Money f={f} set={set} />
+      <What f={f} set={set} known={known} />
+      <Money f={f} set={set} known={known} />
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
       {save.error && <Alert type="warning" showIcon role="alert" title={sentenceOf(save.error)} />}
       <div className="row">
@@ -106,9 +106,12 @@ function Register({ known }: { known?: ContractTerms | undefined }) {
 interface Part {
   f: Filled;
   set: (more: Partial<Filled>) => void;
+  /** What the case has established cannot be typed over. */
+  known: ContractTerms | undefined;
 }
 
-function What({ f, set }: Part) {
+function What({ f, set, known }: Part) {
+  const fixed = Boolean(known);
   const me = useMe();
   const all = useUnits().data ?? [];
   const district = all.find((u) => u.code === me.active.unit)?.district;
@@ -119,17 +122,18 @@ function What({ f, set }: Part) {
       <div className="form-pair">
         <Text label="合同编号" value={f.number} onChange={(number) => set({ number })} />
         <Text label="合同名称" value={f.title} onChange={(title) => set({ title })} long />
-        <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} />
+        <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
         <Field label="采购方式">
-          {(id) => <Select id={id} value={f.channel} onChange={(channel) => set({ channel })} options={channels} />}
+          {(id) => <Select id={id} value={f.channel} onChange={(channel) => set({ channel })} options={channels} disabled={fixed} />}
         </Field>
-        <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long />
-        <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} />
+        <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
+        <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} disabled={Boolean(known?.provider.code)} />
         <Field label="为哪些社区服务">
           {(id) => (
             <Select
               id={id}
               mode="multiple"
+ disabled={fixed}
               showSearch={{ optionFilterProp: "label" }}
               value={f.communities}
               onChange={(communities) => set({ communities })}
@@ -137,13 +141,15 @@ function What({ f, set }: Part) {
             />
           )}
         </Field>
-        <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} />
+        <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />
+{!f.case && ["talks", "negotiation", "sole_source"].includes(f.channel) && (<Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />)}
       </div>
     </section>
   );
 }
 
-function Money({ f, set }: Part) {
+function Money({ f, set, known }: Part) {
+  const fixed = Boolean(known);
   const { term } = f;
   return (
     <section className="panel panel-pad stack" aria-labelledby="term-title">
@@ -153,10 +159,10 @@ function Money({ f, set }: Part) {
           {(id) => <DayInput id={id} value={f.signed} onChange={(signed) => set({ signed })} />}
         </Field>
         <Field label="履行第一天">
-          {(id) => <DayInput id={id} value={term.from} onChange={(from) => set({ term: { ...term, from } })} />}
+          {(id) => <DayInput id={id} value={term.from} onChange={(from) => set({ term: { ...term, from } })} disabled={fixed} />}
         </Field>
         <Field label="履行最后一天">
-          {(id) => <DayInput id={id} value={term.until} onChange={(until) => set({ term: { ...term, until } })} />}
+          {(id) => <DayInput id={id} value={term.until} onChange={(until) => set({ term: { ...term, until } })} disabled={fixed} />}
         </Field>
         <Field label="验收后几日内付款">
           {(id) => (
@@ -171,7 +177,7 @@ function Money({ f, set }: Part) {
           )}
         </Field>
         <Field label="采购预算">
-          {(id) => <MoneyInput id={id} value={f.budget} onChange={(budget) => set({ budget })} />}
+          {(id) => <MoneyInput id={id} value={f.budget} onChange={(budget) => set({ budget })} disabled={fixed} />}
         </Field>
         <Field label="已批复哪一年的预算">
           {(id) => (
@@ -220,12 +226,13 @@ interface TextProps {
   value: string;
   onChange: (text: string) => void;
   long?: boolean;
+  disabled?: boolean;
 }
 
-function Text({ label, value, onChange, long }: TextProps) {
+function Text({ label, value, onChange, long, disabled = false }: TextProps) {
   return (
     <Field label={label}>
-      {(id) => <Input id={id} value={value} maxLength={long ? 120 : 60} onChange={(e) => onChange(e.target.value)} />}
+      {(id) => <Input id={id} disabled={disabled} value={value} maxLength={long ? 120 : 60} onChange={(e) => onChange(e.target.value)} />}
     </Field>
   );
 }

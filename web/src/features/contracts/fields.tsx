@@ -2,8 +2,9 @@ import { Form, Input, InputNumber, Radio, Select } from "antd";
 import type { Contract, ContractStage } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
 import { MoneyInput } from "../../components/MoneyInput";
+import { formatYuan } from "../../lib/money";
 import type { Values } from "./EntryForm";
-import { verdicts } from "./words";
+import { grounds, verdicts } from "./words";
 
 interface Named {
   name: keyof Values;
@@ -68,6 +69,40 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
     )}
   </>
 );
+
+/** Why and when a contract ends early, with what will be settled. */
+export function TerminationFields({ of: c }: { of: Contract }) {
+  const advances = c.stages.filter((s) => s.advance);
+  const accepted = c.stages.filter((s) => !s.advance).reduce((sum, s) => sum + s.accepted, 0);
+  const paid = c.stages.reduce((sum, s) => sum + s.paid, 0);
+  return (
+    <>
+      <p className="muted">解除以后不能恢复，没有验收的服务不再履行、不再付款。已经做了一部分的，先「逐项验收」，减价接收。</p>
+      <Form.Item name="ground" label="解除事由" rules={needed("解除事由")}>
+        <Select options={[...grounds]} />
+      </Form.Item>
+      <Day name="day" label="解除日期" />
+      <Long name="text" label="事实和依据的文书" />
+      {advances.length > 0 && accepted > 0 && (
+        <Form.Item name="earned" label="预付款里属于已验收服务的价款（没有可不填）">
+          <MoneyInput />
+        </Form.Item>
+      )}
+      <Form.Item noStyle dependencies={["earned"]}>
+        {({ getFieldValue }) => {
+          const total = accepted + (getFieldValue("earned") ?? 0);
+          return (
+            <p className="num">
+              结算 {formatYuan(total)} 元，已支付 {formatYuan(paid)} 元
+              {total > paid && `，还须支付 ${formatYuan(total - paid)} 元`}
+              {total < paid && `，须收回 ${formatYuan(paid - total)} 元`}。
+            </p>
+          );
+        }}
+      </Form.Item>
+    </>
+  );
+}
 
 /** A verdict on every item, and what those say who receive the service. */
 export function AcceptanceFields({ items }: { items: ContractStage["items"] }) {

@@ -11,6 +11,7 @@ export interface Filled {
   channel: ContractTerms["channel"];
   communities: string[];
   case: string;
+  approval: string;
   budget: number | undefined;
   signed: string;
   term: ContractTerms["term"];
@@ -32,17 +33,18 @@ export function begun(today: string, known?: ContractTerms): Filled {
     title: known?.title ?? "",
     item: known?.item ?? "",
     provider: known?.provider.name ?? "",
-    code: "",
+    code: known?.provider.code ?? "",
     channel: known?.channel ?? "talks",
     communities: known?.communities ?? [],
     case: known?.case ?? "",
+    approval: "",
     budget: known?.budget,
     signed: known?.signed || today,
     term: known?.term ?? { from: "", until: "", fixed: false, continuous: false, funded: false, stable: false },
     within: 30,
     year: Number(today.slice(0, 4)),
-    granted: undefined,
-    basis: "",
+    granted: known?.funds[0]?.fen,
+    basis: known?.funds[0]?.basis ?? "",
     bid: undefined,
     performance: undefined,
     back: "",
@@ -70,6 +72,7 @@ export function termsOf(f: Filled): ContractTerms {
       ...(f.performance ? [{ kind: "performance" as const, fen: f.performance, due: f.back }] : []),
     ],
     milestones: milestonesOf(f.lines),
+    ...(f.approval.trim() ? { approval: f.approval.trim() } : {}),
     ...(f.case.trim() ? { case: f.case.trim() } : {}),
   };
 }

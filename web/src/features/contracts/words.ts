@@ -1,4 +1,4 @@
-import type { ContractStage } from "../../api/types";
+import type { Contract, ContractStage } from "../../api/types";
 import { formatYuan } from "../../lib/money";
 
 type ItemState = ContractStage["items"][number];
@@ -14,6 +14,22 @@ export const verdicts = [
 
 export type Verdict = (typeof verdicts)[number]["value"];
 
+export const grounds = [
+  { value: "refusal", label: "承接单位表明不再履行" },
+  { value: "agreement", label: "双方协商一致" },
+  { value: "clause", label: "合同约定的解除事由发生" },
+  { value: "delay", label: "迟延履行，经催告仍未履行" },
+  { value: "breach", label: "违约致使不能实现合同目的" },
+  { value: "force_majeure", label: "因不可抗力不能实现合同目的" },
+  { value: "public_interest", label: "继续履行将损害国家利益和社会公共利益" },
+  { value: "annulled", label: "质疑或者投诉成立，合同被撤销" },
+] as const;
+
+export type Ground = (typeof grounds)[number]["value"];
+
+/** What the money is called that comes back. */
+export const surplusOf = (c: Contract): string => (c.terms.channel === "grant" ? "结余" : "预付款");
+
 /** What the last acceptance said of an item. */
 export function verdictWords(item: ItemState): string {
   switch (item.verdict) {
@@ -23,6 +39,8 @@ export function verdictWords(item: ItemState): string {
       return "整改中";
     case "reduced":
       return `减价接收，付 ${formatYuan(item.taken)} 元`;
+    case "stopped":
+      return "不再履行";
     default:
       return "还没有验收";
   }

@@ -1,0 +1,77 @@
+package contracts
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// closing fixes what the provider gets in all. The settlement of a grant sets it, and so does a termination.
+type closing struct {
+	seq   int
+	day   calendar.Date
+	total int64
+	payBy calendar.Date // of what is still paid or comes back
+}
+
+// Return is money that was paid beyond the final sum and has come back. It goes where it came from: nobody spends it again here.
+type Return struct {
+	Fen     int64         `json:"fen"`
+	Day     calendar.Date `json:"day"`
+	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"收款凭证号"`
+}
+
+// Back is what was paid beyond the final sum, and has not come back yet.
+func (b *Book) Back() int64 {
+	if b.closing == nil || b.Void {
+		return 0
+	}
+	return max(b.Balances[Paid]-b.closing.total, 0)
+}
+
+// surplus names the money that comes back.
+func (b *Book) surplus() string {
+	if b.Channel == rules.Grant {
+		return "结余"
+	}
+	return "预付款"
+}
+
+// stop ends the items that were not accepted.
+func (b *Book) stop(seq int) {
+	for i := range b.Stages {
+		for j := range b.Stages[i].Items {
+			if item := &b.Stages[i].Items[j]; item.open() {
+				b.post(seq, Open, Claim, item.Fen)
+				item.Verdict = Stopped
+			}
+		}
+	}
+}
+
+func (b *Book) judgeReturn(r Return, today calendar.Date) error {
+	if b.closing == nil {
+		return conflict(CodeEntry, "资助结算或者合同解除以后才有须退回的款项。支付写错的，可以冲销。")
+	}
+	if err := first(ruled(rules.CheckMoney("退回金额", r.Fen)), b.since(r.Day, today)); err != nil {
+		return err
+	}
+	if blank(r.Voucher) {
+		return invalid(CodeEntry, "请填写收款凭证号。")
+	}
+	if err := b.checkVoucher(Entry{Return: &r}, anyYear); err != nil {
+		return err
+	}
+	if back := b.Back(); r.Fen > back {
+		return conflict(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplus(), rules.Yuan(back))
+	}
+	var paid int64 // by that day
+	for _, e := range b.Entries {
+		if e.Payment != nil && !b.Undone(e.Seq) && !e.Payment.Day.After(r.Day) {
+			paid += e.Payment.Fen
+		}
+	}
+	if r.Fen > paid {
+		return invalid(CodeDay, "到%s只支付了 %s 元：退回的日期不能早于支付的日期。", r.Day.Long(), rules.Yuan(paid))
+	}
+	return nil
+}

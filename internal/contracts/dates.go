@@ -1,0 +1,110 @@
+package contracts
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// since refuses a day before the contract or after today.
+func (b *Book) since(day, today calendar.Date) error {
+	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
+		return invalid(CodeDay, "日期须在合同签订日 %s 和今天 %s 之间。", b.Signed, today)
+	}
+	return nil
+}
+
+// begun refuses a day before the first day of service.
+func (b *Book) begun(day calendar.Date) error {
+	if day.String() < b.Term.From {
+		return invalid(CodeDay, "服务从 %s 开始，日期不能早于这一天。", b.Term.From)
+	}
+	return nil
+}
+
+// judgeAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone. The agreed
+// milestones follow one another; that of a supplement begins when the supplement is signed.
+func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
+	if err := first(b.since(a.Day, today), b.begun(a.Day)); err != nil {
+		return err
+	}
+	s := b.Stages[a.Milestone-1]
+	for _, o := range b.Stages {
+		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
+			return invalid(CodeDay, "前面的节点“%s”到 %s 才期满，“%s”还没有开始，不能验收。确实提前完成的，先变更“%s”的完成日期。", o.Name, o.Due, s.Name, s.Name)
+		}
+	}
+	for _, e := range b.Entries {
+		switch {
+		case e.Supplement != nil && e.Supplement.Number == s.Supplement && a.Day.Before(e.Supplement.Signed):
+			return invalid(CodeDay, "补充合同 %s 才签订，验收日期不能早于这一天。", e.Supplement.Signed)
+		case e.Acceptance != nil && e.Acceptance.Milestone == a.Milestone && a.Day.Before(e.Acceptance.Day):
+			return invalid(CodeDay, "上一次验收在 %s，再次验收的日期不能早于这一天。", e.Acceptance.Day)
+		}
+	}
+	return nil
+}
+
+// judgePaymentDay refuses a payment that would make the sum paid by some day exceed the sum accepted by that day.
+func (b *Book) judgePaymentDay(p Payment) error {
+	s := b.Stages[p.Milestone-1]
+	if b.Channel == rules.Grant && b.closing != nil {
+		if p.Day.Before(b.closing.day) {
+			return invalid(CodeDay, "%s 才结算，支付日期不能早于这一天。", b.closing.day)
+		}
+		return nil
+	}
+	if s.Advance {
+		return nil
+	}
+	payments := []Payment{p}
+	for _, e := range b.Entries {
+		if e.Payment != nil && e.Payment.Milestone == p.Milestone && !b.Undone(e.Seq) {
+			payments = append(payments, *e.Payment)
+		}
+	}
+	for _, at := range payments {
+		var paid int64
+		for _, o := range payments {
+			if !o.Day.After(at.Day) {
+				paid += o.Fen
+			}
+		}
+		if accepted := b.acceptedBy(p.Milestone, at.Day); !at.Day.Before(p.Day) && paid > accepted {
+			return invalid(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。", at.Day, s.Name, rules.Yuan(accepted), b.by("政府采购法实施条例第四十五条、第五十一条"))
+		}
+	}
+	return nil
+}
+
+// acceptedBy is the value of the items of a milestone that were accepted by a day.
+func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
+	for _, e := range b.Entries {
+		if a := e.Acceptance; a != nil && a.Milestone == milestone && !a.Day.After(day) {
+			fen += b.value(*a)
+		}
+	}
+	return fen
+}
+
+// value is what one acceptance adds to the sum owed.
+func (b *Book) value(a Acceptance) (fen int64) {
+	for _, j := range a.Items {
+		switch j.Verdict {
+		case Passed:
+			fen += b.Stages[a.Milestone-1].Items[j.Item-1].Fen
+		case Reduced:
+			fen += j.Fen
+		}
+	}
+	return fen
+}
+
+// judgeSettlementDay refuses a settlement that is dated before an acceptance or a payment on which it counts.
+func (b *Book) judgeSettlementDay(day calendar.Date) error {
+	for _, e := range b.Entries {
+		if e.Acceptance != nil && day.Before(e.Acceptance.Day) || e.Payment != nil && !b.Undone(e.Seq) && day.Before(e.Payment.Day) {
+			return invalid(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
+		}
+	}
+	return nil
+}

@@ -1,0 +1,79 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/rules"
+)
+
+func TestImpossibleDates(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	work := func(d string) Entry {
+		return Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, d), Text: "照护"}}
+	}
+	first := func(d string) Entry {
+		return on(day(t, d), accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+	}
+	pays := func(d string, fen int64, voucher string) Entry { return on(day(t, d), paid(t, 1, fen, voucher)) }
+	p.refused(CodeDay, work("2026-11-30"))
+	p.does(work("2026-12-01"))
+	p.refused(CodeDay, first("2026-11-30"))
+	p.does(first("2027-06-03"))
+	p.refused(CodeDay, on(day(t, "2027-06-02"), accepted(t, 1, Judged{Item: 2, Verdict: Passed})))
+	p.does(on(day(t, "2027-06-20"), accepted(t, 1, Judged{Item: 2, Verdict: Passed})))
+
+	p.refused(CodeDay, pays("2027-06-02", 1, "P1"))
+	p.refused(CodeDay, pays("2027-06-19", 400_000_01, "P1"))
+	p.does(pays("2027-06-10", 400_000_00, "P1"))
+	p.refused(CodeDay, pays("2027-06-03", 1, "P2")) // by the 10th more would be paid than accepted
+	p.does(pays("2027-06-20", 56_000_00, "P2"))
+
+	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	p.refused(CodeDay, second) // the first half year is not over
+	p.does(Entry{Change: &Change{Milestone: 2, Due: day(t, "2027-05-30"), Why: "提前完成"}})
+	p.does(second)
+
+	more := Supplement{Number: "B1", Signed: day(t, "2027-08-01"), Why: "增加", Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}}}
+	p.refused(CodeDay, Entry{Supplement: &more})
+	more.Milestone.Due = more.Signed
+	p.does(Entry{Supplement: &more})
+	p.refused(CodeDay, on(day(t, "2027-07-31"), accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
+	p.does(on(more.Signed, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
+}
+
+func TestImpossibleDatesOfGrant(t *testing.T) {
+	t.Parallel()
+	terms := care(t)
+	terms.Channel, terms.Milestones[0].Advance = rules.Grant, true
+	p := &play{t, &Book{}, day(t, "2027-12-01")}
+	p.does(Entry{Agreed: &terms})
+	p.does(paid(t, 1, 100_00, "P1")) // on 20 June
+	settles := func(d string, spent int64) Entry {
+		return Entry{Settlement: &Settlement{Spent: spent, Day: day(t, d), Text: "已核对", PayBy: p.today}}
+	}
+	p.refused(CodeDay, settles("2027-06-19", 0))
+	before := p.book
+	p.does(settles("2027-07-01", 0))
+	p.refused(CodeDay, Entry{Return: &Return{Fen: 100_00, Day: day(t, "2027-06-19"), Voucher: "T1"}})
+	p.does(Entry{Return: &Return{Fen: 100_00, Day: day(t, "2027-06-20"), Voucher: "T1"}})
+	p.book = before
+	p.does(settles("2027-07-01", 200_00))
+	p.refused(CodeDay, paid(t, 2, 100_00, "P2"))
+	p.does(on(day(t, "2027-07-01"), paid(t, 2, 100_00, "P2")))
+}
+
+func TestVoucherOnce(t *testing.T) {
+	t.Parallel()
+	p := started(t)
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	p.does(paid(t, 2, 1, "P-1"))
+	for _, voucher := range []string{"p-1", "Ｐ－１", "P-1 "} {
+		p.refused(CodeTwice, paid(t, 2, 1, voucher))
+		require.Error(t, p.book.CheckUnique(paid(t, 1, 1, voucher)), "in another contract")
+	}
+	require.NoError(t, p.book.CheckUnique(on(day(t, "2028-01-05"), paid(t, 1, 1, "P-1"))), "vouchers are numbered by the year")
+	p.does(paid(t, 2, 1, "P-1 第2笔"))
+}

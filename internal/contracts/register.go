@@ -1,0 +1,146 @@
+package contracts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// MatchCase refuses terms that differ from what their case has established, and returns them with the case's spelling of the names.
+func (t Terms) MatchCase(c procedure.SignedContract) (Terms, error) {
+	known := FromPurchase(t.Case, c)
+	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
+	for _, fact := range []struct {
+		same bool
+		is   string
+	}{
+		{identity.SameName(t.Provider.Name, c.Provider), "承接单位是" + c.Provider},
+		{c.ProviderCode == "" || t.Provider.Code == c.ProviderCode, c.Provider + "的统一社会信用代码是 " + c.ProviderCode},
+		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
+		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
+		{identity.SameName(t.Item, c.Item), "品目是" + c.Item},
+		{t.Budget == c.Budget, "预算是 " + rules.Yuan(c.Budget) + " 元"},
+		{slices.Equal(sorted(t.Communities), sorted(c.Communities)), fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities))},
+		{t.Term.From == c.Term.From && t.Term.Until == c.Term.Until, "期限是 " + c.Term.From + " 至 " + c.Term.Until},
+	} {
+		if !fact.same {
+			return t, invalid(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。", t.Case, fact.is, known.by("政府采购法第四十六条"))
+		}
+	}
+	if name, taken := c.Others[t.Provider.Code]; taken && c.ProviderCode == "" {
+		return t, invalid(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。", t.Provider.Code, name, c.Provider)
+	}
+	switch {
+	case c.Earliest == c.Signed && t.Signed != c.Signed:
+		return t, invalid(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
+	case t.Signed.Before(c.Earliest) || t.Signed.After(c.Signed):
+		return t, invalid(CodePurchase, "办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。", t.Case, c.Earliest.Long(), c.Signed.Long())
+	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
+		return t, invalid(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
+	}
+	t.Provider.Name, t.Item = c.Provider, c.Item
+	return t, t.matchParts(known.Milestones)
+}
+
+// matchParts holds the milestones to the parts in which the case accepts and pays. A part may be split into several milestones, and a
+// purchase may pay some of its price in advance. The advance of a grant is an instalment of its own.
+func (t Terms) matchParts(parts []Milestone) error {
+	var advance int64
+	parts = slices.DeleteFunc(parts, func(p Milestone) bool {
+		if p.Advance {
+			advance += p.Sum()
+		}
+		return p.Advance
+	})
+	sums := make([]int64, len(parts))
+	for _, m := range t.Milestones {
+		at := slices.IndexFunc(parts, func(p Milestone) bool { return !m.Due.After(p.Due) })
+		switch {
+		case m.Advance:
+			advance -= m.Sum()
+		case at >= 0:
+			sums[at] += m.Sum()
+		case len(parts) > 0:
+			sums[len(parts)-1] += m.Sum()
+		}
+	}
+	if t.Channel == rules.Grant && advance != 0 {
+		return invalid(CodePurchase, "预付的金额与办件 %s 里的首期款不同：登记须与办件一致。", t.Case)
+	}
+	for i, p := range parts {
+		if sums[i] <= 0 || sums[i] > p.Sum() {
+			return invalid(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
+		}
+	}
+	return nil
+}
+
+// CheckWithoutCase applies to a contract without a case the guards that a case would have applied. earlier are the buyer's other purchases.
+func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
+	from, err := calendar.ParseDate(t.Term.From)
+	if err != nil || !t.Signed.Valid() {
+		return invalid(CodeDay, "请填写签订日期和履行的第一天。")
+	}
+	if from.Before(t.Signed) {
+		return invalid(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
+	}
+	if t.Channel == rules.Grant {
+		if last := from.AddMonths(l.GrantMonths).AddDays(-1); t.Term.Until > last.String() {
+			return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（本平台设定）。", l.GrantMonths, last.Long())
+		}
+		return nil
+	}
+	all, err := rules.PurchaseLimits()
+	if err != nil {
+		return err
+	}
+	limits, err := rules.FindLimits(all, "", rules.CountyLevel, rules.Services, t.Signed.String())
+	if err != nil {
+		return ruled(err)
+	}
+	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, Approved: !blank(t.Approval)}, earlier, limits)
+	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
+		return ruled(err)
+	}
+	return ruled(choice.Check(t.Channel))
+}
+
+// Purchases adds to the purchases that a unit has made in cases those that only its books know, for the rule against splitting (化整为零).
+// A contract that ended early counts with its final sum. The contract with the id except is left out.
+func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
+	summaries, err := r.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(cases)
+	for _, s := range summaries {
+		if s.Unit != unit || s.ID == except || s.Void || s.Annulled || s.Case != "" && !s.Terminated {
+			continue
+		}
+		b, err := r.Contract(ctx, s.ID)
+		if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeBroken {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, Channel: b.Channel, Approved: strings.TrimSpace(b.Approval) != ""}
+		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
+			bought = all[i]
+			all = slices.Delete(all, i, i+1)
+		}
+		if b.closing != nil {
+			bought.Budget = b.closing.total
+		}
+		if b.Channel != rules.Grant && bought.Budget > 0 {
+			all = append(all, bought)
+		}
+	}
+	return all, nil
+}

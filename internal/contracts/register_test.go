@@ -1,0 +1,94 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+func TestMatchCase(t *testing.T) {
+	t.Parallel()
+	const rival = "91510100MA0000001X"
+	advance := func(terms *Terms) {
+		terms.Milestones[1].Items[0].Fen -= 100_00
+		terms.Milestones = append(terms.Milestones, Milestone{Name: "预付", Due: terms.Signed, Advance: true, Items: []Item{{Name: "启动", Fen: 100_00}}})
+	}
+	type known = procedure.SignedContract
+	for name, c := range map[string]struct {
+		change func(*Terms, *known)
+		says   string // empty: it passes
+	}{
+		"as the case has it": {func(*Terms, *known) {}, ""},
+		"another spelling": {func(t *Terms, _ *known) {
+			t.Provider.Name, t.Communities = "示例 春晖社会工作服务中心", []string{"0102", "0101"}
+		}, ""},
+		"another firm":          {func(t *Terms, _ *known) { t.Provider.Name = "示例-暖阳服务" }, "承接单位是"},
+		"another code":          {func(t *Terms, _ *known) { t.Provider.Code = rival }, "统一社会信用代码是 52510100MJ0000018W"},
+		"a rival's code":        {func(t *Terms, k *known) { t.Provider.Code, k.ProviderCode = rival, "" }, "是示例-暖阳服务的"},
+		"an unknown code":       {func(_ *Terms, k *known) { k.ProviderCode = "" }, ""},
+		"another method":        {func(t *Terms, _ *known) { t.Channel = rules.Tender }, "方式是竞争性磋商"},
+		"another item":          {func(t *Terms, _ *known) { t.Item = "助浴" }, "品目是"},
+		"another budget":        {func(t *Terms, _ *known) { t.Budget = 5_000_000_00 }, "预算是 960,000.00 元"},
+		"another community":     {func(t *Terms, _ *known) { t.Communities = []string{"0101", "0103"} }, "2 个社区"},
+		"three years":           {func(t *Terms, _ *known) { t.Term.Until = "2029-11-30" }, "期限是 2026-12-01 至 2027-11-30"},
+		"the paper's date":      {func(t *Terms, k *known) { t.Signed = k.Earliest }, ""},
+		"before it was lawful":  {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "才可以签订"},
+		"after the case":        {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "才可以签订"},
+		"the case has the day":  {func(t *Terms, k *known) { t.Signed, k.Earliest = k.Earliest, k.Signed }, "签订日期是2026年11月20日"},
+		"all in the first part": {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
+		"some in advance":       {func(t *Terms, _ *known) { advance(t) }, ""},
+		"not of a grant":        {func(t *Terms, k *known) { advance(t); t.Channel, k.Channel = rules.Grant, rules.Grant }, "首期款不同"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			terms := care(t)
+			terms.Bonds = nil
+			k := known{Item: terms.Item, Communities: terms.Communities, Channel: terms.Channel, Provider: terms.Provider.Name, ProviderCode: terms.Provider.Code,
+				Others: map[string]string{rival: "示例-暖阳服务"}, Budget: terms.Budget, Earliest: day(t, "2026-11-17"), Signed: terms.Signed, Term: terms.Term,
+				Parts: []procedure.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}}
+			c.change(&terms, &k)
+			matched, err := terms.MatchCase(k)
+			if c.says != "" {
+				require.ErrorContains(t, err, c.says)
+				return
+			}
+			require.NoError(t, err)
+			require.Equal(t, k.Provider, matched.Provider.Name)
+		})
+	}
+}
+
+func TestCheckWithoutCase(t *testing.T) {
+	t.Parallel()
+	earlier := []rules.Bought{{Number: "XW-CG-2026-001", Item: "助浴服务", Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	for name, c := range map[string]struct {
+		change func(*Terms)
+		says   string // empty: it passes
+	}{
+		"talks above the limit":       {func(*Terms) {}, ""},
+		"no method above the limit":   {func(t *Terms) { t.Channel = rules.BelowLimit }, "达到采购限额"},
+		"talks in place of a tender":  {func(t *Terms) { t.Budget = 5_000_000_00 }, "须公开招标"},
+		"with approval":               {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "财采〔2026〕3号" }, ""},
+		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
+		"split":                       {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
+		"another item":                {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
+		"served before it is signed":  {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
+		"served from that day":        {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
+		"a grant of a year":           {func(t *Terms) { t.Channel = rules.Grant }, ""},
+		"a longer one":                {func(t *Terms) { t.Channel, t.Term.Until = rules.Grant, "2027-12-01" }, "最长 12 个月"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			terms := care(t)
+			c.change(&terms)
+			if err := terms.CheckWithoutCase(limits(t), earlier); c.says == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, c.says)
+			}
+		})
+	}
+}

@@ -1,0 +1,124 @@
+package contracts
+
+import (
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// Ground is the legal ground on which a contract ends early.
+type Ground string
+
+// The grounds.
+const (
+	ByAgreement    Ground = "agreement"
+	ByClause       Ground = "clause"
+	ForceMajeure   Ground = "force_majeure"
+	ProviderQuit   Ground = "refusal"
+	ProviderLate   Ground = "delay"
+	Breach         Ground = "breach"
+	PublicInterest Ground = "public_interest"
+	// Annulled: an upheld challenge or complaint has cancelled the contract. Its purchase may go on to another one.
+	Annulled Ground = "annulled"
+)
+
+var groundTitles = map[Ground]string{
+	ByAgreement:    "双方协商一致（民法典第五百六十二条）",
+	ByClause:       "合同约定的解除事由发生（民法典第五百六十二条）",
+	ForceMajeure:   "因不可抗力不能实现合同目的（民法典第五百六十三条）",
+	ProviderQuit:   "承接单位表明不再履行（民法典第五百六十三条）",
+	ProviderLate:   "迟延履行，经催告仍未履行（民法典第五百六十三条）",
+	Breach:         "违约致使不能实现合同目的（民法典第五百六十三条）",
+	PublicInterest: "继续履行将损害国家利益和社会公共利益（政府采购法第五十条）",
+	Annulled:       "质疑或者投诉成立，合同被撤销",
+}
+
+// Title is the ground in Chinese, with its article; empty: there is no such ground.
+func (g Ground) Title() string { return groundTitles[g] }
+
+// Termination ends a contract early (解除). Items that were not accepted stop, accepted ones are still paid, and an advance is set off against
+// them or comes back (民法典第五百六十六条).
+type Termination struct {
+	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled"`
+	Day    calendar.Date `json:"day" doc:"on which the agreement was made or the notice arrived"`
+	Why    string        `json:"why" minLength:"1" maxLength:"1000" text:"lines" doc:"the facts, and the paper that ends the contract"`
+	Earned int64         `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work"`
+	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
+}
+
+// Termination is how the contract was ended early; nil: it was not.
+func (b *Book) Termination() *Termination {
+	for _, e := range b.Entries {
+		if e.Termination != nil {
+			return e.Termination
+		}
+	}
+	return nil
+}
+
+// worth is the value of the accepted items, and the sum of the agreed advances.
+func (b *Book) worth() (accepted, advances int64) {
+	for _, s := range b.Stages {
+		if s.Advance {
+			advances += s.Sum()
+			continue
+		}
+		for _, item := range s.Items {
+			accepted += item.Taken
+		}
+	}
+	return accepted, advances
+}
+
+// Terminable tells whether the contract can still be ended early. A grant is settled instead.
+func (b *Book) Terminable() bool {
+	return b.Channel != rules.Grant && !b.Void && b.Balances[Open] > 0
+}
+
+func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
+	accepted, advances := b.worth()
+	switch {
+	case b.Channel == rules.Grant:
+		return conflict(CodeEntry, "资助协议提前终止的，请登记结算。")
+	case b.Termination() != nil:
+		return conflict(CodeTwice, "合同已经解除。")
+	case !b.Terminable():
+		return conflict(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
+	case t.Ground.Title() == "" || blank(t.Why):
+		return invalid(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
+	case t.Earned < 0 || t.Earned > advances:
+		return invalid(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
+	case t.Earned > 0 && accepted == 0:
+		return invalid(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
+	}
+	return b.since(t.Day, today)
+}
+
+// terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
+func (b *Book) terminate(seq int, t Termination) {
+	accepted, _ := b.worth()
+	b.closing = &closing{seq: seq, day: t.Day, total: accepted + t.Earned, payBy: t.PayBy}
+	b.stop(seq)
+	due := max(b.closing.total-b.Balances[Paid], 0)
+	for _, advance := range []bool{false, true} { // accepted work is paid first
+		for i := range b.Stages {
+			s := &b.Stages[i]
+			if s.Advance != advance {
+				continue
+			}
+			owed := min(s.Accepted-s.Paid, due)
+			b.post(seq, Owed, Claim, s.Accepted-s.Paid-owed)
+			s.Accepted, due = s.Paid+owed, due-owed
+			s.PayBy = b.payBy(i+1, s.Paid)
+		}
+	}
+	b.Freed = max(b.Balances[Funds]-b.Balances[Owed], 0)
+	b.post(seq, Funds, Granted, b.Freed)
+}
+
+// terminated is the public account of a termination: day, ground and sum.
+func (b *Book) terminated(t Termination) string {
+	return fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。没有履行的部分不再履行，已履行的部分结算 %s 元。",
+		b.Provider.Name, b.Number, t.Day.Long(), t.Ground.Title(), rules.Yuan(b.closing.total))
+}

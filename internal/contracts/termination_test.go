@@ -1,0 +1,114 @@
+package contracts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/rules"
+)
+
+// quarterly has an advance of 100,000 yuan and four quarters of 200,000, of which the first is accepted.
+func quarterly(t *testing.T, advancePaid int64) *play {
+	t.Helper()
+	terms := care(t)
+	terms.Price, terms.Bonds = 900_000_00, nil
+	terms.Milestones = []Milestone{{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 100_000_00}}}}
+	for _, due := range []string{"2027-02-28", "2027-05-31", "2027-08-31", "2027-11-30"} {
+		terms.Milestones = append(terms.Milestones, Milestone{Name: due, Due: day(t, due), Items: []Item{{Name: "照护", Fen: 200_000_00}}})
+	}
+	p := &play{t, &Book{}, day(t, "2027-06-20")}
+	p.does(Entry{Agreed: &terms})
+	if advancePaid > 0 {
+		p.does(paid(t, 1, advancePaid, "Y1"))
+	}
+	return p
+}
+
+func terminated(t *testing.T, earned int64) Entry {
+	return Entry{Termination: &Termination{Ground: ProviderQuit, Day: day(t, "2027-06-10"), Why: "来函停业", Earned: earned, PayBy: day(t, "2027-07-12")}}
+}
+
+func TestTerminationSettles(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{ // in yuan
+		"nothing was done":                  {freed: 960_000},
+		"the whole advance comes back":      {advancePaid: 100_000, back: 100_000, freed: 860_000},
+		"accepted work is paid":             {accepted: 200_000, owed: 200_000, freed: 760_000},
+		"the advance is set off":            {advancePaid: 100_000, accepted: 200_000, owed: 100_000, freed: 760_000},
+		"the advance beyond it comes back":  {advancePaid: 100_000, accepted: 30_000, back: 70_000, freed: 860_000},
+		"both were paid":                    {advancePaid: 100_000, accepted: 200_000, paid: 200_000, back: 100_000, freed: 660_000},
+		"a quarter of the advance is price": {advancePaid: 100_000, accepted: 200_000, paid: 200_000, earned: 25_000, back: 75_000, freed: 660_000},
+		"and was never paid":                {accepted: 200_000, paid: 200_000, earned: 25_000, owed: 25_000, freed: 735_000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := quarterly(t, c.advancePaid*100)
+			switch {
+			case c.accepted == 200_000:
+				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+			case c.accepted > 0:
+				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: c.accepted * 100, Why: "只做了两周"}))
+			}
+			if c.paid > 0 {
+				p.does(paid(t, 2, c.paid*100, "P1"))
+			}
+			p.does(terminated(t, c.earned*100))
+			balanced(t, p.book)
+			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{p.book.Balances[Owed], p.book.Back(), p.book.Freed, p.book.Balances[Open]})
+			require.Equal(t, Stopped, p.book.Stages[4].Items[0].Verdict)
+			require.Equal(t, c.owed+c.back == 0, p.book.Finished())
+
+			for i, s := range p.book.Stages {
+				p.refused(CodeAbove, paid(t, i+1, s.Accepted-s.Paid+1, "P2"))
+				if s.Accepted > s.Paid {
+					p.does(paid(t, i+1, s.Accepted-s.Paid, "P3"))
+				}
+			}
+			p.refused(CodeAbove, Entry{Return: &Return{Fen: c.back*100 + 1, Day: p.today, Voucher: "T1"}})
+			if c.back > 0 {
+				p.does(Entry{Return: &Return{Fen: c.back * 100, Day: p.today, Voucher: "T1"}})
+			}
+			sums := p.book.Balances
+			require.True(t, p.book.Finished())
+			require.Empty(t, p.book.ForCase().Left)
+			require.Equal(t, []int64{(c.accepted + c.earned) * 100, 0}, []int64{sums[Paid], sums[Funds]})
+		})
+	}
+}
+
+func TestTerminationRefused(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 100_000_00)
+	spoilt := func(spoil func(*Termination)) Entry {
+		e := terminated(t, 0)
+		spoil(e.Termination)
+		return e
+	}
+	p.refused(CodeEntry, spoilt(func(e *Termination) { e.Ground = "" }))
+	p.refused(CodeEntry, spoilt(func(e *Termination) { e.Why = " " }))
+	p.refused(CodeDay, spoilt(func(e *Termination) { e.Day = p.today.AddDays(1) }))
+	p.refused(CodeAbove, terminated(t, 1)) // nothing is accepted
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	p.refused(CodeAbove, terminated(t, 100_000_01))
+	p.does(terminated(t, 0))
+	require.Equal(t, "与示例-春晖社会工作服务中心的合同 HT-2026-08 于2027年6月10日（周四）解除，事由：承接单位表明不再履行（民法典第五百六十三条）。"+
+		"没有履行的部分不再履行，已履行的部分结算 200,000.00 元。", p.book.ForCase().Termination)
+	p.refused(CodeTwice, terminated(t, 0))
+	p.refused(CodeMilestone, accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
+	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})
+	p.refused(CodeMilestone, Entry{Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加",
+		Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
+	contract := p.book.Release("c1", Publication{}).Releases[0].Contracts[0]
+	require.Equal(t, []string{"terminated", "notMet"}, []string{contract.Status, contract.Implementation.Milestones[2].Status})
+
+	done := started(t)
+	done.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed}))
+	done.refused(CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Stopped, Why: "不做了"}))
+	done.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	done.refused(CodeEntry, terminated(t, 0))
+
+	grant := started(t)
+	grant.book.Channel = rules.Grant
+	grant.refused(CodeEntry, terminated(t, 0))
+}

@@ -1,0 +1,150 @@
+package purchase
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+var (
+	_ procedure.Purchaser = intake{}
+	_ procedure.Settler   = intake{}
+	_ procedure.Hearer    = intake{}
+)
+
+// Purchases implements procedure.Purchaser.
+func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
+	return i.earlier(ctx, who)
+}
+
+// signableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has cancelled it.
+func signableFrom(events []procedure.Event) (day calendar.Date, err error) {
+	for _, e := range events {
+		if e.Type != procedure.StageEntered && e.Type != procedure.StageLeft {
+			continue
+		}
+		var p procedure.Entered // of a stage that was left it has the name
+		if err := json.Unmarshal(e.Data, &p); err != nil {
+			return day, err
+		}
+		switch {
+		case p.Stage == Award.Name || p.Stage == Again.Name:
+			day = calendar.Date{}
+		case p.Stage == Signature.Name && day.IsZero():
+			day = calendar.DateOf(e.At)
+		}
+	}
+	return day, nil
+}
+
+// Heard implements procedure.Hearer.
+func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
+	events, err := i.Events(ctx, number, 0, 0)
+	for _, e := range events {
+		if e.Type != procedure.TaskAnswered && e.Type != procedure.StageLeft {
+			continue
+		}
+		var p procedure.Answered // of a stage that was left it has the name
+		if err := json.Unmarshal(e.Data, &p); err != nil {
+			return nil, err
+		}
+		switch {
+		case e.Type == procedure.StageLeft && p.Stage == Payment.Name: // the next part begins
+			said = nil
+		case e.Type == procedure.TaskAnswered && p.Stage == Opinion.Name:
+			line := p.Holder.UnitName + "：" + p.Label
+			if e.Note != "" {
+				line += "，" + e.Note
+			}
+			said = append(said, line)
+		}
+	}
+	return said, err
+}
+
+// booked are the milestones in the book of the contract that belong to a part of it, from 1: those that were to be done by its last day.
+func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.BookedMilestone) {
+	if b == nil || part < 1 || part > len(f.Parts) {
+		return nil
+	}
+	for _, m := range b.Milestones {
+		before := part > 1 && !m.Due.After(f.Parts[part-2].Day)
+		after := part < len(f.Parts) && m.Due.After(f.Parts[part-1].Day)
+		if !before && !after {
+			in = append(in, m)
+		}
+	}
+	return in
+}
+
+// Judged is what the book says of the items of a part. Items of several milestones may have one name.
+func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
+	for _, m := range milestones {
+		for _, item := range m.Items {
+			name := item.Name
+			if len(milestones) > 1 {
+				name = m.Name + "：" + name
+			}
+			all = append(all, Checked{Item: name, Passed: item.Passed, Note: item.Note})
+		}
+	}
+	return all
+}
+
+// Settles implements procedure.Settler: acceptance, payment and archive stand on the book of the contract.
+func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.Settlement, error) {
+	if !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {
+		return nil, nil
+	}
+	book, err := i.ContractBook(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	lacks := func(first, code, format string, args ...any) (*procedure.Settlement, error) {
+		return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
+	}
+	switch {
+	case book == nil:
+		return lacks("", "purchase.unregistered", "合同还没有登记。验收和支付登记在合同里，这里直接读取。")
+	case stage == Archive.Name && len(book.Left) > 0:
+		return lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
+	case stage == Archive.Name:
+		return &procedure.Settlement{}, nil
+	}
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	events, err := i.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	h, err := HistoryOf(events)
+	if err != nil {
+		return nil, err
+	}
+	owed, s := int64(0), &procedure.Settlement{}
+	for _, m := range f.booked(book, h.Paid+1) {
+		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
+		switch {
+		case stage == Payment.Name:
+			owed += m.Owed
+			s.Says += strings.Join(m.Payments, "")
+		case m.Unjudged || bad && !m.Judged.After(h.Checked):
+			return lacks("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+		}
+	}
+	if owed > 0 {
+		return lacks("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", h.Paid+1, rules.Yuan(owed))
+	}
+	return s, nil
+}

@@ -1,0 +1,88 @@
+package server
+
+import (
+	"context"
+
+	"gongzhi/internal/contracts"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
+// what was awarded is what is signed.
+// id is that of the contract if the request was sent before.
+func (s *Server) fromPurchase(ctx context.Context, id string, terms contracts.Terms) (contracts.Terms, error) {
+	kase, err := s.visibleCase(ctx, terms.Case)
+	if err != nil {
+		return terms, err
+	}
+	contractor, ok := s.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok || kase.Unit != terms.Unit {
+		return terms, rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+	}
+	signed, err := contractor.SignedContract(ctx, terms.Case)
+	if err != nil {
+		return terms, err
+	}
+	if signed == nil {
+		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+	}
+	switch other, err := s.bookOf(ctx, terms.Case); {
+	case err != nil:
+		return terms, err
+	case other != "" && other != id:
+		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+	}
+	return terms.MatchCase(*signed)
+}
+
+// withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer has bought.
+func (s *Server) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) error {
+	var cases []rules.Bought
+	for _, in := range s.Intakes {
+		if purchaser, ok := in.(procedure.Purchaser); ok {
+			bought, err := purchaser.Purchases(ctx, who)
+			if err != nil {
+				return err
+			}
+			cases = append(cases, bought...)
+		}
+	}
+	earlier, err := contracts.Purchases(ctx, s.Contracts, terms.Unit, id, cases)
+	if err != nil {
+		return err
+	}
+	return terms.CheckWithoutCase(l, earlier)
+}
+
+// inForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
+// contract of a purchase.
+func (s *Server) inForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
+	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
+		return nil
+	}
+	kase, err := s.Reader.Case(ctx, everybody, b.Case)
+	if procedure.AsError(err) != nil { // there is no such case
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	contractor, ok := s.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok {
+		return nil
+	}
+	signed, err := contractor.SignedContract(ctx, b.Case)
+	if err != nil {
+		return err
+	}
+	cancelled, annuls := signed == nil || b.Signed.Before(signed.Earliest), e.Termination != nil && e.Termination.Ground == contracts.Annulled
+	switch {
+	case cancelled && !annuls:
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "这份合同已在采购 %s 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除。", b.Case)
+	case annuls && !cancelled:
+		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
+	}
+	return nil
+}

@@ -32,10 +32,10 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 		return c.Close(procedure.Rejected, "社会组织放弃资助")
 	}
 	c.Phase(procedure.Executing, "协议已签订，项目开始")
-	c.pay(project.First, matter.First)
+	c.pay(project.First, matter.First, c.perform)
 	passed := c.halfway()
 	if passed {
-		c.pay(project.Second, matter.Second)
+		c.pay(project.Second, matter.Second, c.perform)
 		c.accept()
 	}
 	back := c.settle()
@@ -44,6 +44,9 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
 	if back > 0 {
 		result += "，退回结余 " + rules.Yuan(back) + " 元"
+	}
+	if c.terminated() {
+		return c.Close(procedure.Revoked, "项目提前终止，"+result)
 	}
 	if !passed {
 		return c.Close(procedure.Revoked, "没有通过中期评估，项目终止，"+result)
@@ -57,35 +60,46 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
+// terminated tells whether the project was ended early.
+func (c projectCase) terminated() bool { return c.Amendments(project.Termination) > 0 }
+
+// perform asks for a step of the running project: a termination ends the asking.
+func (c projectCase) perform(s procedure.Stage, opts ...Option) procedure.Answer {
+	if c.terminated() {
+		return procedure.NoAnswer
+	}
+	return c.Decide(s, append(opts, Until(c.terminated))...)
+}
+
 // pay has an instalment paid. One of nothing needs nobody.
-func (c projectCase) pay(s procedure.Stage, fen int64) {
-	if fen > 0 && c.Decide(s) == procedure.Paid {
+func (c projectCase) pay(s procedure.Stage, fen int64, ask func(procedure.Stage, ...Option) procedure.Answer) {
+	if fen > 0 && ask(s) == procedure.Paid {
 		*c.paid += fen
 	}
 }
 
 // wait lets the project run until a moment.
 func (c projectCase) wait(what, title string, until time.Time, s procedure.Stage) {
-	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, never)
+	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.terminated)
 }
 
 // halfway checks the project at half time, and again when it was mended. It tells whether it goes on.
 func (c projectCase) halfway() bool {
-	c.wait("midterm", "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
-	answer := c.Decide(project.Midterm)
-	for answer == procedure.Supplement && c.Decide(project.Mending) == procedure.Submit {
-		answer = c.Decide(project.Midterm)
+	c.wait(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
+	answer := c.perform(project.Midterm)
+	for answer == procedure.Supplement && c.perform(project.Mending) == procedure.Submit {
+		answer = c.perform(project.Midterm)
 	}
 	return answer == procedure.Agree
 }
 
 // accept has the project accepted once its time is over. What the communities say comes first; what is refused is mended, or taken off.
 func (c projectCase) accept() {
-	c.wait("project", "项目期满", c.matter.Until.End(), project.Midterm)
-	c.Decide(project.Opinion)
-	c.Decide(project.Acceptance)
-	for c.matter.Refused > 0 && c.Decide(project.Rework) == procedure.Submit {
-		c.Decide(project.Acceptance)
+	c.wait(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
+	c.perform(project.Opinion)
+	c.perform(project.Acceptance)
+	for c.matter.Refused > 0 && c.perform(project.Rework) == procedure.Submit {
+		c.perform(project.Acceptance)
 	}
 }
 
@@ -95,7 +109,7 @@ func (c projectCase) settle() (back int64) {
 	if c.matter.Paid != nil { // an instalment may have been reduced
 		*c.paid = *c.matter.Paid
 	}
-	c.pay(project.Rest, c.matter.Spent-*c.paid)
+	c.pay(project.Rest, c.matter.Spent-*c.paid, c.Decide)
 	if back = *c.paid - c.matter.Spent; back > 0 {
 		c.Decide(project.Refund)
 	}

@@ -278,6 +278,19 @@ func projectScripts() []script {
 				says("2027-04-22 10:00", "closing", procedure.Publish, office),
 			}}
 		}),
+		// The organisation gives up after half time. The second instalment was reduced, so less comes back than the agreement suggests.
+		story("grant-project-quit", procedure.Revoked, func(b *helping) [][]scene {
+			spent, paid := int64(30_000_00), int64(35_000_00)
+			return [][]scene{b.agreed(), {
+				says("2027-04-13 10:00", "midterm", procedure.Agree, office),
+				says("2027-04-14 10:00", "second", procedure.Paid, office),
+				opensTermination("2027-06-01 10:00"),
+				says("2027-06-01 11:00", "termination", procedure.Submit, office),
+				amends("2027-06-03 10:00", "settlement", procedure.Submit, "楼道互助（示例-暖阳社工）", marshalled(project.Facts{Title: "楼道互助（示例-暖阳社工）", Host: "梧桐里街道", Spent: spent, Paid: &paid})),
+				says("2027-06-04 10:00", "refund", procedure.Received, office),
+				says("2027-06-07 10:00", "closing", procedure.Publish, office),
+			}}
+		}),
 		story("grant-project-declined", procedure.Rejected, func(*helping) [][]scene {
 			return [][]scene{{says("2026-09-25 10:00", "agreement", purchase.Declined, office)}}
 		}),

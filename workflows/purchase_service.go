@@ -18,7 +18,7 @@ func (c purchaseCase) awaitService() bool {
 		duties = append(duties, purchase.Winner)
 	}
 	lanes := []func(Case){func(k Case) {
-		c.on(k).pass("begin", "服务开始", c.matter.From.Start(), purchase.Signature.Basis, nil)
+		c.on(k).pass(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.terminated)
 	}}
 	for _, s := range duties {
 		lanes = append(lanes, func(k Case) {
@@ -28,32 +28,73 @@ func (c purchaseCase) awaitService() bool {
 		})
 	}
 	c.Together(lanes...)
-	return !c.over() && c.asked() == nil
+	return !c.over() && (c.terminated() || c.asked() == nil)
 }
+
+// terminated tells whether the contract was ended early.
+func (c purchaseCase) terminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // serve takes a purchase from the first day of service to the archive.
 func (c purchaseCase) serve() (procedure.Outcome, error) {
 	c.carryOut()
+	state, result := procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts))
+	if c.terminated() {
+		c.windUp()
+		state, result = procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档"
+	}
 	c.Decide(purchase.Performance)
 	c.Decide(purchase.Archive)
-	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
+	return c.Close(state, result)
 }
 
-// carryOut accepts and pays the service part by part. What those who are served say comes first.
+// carryOut accepts and pays the service part by part, until the contract is terminated. What those who are served say comes first.
 func (c purchaseCase) carryOut() {
 	c.serving = true
+	if c.terminated() {
+		return
+	}
 	c.Phase(procedure.Executing, "合同已签订，开始服务")
 	for i, day := range c.matter.Parts {
 		part := About(fmt.Sprintf("第 %d 期", i+1))
-		c.pass("service", fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, nil)
-		c.take(purchase.Opinion, part)
-		for good := false; !good && !c.over(); {
-			c.take(purchase.Acceptance, part)
-			c.post(purchase.PaperAccepted)
-			if good = c.matter.Refused == 0; !good {
-				c.take(purchase.Rectify, part)
-			}
+		if c.terminated() {
+			return
 		}
-		c.take(purchase.Payment, part)
+		c.pass(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), day.End(), purchase.Acceptance.Basis, c.terminated)
+		c.perform(purchase.Opinion, part)
+		for c.perform(purchase.Acceptance, part) != procedure.NoAnswer {
+			c.post(purchase.PaperAccepted)
+			if c.matter.Refused == 0 {
+				break
+			}
+			c.perform(purchase.Rectify, part)
+		}
+		c.perform(purchase.Payment, part)
 	}
+}
+
+// perform is take for a step of the service: a termination ends the asking.
+func (c purchaseCase) perform(s procedure.Stage, part Option) procedure.Answer {
+	for !c.terminated() && c.released() {
+		if a := c.Decide(s, part, Until(func() bool { return c.troubled() || c.terminated() })); a != procedure.NoAnswer {
+			return a
+		}
+	}
+	return procedure.NoAnswer
+}
+
+// windUp has a termination published and reported, and its money settled.
+func (c purchaseCase) windUp() {
+	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
+	lanes := []func(Case){
+		func(k Case) {
+			if k.Decide(purchase.TerminationNotice) == procedure.Publish {
+				c.on(k).post(purchase.PaperTerminated)
+			}
+		},
+		func(k Case) { k.Decide(purchase.FinalAccount) },
+	}
+	if purchase.Lawful(c.matter.Channel) {
+		lanes = append(lanes, func(k Case) { k.Decide(purchase.TerminationFiling) })
+	}
+	c.Together(lanes...)
 }

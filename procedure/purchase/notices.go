@@ -13,14 +13,15 @@ import (
 
 // What its notices are, as the record says it.
 const (
-	PaperNeed     = "need"     // 需求征求意见
-	PaperIntent   = "intent"   // 采购意向
-	PaperStart    = "start"    // 采购公告
-	PaperChange   = "change"   // 更正公告
-	PaperVoid     = "void"     // 终止公告: 废标, or a remedy that was upheld
-	PaperResult   = "result"   // 结果公告, followed by the place of whoever has won: result-1
-	PaperContract = "contract" // 合同公告
-	PaperAccepted = "accepted" // 验收结果
+	PaperNeed       = "need"       // 需求征求意见
+	PaperIntent     = "intent"     // 采购意向
+	PaperStart      = "start"      // 采购公告
+	PaperChange     = "change"     // 更正公告
+	PaperVoid       = "void"       // 终止公告: 废标, or a remedy that was upheld
+	PaperResult     = "result"     // 结果公告, followed by the place of whoever has won: result-1
+	PaperContract   = "contract"   // 合同公告
+	PaperAccepted   = "accepted"   // 验收结果
+	PaperTerminated = "terminated" // 合同解除公告
 )
 
 // Paper is a notice of the purchase. Names and sums are added when it is recorded: see Names.
@@ -44,6 +45,8 @@ func (f Facts) Paper(what string) procedure.Posted {
 		}
 	case PaperContract:
 		title, text = "合同公告", "合同已经签订，主要内容如下。"
+	case PaperTerminated:
+		title, text = "合同解除公告", "合同已经提前解除。还需要这项服务的，另行采购。"
 	case PaperAccepted:
 		title, text = "验收结果", "服务已经验收，结果如下。"
 	}
@@ -81,6 +84,8 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 			return strings.TrimSpace(f.Change + "\n" + f.scoringNotice(rule, pack)), nil
 		}
 		return f.Change, nil
+	case PaperTerminated:
+		return terminationNote(before)
 	case PaperAccepted:
 		return said(f.Checked), nil
 	}
@@ -139,7 +144,8 @@ func (f Form) contractNotice(rule rules.PurchaseRule, h History, before []proced
 }
 
 // publishes are the notices that answers publish.
-var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted}
+var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
+	TerminationNotice.Name: PaperTerminated}
 
 // Announce implements procedure.Announcer. Whom the notice of the result names is known to the case alone.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {

@@ -133,11 +133,12 @@ func Procedure() procedure.Procedure {
 		Decides:  []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
 		Prefix:   "CG", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice,
 		Start:  "购买一项服务",
+		Ends:   map[procedure.CaseState]string{procedure.Revoked: "合同解除"},
 		Sealed: Result, SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。",
 		Displays: []procedure.Display{{What: PaperNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, Award, Notice, Again, Losers, Signature,
-			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Performance, Archive},
+			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
 		Segments: []string{"需求", "审查", "采购", "签约", "履约", "归档"},
 		Early:    scoringFields, // the earlier the scoring rules are known, the better
 		Schema:   schema, UI: ui,

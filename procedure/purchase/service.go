@@ -96,26 +96,65 @@ func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// Settles implements procedure.Settler: acceptance, payment and archive stand on the book of the contract.
+// terminationNote is what the answer that publishes the termination has taken over from the book.
+func terminationNote(before []procedure.Event) (note string, err error) {
+	for _, e := range before {
+		var p procedure.Answered
+		if e.Type != procedure.TaskAnswered {
+			continue
+		}
+		if err := json.Unmarshal(e.Data, &p); err != nil {
+			return "", err
+		}
+		if p.Stage == TerminationNotice.Name {
+			note = e.Note
+		}
+	}
+	return note, nil
+}
+
+func lacks(first, code, format string, args ...any) (*procedure.Settlement, error) {
+	return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
+}
+
+// Settles implements procedure.Settler: acceptance, payment, termination and archive stand on the book of the contract.
 func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.Settlement, error) {
-	if !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {
+	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
+	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	lacks := func(first, code, format string, args ...any) (*procedure.Settlement, error) {
-		return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
+	if book == nil {
+		return lacks("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。")
+	}
+	signed, err := i.SignedContract(ctx, number)
+	if err != nil {
+		return nil, err
 	}
 	switch {
-	case book == nil:
-		return lacks("", "purchase.unregistered", "合同还没有登记。验收和支付登记在合同里，这里直接读取。")
+	case signed != nil && book.Signed.Before(signed.Earliest):
+		return lacks("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider)
+	case ending && book.Termination == "":
+		return lacks("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。")
+	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
+		return lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；"))
+	case stage == FinalAccount.Name:
+		return &procedure.Settlement{Says: "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。" + strings.Join(book.Returns, "")}, nil
+	case ending:
+		return &procedure.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
 		return lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
 	case stage == Archive.Name:
 		return &procedure.Settlement{}, nil
 	}
+	return i.settlesPart(ctx, number, stage, book)
+}
+
+// settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
+func (i intake) settlesPart(ctx context.Context, number, stage string, book *procedure.ContractBook) (*procedure.Settlement, error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return nil, err
@@ -136,6 +175,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 	for _, m := range f.booked(book, h.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
 		switch {
+		case m.Stopped:
+			return lacks("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")

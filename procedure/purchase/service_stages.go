@@ -32,3 +32,29 @@ var (
 	Archive = procedure.Stage{Name: "archive", Title: "归档", Segment: "归档", Does: "整理采购文件并归档，至少保存 15 年", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D"), Within: span("archiving", calendar.Workday), RemindDays: 2, Options: done("已归档", "已归档")}
 )
+
+// The waits between the signing and the end of the service.
+const (
+	WaitBegin   = "begin"
+	WaitService = "service"
+)
+
+// The stages of a contract that ends early. Ground, day and sums are entered in its book, and read there.
+var (
+	Termination = procedure.Stage{Name: "termination", Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
+		Basis: by(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T"), Undated: "解除的事由发生时办理", Corrects: true, Optional: true, Binding: true,
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "合同已解除，停止履行", Said: "已解除", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"termination_notice"}},
+			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},
+		},
+		Amends: &procedure.Amendment{
+			During: []string{Contract.Name, Copy.Name, Winner.Name, WaitBegin, WaitService, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name},
+			Closed: "只有已经签订、还没有履行完的合同可以解除。供应商拒绝签订的，在「签订合同」里登记；因质疑、投诉暂停的，等处理完毕再办"}}
+	TerminationNotice = procedure.Stage{Name: "termination_notice", Title: "解除公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
+		Basis: by("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"), Within: span("contract_notice", calendar.Workday), RemindDays: 1, Options: publish("公告解除合同")}
+	TerminationFiling = procedure.Stage{Name: "termination_filing", Title: "解除备案", Segment: "履约", Does: "把解除合同的情况报财政部门；供应商没有正当理由不履行的，一并报告", Seat: buyer, EscalateTo: head,
+		Basis: by("本平台设定：参照"+lawBuy+"第四十七条，7 个工作日内报财政部门", "D"), Within: span("contract_filing", calendar.Workday), RemindDays: 2, Options: done("已报财政部门", "已报告")}
+	FinalAccount = procedure.Stage{Name: "final_account", Title: "解除后结清", Segment: "履约", Does: "付清已验收的款项，收回多付的预付款", Seat: buyer, EscalateTo: head,
+		Basis: by("民法典第五百六十六条；期限为本平台设定的 30 日", "D"), Within: span("payment", calendar.Day), RemindDays: 5,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "款项已结清", Said: "已结清", Effect: procedure.Forward, Then: []string{Performance.Name}}}}
+)

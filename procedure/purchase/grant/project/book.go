@@ -65,6 +65,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 	if err != nil {
 		return nil, err
 	}
+	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m procedure.BookedMilestone) bool {
+		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
+	}) {
+		return lacks("project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
+	}
 	switch stage {
 	case Acceptance.Name:
 		events, err := i.Events(ctx, number, 0, 0)

@@ -34,6 +34,9 @@ func pays(name, title, segment, why string) procedure.Stage {
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Said: "已拨付", Effect: procedure.Forward, Attachment: true}}}
 }
 
+// WaitEnd is the wait for the last day of the project. That for half time has the name of its stage.
+const WaitEnd = "project"
+
 // The stages.
 var (
 	Agreement = procedure.Stage{Name: "agreement", Title: "签订资助协议", Segment: "协议", Does: "与社会组织签订资助协议", Seat: office, EscalateTo: head,
@@ -72,6 +75,14 @@ var (
 			{Answer: procedure.Submit, Label: "已整改，再次验收", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{"acceptance"}},
 			{Answer: procedure.Keep, Label: "不能整改，结算时核减", Said: "不再整改", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
 		}}
+	Termination = procedure.Stage{Name: "termination", Title: "终止项目", Segment: "实施", Does: "提前终止项目，转入结算", Seat: office, EscalateTo: head,
+		Basis: grant.Ours("社会组织退出或者项目不能继续的，终止并结算"), Undated: "终止的事由发生时办理", Corrects: true, Optional: true, Binding: true,
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "终止项目，结算", Said: "终止项目", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
+			{Answer: procedure.Abandon, Label: "不再终止", Said: "不再终止", Effect: procedure.Stop, After: "项目照原样继续"},
+		},
+		Amends: &procedure.Amendment{During: []string{First.Name, Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name},
+			Closed: "只有签订了协议、还没有转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」里登记"}}
 	Settlement = procedure.Stage{Name: "settlement", Title: "结算", Segment: "结清", Does: "核对票据，认定项目支出", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("验收后 10 个工作日内；没有用完的退回"), Within: workdays("settlement"), RemindDays: 2,
 		Corrects: true, Asks: []string{"spent"}, Anew: true,
@@ -94,9 +105,9 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"征集办件公布资助名单以后自动发起"},
 		Decides:  []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:   "XM", Pack: grant.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Child: true,
-		Bound: true, SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，在「中期评估」里终止。",
+		Bound: true, SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。",
 		Ends:     map[procedure.CaseState]string{procedure.Revoked: "终止资助"},
-		Stages:   []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Settlement, Rest, Refund, Closing},
+		Stages:   []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Termination, Settlement, Rest, Refund, Closing},
 		Segments: []string{"协议", "实施", "验收", "结清"},
 		Schema:   schema, UI: ui,
 	}

@@ -165,6 +165,7 @@ func TestSettles(t *testing.T) {
 		"an item is refused once more":    {Acceptance.Name, judged(1, false), "project.unjudged", ""},
 		"which was judged again":          {Acceptance.Name, judged(3, false), "", ""},
 		"what is good stays good":         {Acceptance.Name, judged(1, true), "", ""},
+		"it was settled before its end":   {Acceptance.Name, func(b *procedure.ContractBook) { b.Milestones[2].Stopped = true }, "project.settled", ""},
 		"nobody has settled it":           {Settlement.Name, func(*procedure.ContractBook) {}, "project.unsettled", ""},
 		"money has to come back":          {Refund.Name, func(b *procedure.ContractBook) { b.Back = 1 }, "project.unreturned", ""},
 		"it has":                          {Refund.Name, func(b *procedure.ContractBook) { b.Returns = []string{"已退回。"} }, "", "已退回。"},

@@ -24,7 +24,7 @@ func (t Terms) MatchCase(c procedure.SignedContract) (Terms, error) {
 		{c.ProviderCode == "" || t.Provider.Code == c.ProviderCode, c.Provider + "的统一社会信用代码是 " + c.ProviderCode},
 		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
 		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
-		{identity.SameName(t.Item, c.Item), "品目是" + c.Item},
+		{identity.SameItem(t.Item, c.Item), "品目是" + c.Item},
 		{t.Budget == c.Budget, "预算是 " + rules.Yuan(c.Budget) + " 元"},
 		{slices.Equal(sorted(t.Communities), sorted(c.Communities)), fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities))},
 		{t.Term.From == c.Term.From && t.Term.Until == c.Term.Until, "期限是 " + c.Term.From + " 至 " + c.Term.Until},

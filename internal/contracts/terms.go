@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -156,7 +157,7 @@ func (t Terms) Check(r rules.PurchaseRule, payMost int) error {
 			return invalid(CodeTerms, "请填写%s。", text.name)
 		}
 	}
-	if !creditCode(t.Provider.Code) {
+	if code, valid := identity.CreditCode(t.Provider.Code); !valid || code != t.Provider.Code {
 		return invalid(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照登记证书。")
 	}
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
@@ -273,22 +274,4 @@ func (m Milestone) check(from, until calendar.Date) error {
 		}
 	}
 	return nil
-}
-
-// creditCode tells whether text is a unified social credit code (GB 32100-2015): 17 characters without I, O, S, V and Z, and a check character.
-func creditCode(text string) bool {
-	const alphabet = "0123456789ABCDEFGHJKLMNPQRTUWXY"
-	if len(text) != 18 {
-		return false
-	}
-	sum, weight := 0, 1
-	for _, c := range text[:17] {
-		value := strings.IndexRune(alphabet, c)
-		if value < 0 {
-			return false
-		}
-		sum += value * weight
-		weight = weight * 3 % 31
-	}
-	return text[17] == alphabet[(31-sum%31)%31]
 }

@@ -20,6 +20,7 @@ type Context struct {
 	Pack        rules.Pack
 	Communities []string                // of the district, in use
 	Offered     []procedure.OpenedOffer // in all rounds, once they are opened
+	Screened    []Proposal              // as the screening has registered them
 }
 
 // checker collects what stands against a form at a stage.
@@ -107,9 +108,16 @@ func (k *checker) needs() {
 	}
 }
 
-// term leaves the time for proposals before the projects begin, and holds these to a year.
+// term leaves the time for proposals before the projects begin.
 func (k *checker) term() {
-	f, first := k.form, k.closing(k.Today)
+	if first := k.closing(k.Today); k.length() && !k.form.From.After(first) {
+		k.block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
+	}
+}
+
+// length holds the projects to a year, and reports whether they are.
+func (k *checker) length() bool {
+	f := k.form
 	switch most := int(k.figure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
 		k.block("form.required", "until", "请填写项目开始和结束的日期")
@@ -119,9 +127,10 @@ func (k *checker) term() {
 		k.block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
 	case f.From.After(k.Today.AddMonths(2 * most)):
 		k.block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(2*most).Long())
-	case !f.From.After(first):
-		k.block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
+	default:
+		return true
 	}
+	return false
 }
 
 // closing is the first day on which a call that is published on a day can end.
@@ -148,8 +157,9 @@ func (k *checker) notice() {
 // before keeps the end of the call ahead of the projects.
 func (k *checker) before(last calendar.Date) {
 	if !last.Before(k.form.From) {
-		k.block("grant.window", "last", "申报截止日须早于项目开始的%s", k.form.From.Long())
+		k.block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
 	}
+	k.length()
 }
 
 // change: one that comes late postpones the end.
@@ -160,106 +170,6 @@ func (k *checker) change() {
 		return
 	}
 	k.before(k.form.Last)
-}
-
-// screening: nobody who has handed in a proposal is left out, and whoever does not pass is told why.
-func (k *checker) screening() {
-	seen := map[string]bool{}
-	for i, p := range k.form.Proposals {
-		name := strings.TrimSpace(p.Name)
-		switch {
-		case name == "" || seen[name]:
-			k.block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次", i+1)
-		case strings.TrimSpace(p.Title) == "":
-			k.block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
-		case rules.CheckMoney("", p.Price) != nil:
-			k.block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
-		case p.Passed && p.Price > k.form.Ceiling:
-			k.block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(k.form.Ceiling))
-		case !p.Passed && strings.TrimSpace(p.Why) == "":
-			k.block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
-		}
-		seen[name] = true
-	}
-	for _, o := range k.Offered {
-		p, there := k.form.proposal(o.Name)
-		switch {
-		case !there:
-			k.block("grant.left_out", "proposals", "%s递交了申报书，须登记；不合格的，不勾选「通过初审」", o.Name)
-		case p.Price != o.Fen || p.Title != o.Project: // it has handed in another one since, or somebody has mistyped it
-			k.findings = append(k.findings, procedure.Finding{Level: procedure.Warn, Code: "grant.differs", Field: "proposals",
-				Message: fmt.Sprintf("%s网上递交的是《%s》，申请 %s 元，与登记的不同", o.Name, o.Project, rules.Yuan(o.Fen))})
-		}
-	}
-}
-
-// review: enough people judge, none of whom has to do with a proposal, and their sheets are whole.
-func (k *checker) review() {
-	k.screening() // an objection may have changed who passes
-	f := k.form
-	if n := int64(len(f.Judges)); n < k.figure("judges") || n%2 == 0 {
-		k.block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（本平台设定）", k.figure("judges"), n)
-	}
-	_, names := f.judged()
-	seen := map[string]bool{}
-	for i, j := range f.Judges {
-		if strings.TrimSpace(j.Name) == "" || seen[j.Name] {
-			k.block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
-		}
-		seen[j.Name] = true
-		for _, tie := range j.Ties {
-			if slices.Contains(names, tie) {
-				k.block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
-			}
-		}
-	}
-	if slices.ContainsFunc(k.findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
-		return
-	}
-	if len(f.Sheets) == 0 {
-		k.block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
-		return
-	}
-	_, err := f.ranked()
-	k.ruled("sheets", err)
-}
-
-// selection: the list follows the ranking, and the budget has the money.
-func (k *checker) selection() {
-	f := k.form
-	ranked, err := f.ranked()
-	if k.ruled("grants", err); err != nil {
-		return
-	}
-	if len(f.Grants) != len(ranked) {
-		k.block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
-		return
-	}
-	sum, reserve := int64(0), false
-	for i, r := range ranked {
-		g := f.Grants[i]
-		switch why := strings.TrimSpace(g.Why); {
-		case g.Name != r.Bidder || g.Points != r.TotalShown:
-			k.block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, r.Bidder, r.TotalShown)
-			return
-		case g.Fen < 0 || g.Fen > r.Fen:
-			k.block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
-			return
-		case g.Fen > 0 && !r.Reaches(k.figure("pass_score")):
-			k.block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（本平台设定）", g.Name, g.Points, k.figure("pass_score"))
-		case g.Fen > 0 && reserve:
-			k.block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
-		case g.Fen > 0 && g.Fen < r.Fen && why == "":
-			k.block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
-		case g.Fen == 0 && why == "" && !r.Reaches(k.figure("pass_score")):
-			k.block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
-		}
-		reserve = reserve || g.Fen == 0 && strings.TrimSpace(g.Why) == ""
-		sum += g.Fen
-	}
-	if sum > f.Budget {
-		k.block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
-	}
 }
 
 // proposed are values for what nobody has filled in yet.
@@ -275,7 +185,7 @@ func proposed(f Form, stage string, c Context) map[string]any {
 	case stage == Notice.Name && f.Last.IsZero():
 		return map[string]any{"last": k.closing(c.Today)}
 	case stage == Screening.Name: // those of an earlier round stand there already
-		return missing(f.Proposals, c.Offered)
+		return missing(f, c.Offered)
 	case stage == Review.Name && len(f.Sheets) == 0 && len(f.Judges) > 0:
 		_, names := f.judged()
 		return map[string]any{"sheets": purchase.BlankSheets(f.experts(), names)}
@@ -285,25 +195,4 @@ func proposed(f Form, stage string, c Context) map[string]any {
 		}
 	}
 	return nil
-}
-
-// missing are the proposals that were handed in and are not registered yet.
-func missing(there []Proposal, offered []procedure.OpenedOffer) map[string]any {
-	var fresh []Proposal
-	for _, o := range offered {
-		if !slices.ContainsFunc(there, func(p Proposal) bool { return p.Name == o.Name }) {
-			fresh = append(fresh, Proposal{Name: o.Name, Title: o.Project, Price: o.Fen})
-		}
-	}
-	switch {
-	case len(fresh) == 0:
-		return nil
-	case len(there) == 0:
-		return map[string]any{"proposals": fresh}
-	}
-	rows := map[string]any{}
-	for i, p := range fresh {
-		rows[fmt.Sprintf("proposals.%d", len(there)+i)] = p
-	}
-	return rows
 }

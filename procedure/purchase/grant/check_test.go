@@ -97,7 +97,16 @@ func TestCheck(t *testing.T) {
 		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[0].Price = 60_000_01 }, "超过上限"},
 		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[3].Why = "" }, "请写明原因"},
 		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[1].Name = "甲" }, "写了两次"},
+		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[2].Name = " 甲·" }, "写了两次"},
+		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[1].Price-- }, "请照此登记"},
+		{Screening.Name, "2026-08-21", func(f *Form) { f.Proposals[2].Code = "123" }, "代码不对"},
+		{Notice.Name, "2026-08-05", func(f *Form) { f.Until = f.Until.AddDays(1) }, "最长 12 个月"},
 		{Review.Name, "2026-09-01", func(*Form) {}, ""},
+		{Review.Name, "2026-09-01", func(f *Form) { f.Proposals[2].Price++ }, "只能更改是否通过初审"},
+		{Review.Name, "2026-09-01", func(f *Form) { f.Proposals = f.Proposals[:3] }, "不能增减"},
+		{Review.Name, "2026-09-01", func(f *Form) { f.Judges[0].Ties = []string{" 乙"} }, "须回避"},
+		{Review.Name, "2026-09-01", func(f *Form) { f.Judges[0].Ties = []string{"52510100mj0000018w"} }, "须回避"},
+		{Review.Name, "2026-09-01", func(f *Form) { f.Sheets[0].Bidder += " " }, ""},
 		{Review.Name, "2026-09-01", func(f *Form) { f.Judges = f.Judges[:2] }, "3 人以上单数"},
 		{Review.Name, "2026-09-01", func(f *Form) { f.Judges[0].Ties = []string{"乙"} }, "须回避"},
 		{Review.Name, "2026-09-01", func(f *Form) { f.Sheets[0].Total = "1" }, "各项相加"},
@@ -116,7 +125,8 @@ func TestCheck(t *testing.T) {
 		}, ""},
 	} {
 		f, context := neighbours(t), contextOf(t, c.today)
-		context.Offered = []procedure.OpenedOffer{{Name: "甲"}, {Name: "乙"}}
+		context.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"}}
+		context.Screened = neighbours(t).Proposals
 		c.spoil(&f)
 		said := blocks(f, c.stage, context)
 		if c.says == "" {
@@ -154,7 +164,7 @@ func TestProposed(t *testing.T) {
 	}
 	require.Equal(t, int64(100), sum)
 	require.Equal(t, day(t, "2026-08-20"), proposed(Form{}, Notice.Name, c)["last"])
-	c.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 1, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
+	c.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
 	require.Len(t, proposed(Form{}, Screening.Name, c)["proposals"], 2)
 	require.Equal(t, map[string]any{"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2}}, proposed(neighbours(t), Screening.Name, c))
 }
@@ -166,8 +176,33 @@ func TestCheck_HandedInAgain(t *testing.T) {
 	c.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Fen: 45_000_00, Project: "助行"}}
 	found := Check(f, Screening.Name, c)
 	require.Len(t, found, 1)
-	require.Equal(t, procedure.Warn, found[0].Level)
+	require.Equal(t, procedure.Block, found[0].Level)
 	require.Contains(t, found[0].Message, "乙网上递交的是《助行》，申请 45,000.00 元")
+	require.Equal(t, int64(45_000_00), proposed(f, Screening.Name, c)["proposals.1.price"])
+}
+
+// Two organisations of one name are told apart by their credit codes, and equal proposals by a stated reason.
+func TestCheck_NamesakesAndTies(t *testing.T) {
+	t.Parallel()
+	f, c := neighbours(t), contextOf(t, "2026-09-02")
+	c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"}, {Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"}}
+	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
+	require.Contains(t, blocks(f, Screening.Name, c), "91510100MA0000004X")
+	f.Proposals = nil
+	f.Proposals = proposed(f, Screening.Name, c)["proposals"].([]Proposal)
+	for i := range f.Proposals {
+		f.Proposals[i].Passed = true
+		for _, judge := range f.Judges {
+			f.Sheets = append(f.Sheets, purchase.Sheet{Expert: judge.Name, Bidder: f.label(f.Proposals[i]), Marks: "50 30", Total: "80"})
+		}
+	}
+	require.Empty(t, blocks(f, Review.Name, c))
+	f.Grants = []Grant{{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00}, {Name: "甲（52510100MJ0000018W）", Points: "80.00"}}
+	require.Contains(t, blocks(f, Selection.Name, c), "只能资助一家")
+	f.Grants[0].Why = "抽签确定"
+	require.Empty(t, blocks(f, Selection.Name, c))
+	first, _ := f.At(1)
+	require.Equal(t, "助行", first.Title)
 }
 
 // TestNext: the first in reserve follows, if there is money enough for him.

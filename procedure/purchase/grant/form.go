@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
@@ -63,7 +64,7 @@ type Grant struct {
 	Name   string `json:"name"`
 	Points string `json:"points"`
 	Fen    int64  `json:"fen"` // 0: nothing
-	// Why says why it gets less than it asks for. Without a reason one that gets nothing follows when another declines (候补).
+	// Why says why it gets less than it asks for, or how a tie was broken. Without a reason one that gets nothing follows when another declines (候补).
 	Why string `json:"why,omitempty"`
 }
 
@@ -130,8 +131,29 @@ func (f Facts) Next(left int64, taken map[int]bool) int {
 	return 0
 }
 
-func (f Form) proposal(name string) (Proposal, bool) {
-	i := slices.IndexFunc(f.Proposals, func(p Proposal) bool { return p.Name == name })
+func (p Proposal) firm() identity.Firm { return identity.Firm{Name: p.Name, Code: p.Code} }
+
+func (f Form) firms() (all []identity.Firm) {
+	for _, p := range f.Proposals {
+		all = append(all, p.firm())
+	}
+	return all
+}
+
+// label names the organisation of a proposal on sheets and lists: with its credit code where another has the same name.
+func (f Form) label(p Proposal) string {
+	if p.Code != "" && slices.ContainsFunc(f.Proposals, func(o Proposal) bool { return o.Code != p.Code && identity.SameName(o.Name, p.Name) }) {
+		return p.Name + "（" + p.Code + "）"
+	}
+	return p.Name
+}
+
+// proposal finds a proposal by its label, however that is spelt.
+func (f Form) proposal(label string) (Proposal, bool) {
+	i := slices.IndexFunc(f.Proposals, func(p Proposal) bool { return f.label(p) == label })
+	if i < 0 {
+		i = slices.IndexFunc(f.Proposals, func(p Proposal) bool { return identity.SameName(f.label(p), label) })
+	}
 	if i < 0 {
 		return Proposal{}, false
 	}
@@ -161,7 +183,7 @@ func (f Form) scoring() rules.Scoring {
 func (f Form) judged() (offers []rules.Offer, names []string) {
 	for _, p := range f.Proposals {
 		if p.Passed {
-			offers, names = append(offers, rules.Offer{Bidder: p.Name, Fen: p.Price}), append(names, p.Name)
+			offers, names = append(offers, rules.Offer{Bidder: f.label(p), Fen: p.Price}), append(names, f.label(p))
 		}
 	}
 	return offers, names
@@ -170,10 +192,20 @@ func (f Form) judged() (offers []rules.Offer, names []string) {
 // ranked puts the proposals in order, the best first. Sheets on one that has dropped out since do not count.
 func (f Form) ranked() ([]rules.Scored, error) {
 	offers, names := f.judged()
-	sheets, err := purchase.ReadSheets(slices.DeleteFunc(slices.Clone(f.Sheets), func(s purchase.Sheet) bool {
+	if len(offers) == 0 { // objections have struck them all
+		return nil, nil
+	}
+	var counted []purchase.Sheet
+	for _, s := range f.Sheets {
 		p, known := f.proposal(s.Bidder)
-		return known && !p.Passed
-	}))
+		if known {
+			s.Bidder = f.label(p)
+		}
+		if !known || p.Passed {
+			counted = append(counted, s)
+		}
+	}
+	sheets, err := purchase.ReadSheets(counted)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +237,9 @@ func (f Form) lines() string {
 		line := fmt.Sprintf("%d. %s《%s》，%s 分，", i+1, g.Name, p.Title, g.Points)
 		switch {
 		case g.Fen > 0:
-			line += "资助 " + rules.Yuan(g.Fen) + " 元"
+			if line += "资助 " + rules.Yuan(g.Fen) + " 元"; g.Why != "" {
+				line += "（" + g.Why + "）"
+			}
 		case g.Why == "":
 			line += "候补"
 		default:

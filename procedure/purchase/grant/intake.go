@@ -35,10 +35,21 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community); err != nil {
 		return procedure.Check{}, err
 	}
-	if who.Stage == Screening.Name {
-		if c.Offered, err = i.offered(ctx, raw, who.Case); err != nil {
+	if who.Stage == Screening.Name || who.Stage == Review.Name {
+		if c.Offered, err = offered(ctx, i, raw, who.Case); err != nil {
 			return procedure.Check{}, err
 		}
+	}
+	if who.Stage == Review.Name {
+		filed, err := i.Filed(ctx, who.Case)
+		if err != nil || filed == nil {
+			return procedure.Check{}, err
+		}
+		stored, err := Parse(filed.Form)
+		if err != nil {
+			return procedure.Check{}, err
+		}
+		c.Screened = stored.Proposals
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, c), Proposed: proposed(form, who.Stage, c)}
 	if who.Case != "" {
@@ -52,14 +63,39 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
+// Records is where the proposals of a call are read.
+type Records interface {
+	procedure.Cases
+	procedure.Offers
+}
+
+// Read is the form of a call in force, with the credit codes of the proposals that came online; nil: there is no such call.
+func Read(ctx context.Context, r Records, number string) (*Form, error) {
+	filed, err := r.Filed(ctx, number)
+	if err != nil || filed == nil || filed.Kind != Kind {
+		return nil, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	offers, err := offered(ctx, r, filed.Form, number)
+	for _, o := range offers {
+		if i := f.rowOf(o); i >= 0 && f.Proposals[i].Code == "" {
+			f.Proposals[i].Code = o.Code
+		}
+	}
+	return &f, err
+}
+
 // offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,
 // the last counts.
-func (i intake) offered(ctx context.Context, raw []byte, number string) (all []procedure.OpenedOffer, err error) {
+func offered(ctx context.Context, i Records, raw []byte, number string) (all []procedure.OpenedOffer, err error) {
 	events, err := i.Events(ctx, number, 0, 0)
 	if err != nil {
 		return nil, err
 	}
-	t, err := i.Tender(raw, events)
+	t, err := intake{}.Tender(raw, events)
 	if err != nil {
 		return nil, err
 	}
@@ -71,11 +107,11 @@ func (i intake) offered(ctx context.Context, raw []byte, number string) (all []p
 			return nil, err
 		}
 		for _, o := range offers {
-			if place, there := at[o.Name]; there {
+			if place, there := at[o.Code+o.Name]; there {
 				all[place] = o
 				continue
 			}
-			at[o.Name], all = len(all), append(all, o)
+			at[o.Code+o.Name], all = len(all), append(all, o)
 		}
 	}
 	return all, nil

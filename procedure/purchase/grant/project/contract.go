@@ -6,8 +6,10 @@ import (
 	"encoding/json"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/grant"
 	"gongzhi/rules"
 )
 
@@ -45,7 +47,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 	if !signed {
 		return nil, nil
 	}
-	call, err := i.call(ctx, f.Call)
+	call, err := grant.Read(ctx, i, f.Call)
 	if err != nil || call == nil {
 		return nil, err
 	}
@@ -57,9 +59,10 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 		due = f.Until
 	}
 	p, _ := call.At(f.Place)
-	c := &procedure.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name, ProviderCode: p.Code,
+	c := &procedure.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
 		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, calendar.DateOf(events[0].At)), Signed: cmp.Or(f.SignedOn, day),
 		Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
+	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {
 			c.Others[other.Code] = other.Name

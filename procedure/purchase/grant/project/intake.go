@@ -16,6 +16,7 @@ type reads interface {
 	procedure.Units
 	procedure.Cases
 	procedure.Books
+	procedure.Offers
 }
 
 type intake struct{ reads }

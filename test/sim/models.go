@@ -10,5 +10,9 @@ func Models() []Model {
 		departureModel(),
 		partyModel(),
 		programmeModel(),
+		purchaseModel(),
+		remedyModel(),
+		grantModel(),
+		projectModel(),
 	}
 }

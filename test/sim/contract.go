@@ -1,0 +1,356 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// ledger is a contract as it was signed, with a tally of the entries that its book has admitted.
+type ledger struct {
+	w                     *World
+	unit, number, channel string // number: of the case; empty: there is none
+	provider              *supplier
+	codeKnown             bool // the case has seen the provider's credit code
+	price, budget         int64
+	communities           []string
+	signed, from, until   calendar.Date
+
+	view                  contractView
+	acceptances, payments []movement
+	lastVerdicts          []Object
+	heard                 int
+	added, returned       int64
+	terminated            bool
+	earned                int64  // of the advance, on termination
+	spent                 *int64 // of a grant, once it is settled
+}
+
+// movement is money that was accepted or paid for a milestone.
+type movement struct {
+	milestone int
+	day       calendar.Date
+	fen       int64
+}
+
+// contractView is what the model reads of the page of a contract.
+type contractView struct {
+	ID    string
+	Terms struct {
+		Channel       string
+		Provider      struct{ Name, Code string }
+		Price, Budget int64
+		Communities   []string
+		Signed        calendar.Date
+		Term          struct{ From, Until calendar.Date }
+	}
+	Stages []struct {
+		Advance        bool
+		Due            calendar.Date
+		Accepted, Paid int64
+		Items          []struct {
+			Verdict string
+			Fen     int64
+		}
+	}
+	Bonds    []struct{ Kind, Returned string }
+	Accounts []struct {
+		Account string
+		Fen     int64
+	}
+	Lines    []struct{ Seq int }
+	Back     int64
+	Finished bool
+}
+
+func (l *ledger) clerk() *Actor { return l.w.Actor(l.unit, procedure.StreetOffice) }
+
+// contractWithoutCase registers a contract that was made outside the system, and plays it to its end.
+func (w *World) contractWithoutCase(street string) {
+	today := w.Today()
+	l := &ledger{w: w, unit: street, provider: Pick(w, w.suppliers()), channel: "below_limit", budget: int64(w.Between(3, 290)) * 1000_00,
+		communities: w.someCommunities(street), signed: today.AddDays(-60), from: today.AddDays(-55), until: today.AddDays(-1)}
+	if w.Upset(15) {
+		l.budget *= 20
+	}
+	l.price = l.budget
+	half := func(name string, due calendar.Date) any {
+		return Object{"name": name, "due": due.String(), "items": []any{Object{"name": "服务", "fen": float64(l.price / 2)}}}
+	}
+	purchase := bought{street, w.usualItem(), l.channel, l.signed.Year, l.budget}
+	terms := Object{"title": "小额服务", "item": purchase.item, "communities": l.communities, "channel": l.channel, "price": l.price, "budget": l.budget, "signed": l.signed.String(),
+		"term":       Object{"from": l.from.String(), "until": l.until.String(), "fixed": false, "continuous": false, "funded": false, "stable": false},
+		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)}}
+	r := l.clerk().Post("/contracts", l.complete(terms))
+	if !r.OK() {
+		if !strings.HasPrefix(r.Problem.Code, "rules.") { // only the limits stand against it
+			w.Failf("refused.contract", "", "%s", r)
+		}
+		return
+	}
+	r.Into(&l.view)
+	w.checkSplit(l.view.ID, purchase)
+	l.settle()
+	for due := today.AddDays(-30); l.open(); due = l.until {
+		if l.accept(due); w.Upset(30) {
+			l.terminate("refusal")
+		}
+	}
+	l.close()
+	if l.checkClosed(); l.terminated {
+		purchase.budget = l.worth()
+	}
+	w.noteBought(purchase)
+}
+
+// complete adds what only the paper says: number, budgets of the years, items, an advance, a deposit.
+func (l *ledger) complete(terms Object) Object {
+	w := l.w
+	terms["number"], terms["pay_within"] = fmt.Sprintf("HT-%d", w.requests), 30
+	terms["provider"] = Object{"name": l.provider.name, "code": l.provider.code}
+	var funds []Object
+	for year := range 4 {
+		funds = append(funds, Object{"year": l.signed.Year + year, "fen": l.budget * 2, "basis": "部门预算"})
+	}
+	terms["funds"] = funds
+	milestones := terms["milestones"].([]any)
+	last := milestones[len(milestones)-1].(Object)
+	fen := int64(last["items"].([]any)[0].(Object)["fen"].(float64))
+	if l.channel != "grant" && w.Chance(40) {
+		advance := fen / 2
+		terms["milestones"] = append([]any{Object{"name": "预付款", "due": l.from.String(), "advance": true, "items": []Object{{"name": "启动", "fen": advance}}}}, milestones...)
+		fen -= advance
+	}
+	last["items"] = []Object{{"name": "上门", "fen": fen / 2}, {"name": "回访", "fen": fen - fen/2}}
+	if l.channel != "grant" && w.Chance(30) {
+		terms["bonds"] = []Object{{"kind": "performance", "fen": l.price / 20, "due": l.until.AddDays(30).String()}}
+	}
+	return terms
+}
+
+// register begins the book from what the case knows, unless it is there. The first attempt may differ from the case.
+func (l *ledger) register() {
+	w := l.w
+	for attempt := 0; l.view.ID == ""; attempt++ {
+		var awaited []struct {
+			Case  string
+			Terms Object
+		}
+		by := l.clerk()
+		by.Get("/contracts/awaited").Into(&awaited)
+		var terms Object
+		for _, a := range awaited {
+			if a.Case == l.number {
+				terms = l.complete(a.Terms)
+			}
+		}
+		if terms == nil {
+			w.Fatalf("contract.not-awaited", l.number, "the signed contract cannot be registered")
+		}
+		mistaken := attempt == 0 && w.Upset(25)
+		if mistaken {
+			l.mistype(terms)
+		}
+		if r := by.Post("/contracts", terms); r.OK() || !mistaken {
+			r.Into(&l.view)
+			l.checkTerms()
+		}
+	}
+}
+
+func (l *ledger) mistype(terms Object) {
+	w := l.w
+	switch w.Rand.IntN(6) {
+	case 0:
+		terms["budget"] = l.budget * 5
+	case 1:
+		terms["channel"] = Pick(w, []string{"tender", "talks"})
+	case 2:
+		terms["communities"] = []string{Pick(w, w.Communities).Code}
+	case 3:
+		terms["term"].(Object)["until"] = l.until.AddDays(1).String()
+	case 4:
+		terms["signed"] = l.signed.AddDays(-w.Between(1, 60)).String()
+	case 5:
+		if l.codeKnown {
+			terms["provider"].(Object)["code"] = Pick(w, w.suppliers()).code
+		}
+	}
+}
+
+// write adds an entry, and tells whether the book has admitted it. One that is not doubtful must be admitted.
+func (l *ledger) write(kind string, entry Object, doubtful bool) bool {
+	r := l.clerk().Post("/contracts/"+l.view.ID+"/entries", Object{kind: entry})
+	if !r.OK() {
+		if !doubtful {
+			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)
+		}
+		return false
+	}
+	l.view = contractView{}
+	r.Into(&l.view)
+	return true
+}
+
+func openItem(verdict string) bool { return verdict == "" || verdict == "rework" }
+
+// open tells whether something is still to be accepted.
+func (l *ledger) open() bool {
+	for _, s := range l.view.Stages {
+		for _, item := range s.Items {
+			if openItem(item.Verdict) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// accept judges the open items of the milestones that are due by a day.
+func (l *ledger) accept(due calendar.Date) {
+	w := l.w
+	l.register()
+	for i, s := range l.view.Stages {
+		var verdicts []Object
+		var fen int64
+		for j, item := range s.Items {
+			if !openItem(item.Verdict) || s.Due.After(due) {
+				continue
+			}
+			v := Object{"item": j + 1, "verdict": "passed"}
+			switch {
+			case w.Upset(15):
+				v["verdict"], v["why"] = "rework", "次数不足"
+			case w.Upset(15):
+				v["verdict"], v["why"], v["fen"] = "reduced", "少做一半", item.Fen/2
+				fen += item.Fen / 2
+			default:
+				fen += item.Fen
+			}
+			verdicts = append(verdicts, v)
+		}
+		if len(verdicts) == 0 {
+			continue
+		}
+		asked := w.Between(10, 40)
+		for _, day := range l.days() {
+			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意"}, day != w.Today()) {
+				l.acceptances, l.lastVerdicts, l.heard = append(l.acceptances, movement{i + 1, day, fen}), verdicts, asked
+				l.check()
+				break
+			}
+		}
+	}
+}
+
+// days are the dates that the clerk tries for an entry: sometimes a wrong one first.
+func (l *ledger) days() []calendar.Date {
+	today := l.w.Today()
+	if l.w.Upset(12) {
+		return []calendar.Date{l.signed.AddDays(l.w.Rand.IntN(l.signed.DaysUntil(today) + 1)), today}
+	}
+	return []calendar.Date{today}
+}
+
+// settle pays what is owed, and takes back what was paid too much.
+func (l *ledger) settle() {
+	w := l.w
+	l.register()
+	for i := range l.view.Stages {
+		owed := func() int64 { return l.view.Stages[i].Accepted - l.view.Stages[i].Paid }
+		fresh := func() string { return fmt.Sprintf("P-%d", w.requests) }
+		used, _ := w.Memory["vouchers "+l.unit].([]voucher)
+		switch {
+		case owed() == 0:
+			continue
+		case w.Upset(8):
+			l.pay(i+1, owed()+1, w.Today(), fresh(), true)
+		case len(used) > 0 && w.Upset(10):
+			l.pay(i+1, owed(), w.Today(), Pick(w, []func(string) string{strings.ToLower, func(s string) string { return s + " " }})(Pick(w, used).number), true)
+		case w.Upset(15): // entered, and taken back
+			l.write("payment", Object{"milestone": i + 1, "fen": owed(), "day": w.Today().String(), "voucher": fresh()}, false)
+			l.write("undo", Object{"seq": l.view.Lines[0].Seq, "why": "凭证号写错"}, false)
+		}
+		for _, day := range l.days() {
+			if owed() > 0 {
+				l.pay(i+1, owed(), day, fresh(), day != w.Today())
+			}
+		}
+	}
+	if back := l.view.Back; back > 0 && l.write("return", Object{"fen": back, "day": w.Today().String(), "voucher": fmt.Sprintf("T-%d", w.requests)}, false) {
+		l.returned += back
+		l.check()
+	}
+}
+
+func (l *ledger) pay(milestone int, fen int64, day calendar.Date, number string, doubtful bool) {
+	if l.write("payment", Object{"milestone": milestone, "fen": fen, "day": day.String(), "voucher": number}, doubtful) {
+		l.payments = append(l.payments, movement{milestone, day, fen})
+		l.checkVoucher(voucher{strings.ToUpper(strings.TrimSpace(number)), day.Year})
+		l.check()
+	}
+}
+
+// step does what happens to a contract between the tasks of its case.
+func (l *ledger) step() {
+	w, today := l.w, l.w.Today()
+	running := l.view.ID != "" && l.open() && !today.Before(l.from) && !today.After(l.until)
+	switch {
+	case w.Upset(12):
+		l.settle()
+	case running && l.channel != "grant" && l.added == 0 && w.Upset(8):
+		fen := l.price * int64(w.Between(5, 13)) / 100
+		milestone := Object{"name": "追加", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": fen}}}
+		if l.write("supplement", Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone}, fen > l.price/10) {
+			l.added = fen
+			l.check()
+		}
+	}
+}
+
+// terminate ends the contract early, if something is left of it.
+func (l *ledger) terminate(ground string) {
+	if l.register(); !l.open() {
+		return
+	}
+	entry, earned := Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行"}, int64(0)
+	if s := l.view.Stages[0]; s.Advance && sum(l.acceptances) > 0 && l.w.Chance(50) {
+		earned = s.Items[0].Fen / 3
+		entry["earned"] = earned
+	}
+	if !l.write("termination", entry, true) {
+		l.w.Failf("contract.cannot-end", l.number, "the contract cannot be ended on the ground %s", ground)
+		return
+	}
+	l.terminated, l.earned = true, earned
+	if l.check(); l.open() {
+		l.w.Failf("contract.runs-on", l.number, "items are open after the termination")
+	}
+}
+
+// annul closes the book of a contract that a remedy has cancelled.
+func (l *ledger) annul() {
+	switch {
+	case l.view.ID == "":
+	case len(l.payments) == 0:
+		l.write("void", Object{"why": "合同已被撤销"}, false)
+	default:
+		if !l.terminated {
+			l.terminate("annulled")
+		}
+		l.close()
+	}
+}
+
+// close settles everything and returns the deposit.
+func (l *ledger) close() {
+	l.settle()
+	for _, b := range slices.Clone(l.view.Bonds) {
+		if b.Returned == "" {
+			l.write("refund", Object{"kind": b.Kind, "day": l.w.Today().String()}, false)
+		}
+	}
+}

@@ -1,0 +1,184 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// projectModel drives the projects that a call has granted money.
+func projectModel() Model {
+	return Model{Name: "grant-project", Kinds: []procedure.Kind{"grant-project"}, Drive: driveProject}
+}
+
+// projectRun is what really happened in a project.
+type projectRun struct {
+	*Case
+	call *grantRun
+	form struct {
+		Place            int
+		Fen              int64
+		Communities      []string
+		From, Mid, Until calendar.Date
+		SignedOn         calendar.Date `json:"signed_on"`
+	}
+	book        *ledger // nil: no agreement is signed
+	heard       int     // at the last acceptance in the case
+	quit, ended bool    // the organisation has given up; the case has taken that up
+	seen        int
+}
+
+func driveProject(c *Case) Driver {
+	p := &projectRun{Case: c, call: c.W.Memory[c.Case.Parent].(*grantRun)}
+	p.call.projects = append(p.call.projects, p)
+	return Driver{
+		Step: func() {
+			if p.book == nil || p.ended {
+				return
+			}
+			p.book.step()
+			if p.quit = p.quit || c.W.Upset(2); p.quit && !p.At("termination") && !c.W.Upset(50) {
+				p.amend("termination")
+			}
+		},
+		Answer: p.answer,
+		Check:  p.check,
+	}
+}
+
+func (p *projectRun) answer(t *Turn) {
+	w := p.W
+	switch t.Task.Stage {
+	case "agreement":
+		p.agree(t)
+	case "second":
+		p.book.accept(p.form.Mid)
+		p.book.settle()
+	case "first", "rest", "refund", "closing":
+		p.book.settle()
+	case "termination":
+		if t.Skip, t.Answer = false, procedure.Abandon; p.quit {
+			t.Answer = procedure.Submit
+		}
+	case "rework":
+		if w.Upset(40) {
+			t.Answer = procedure.Keep
+		}
+	case "acceptance":
+		p.book.accept(p.form.Until)
+		t.takeProposed("checked")
+		if t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2; w.Upset(15) {
+			t.Form["heard"], t.Form["satisfied"], t.Doubtful = 200, 200, true
+		}
+	case "settlement":
+		if p.book.register(); p.book.spent == nil {
+			spent := p.form.Fen / 100 * int64(Pick(w, []int{100, w.Between(0, 100), w.Between(60, 100)}))
+			p.book.write("settlement", Object{"spent": spent, "day": w.Today().String(), "text": "票据已核对"}, false)
+			p.book.spent = &spent
+		}
+		if t.Form["spent"] = *p.book.spent; w.Upset(10) {
+			t.Form["spent"], t.Doubtful = p.form.Fen, true
+		}
+	}
+}
+
+func (p *projectRun) agree(t *Turn) {
+	w := p.W
+	if w.Upset(25) {
+		t.Answer = "declined"
+	}
+	t.takeProposed("communities", "from", "until", "mid", "first", "second", "rest")
+	if t.day("until").Before(w.Today().AddDays(30)) {
+		t.Form["from"], t.Form["mid"], t.Form["until"] = w.Today().String(), w.Today().AddDays(45).String(), w.Today().AddDays(90).String()
+	}
+	if w.Chance(20) {
+		t.Form["first"], t.Form["second"], t.Form["rest"] = p.form.Fen/2, 0, p.form.Fen-p.form.Fen/2
+	}
+	switch {
+	case w.Upset(6):
+		t.Form["first"], t.Doubtful = p.form.Fen, true
+	case w.Upset(6):
+		t.Form["from"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)).String(), true
+	}
+}
+
+func (p *projectRun) check() {
+	p.Decode(p.Filing.Form, &p.form)
+	if p.seen == 0 {
+		p.checkGrant()
+	}
+	events := p.Events[p.seen:]
+	p.seen = len(p.Events)
+	for _, e := range events {
+		var left procedure.Left
+		switch e.Type {
+		case procedure.StageLeft:
+			if p.Decode(e.Data, &left); left.Answer == procedure.Submit {
+				p.passed(left.Stage)
+			}
+		case procedure.NoticePosted:
+			must := []string{"认定支出 " + yuan(*p.book.spent)}
+			if p.heard > 0 {
+				must = append(must, fmt.Sprintf("听取 %d 名", p.heard))
+			}
+			if e.Actor.User == "" && slices.ContainsFunc(must, func(words string) bool { return !strings.Contains(e.Note, words) }) {
+				p.Failf("project.notice", "the notice does not say %q: %s", must, e.Note)
+			}
+		case procedure.CaseClosed:
+			p.checkEnd()
+		}
+	}
+}
+
+func (p *projectRun) passed(stage string) {
+	f := p.form
+	switch stage {
+	case "agreement":
+		proposal, signed := p.call.at(f.Place), p.W.Today()
+		if f.From.Before(signed) {
+			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
+		}
+		p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: proposal.supplier, codeKnown: proposal.online, channel: "grant",
+			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until}
+	case "acceptance":
+		p.heard = p.book.heard
+	case "termination", "settlement":
+		p.ended = true
+	}
+}
+
+// checkGrant: a project, also one that follows another, gets no more than it has asked for and the budget has left.
+func (p *projectRun) checkGrant() {
+	p.call.check() // the list may have been published in the same step
+	if proposal := p.call.at(p.form.Place); p.form.Fen > proposal.asked || !proposal.passed || proposal.points < 60 {
+		p.Failf("grant.undue", "%s gets %d; it asked for %d and has %d points", proposal.name, p.form.Fen, proposal.asked, proposal.points)
+	}
+	var total int64
+	for _, o := range p.call.projects {
+		if o.CaseDetail.Case.State != procedure.Rejected {
+			total += o.form.Fen
+		}
+	}
+	if total > p.call.form.Budget {
+		p.Failf("grant.above-budget", "%d of %d is granted", total, p.call.form.Budget)
+	}
+}
+
+// checkEnd: the result names the expenses and the refund that the book has.
+func (p *projectRun) checkEnd() {
+	c := p.CaseDetail.Case
+	if c.State != procedure.Completed && c.State != procedure.Revoked {
+		return
+	}
+	p.book.checkClosed()
+	want := "支出 " + yuan(*p.book.spent) + " 元"
+	if p.book.returned > 0 {
+		want += "，退回结余 " + yuan(p.book.returned) + " 元"
+	}
+	if !strings.HasSuffix(c.Result, want) || c.State == procedure.Completed && p.heard == 0 {
+		p.Failf("project.result-untrue", "the book has %q, the result is %q", want, c.Result)
+	}
+}

@@ -1,0 +1,294 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// purchaseModel drives 政府购买服务 by all methods, and contracts that are registered without a case.
+func purchaseModel() Model {
+	return Model{Name: "purchase", Kinds: []procedure.Kind{"purchase"}, Weight: 4, MaxCalmSteps: 300, File: filePurchase, Drive: drivePurchase}
+}
+
+// The purchase limit and the tender threshold of a county, in fen.
+const (
+	purchaseLimit   = 300_000_00
+	tenderThreshold = 2_000_000_00
+)
+
+var purchaseItems = []string{"助浴服务", "助餐服务", "课后托管", "文体活动", "心理咨询", "法律援助", "楼道保洁", "就业辅导"}
+
+// purchaseForm is what the model reads of a form.
+type purchaseForm struct {
+	Item, Channel, Reserve, Approval string
+	Communities                      []string
+	Budget, Weight, Deduction        int64
+	Criteria                         []struct {
+		Name string
+		Most int64
+	}
+	Parts                    []struct{ Day calendar.Date }
+	Urgent                   bool
+	Start, Open, From, Until calendar.Date
+	SignedOn                 calendar.Date `json:"signed_on"`
+}
+
+func (f purchaseForm) scored() bool { return f.Channel == "tender" || f.Channel == "talks" }
+
+// negotiated tells whether suppliers name a final price after the opening.
+func (f purchaseForm) negotiated() bool { return f.Channel != "tender" && f.Channel != "below_limit" }
+
+func (w *World) someCommunities(street string) (codes []string) {
+	for _, u := range Shuffled(w, w.CommunitiesOf(street))[:w.Between(1, 2)] {
+		codes = append(codes, u.Code)
+	}
+	return codes
+}
+
+func filePurchase(w *World) {
+	street := Pick(w, w.Streets).Code
+	for range Pick(w, []int{0, 0, 1, 2}) {
+		w.contractWithoutCase(street)
+	}
+	channel := Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
+	budget := int64(w.Between(310, 1900)) * 1000_00
+	start := workdaysAfter(w.Today().AddDays(w.Between(33, 45)), 1)
+	from := start.AddDays(w.Between(45, 90))
+	form := Object{
+		"title": fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1), "nature": "service", "communities": w.someCommunities(street), "need": "每周上门两次，按月回访",
+		"from": from.String(), "until": from.AddDays(w.Between(60, 360)).String(), "budget_line": "社区服务经费", "channel": channel, "start": start.String(),
+	}
+	switch {
+	case channel == "below_limit":
+		budget = int64(w.Between(3, 290)) * 1000_00
+	case channel == "tender":
+		budget += tenderThreshold
+	case w.Chance(10):
+		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
+	}
+	if form["budget"] = budget; channel != "below_limit" && channel != "sole_source" {
+		reserve(w, form, budget)
+		if w.Chance(40) {
+			form["deposit"] = budget / 100
+		}
+	}
+	if w.Chance(10) {
+		form["urgent"] = true
+	}
+	items := slices.Concat([]string{w.usualItem()}, Shuffled(w, purchaseItems))
+	for i, item := range items { // an item that the street has bought this year may need another method
+		form["item"] = item
+		c, r := w.File(w.Actor(street, procedure.StreetOffice), "purchase", form)
+		if c != nil {
+			w.checkSplit(c.Number, bought{street, item, channel, start.Year, budget})
+			return
+		}
+		if i == len(items)-1 {
+			r.Must()
+		}
+	}
+}
+
+// usualItem is one of the few items that streets buy again and again, as somebody types it.
+func (w *World) usualItem() string {
+	item := Pick(w, purchaseItems[:2])
+	if w.Upset(30) {
+		return item[:len("助浴")] + " 服务"
+	}
+	return item
+}
+
+func reserve(w *World, form Object, budget int64) {
+	switch {
+	case w.Chance(20):
+		form["reserve"], form["kept_small"] = "whole", budget
+	case budget > tenderThreshold && w.Chance(30):
+		form["reserve"], form["kept"], form["kept_small"] = "part", budget/2, budget/2
+	default:
+		form["reserve"], form["kept_why"] = "open", "按政策优先由社会组织承接"
+	}
+}
+
+// purchaseRun is what really happened in a purchase, whatever the clerk has typed.
+type purchaseRun struct {
+	*Case
+	form purchaseForm
+	seen int // events
+
+	rounds   int
+	invited  calendar.Date
+	expected []*bid // not handed in yet
+	bids     []*bid
+	scoring  string // the rules when the offers were opened
+	passed   map[string]calendar.Date
+
+	winner      *bid
+	awarded     calendar.Date
+	awardVoided bool // by a remedy
+
+	letters   []*letter
+	suspended map[string]calendar.Date // by complaint, since when
+	book      *ledger                  // nil: no contract is signed
+	paidParts int
+	cancelled []*ledger // by a remedy, and not closed yet
+}
+
+func drivePurchase(c *Case) Driver {
+	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
+	c.W.Memory[c.Number] = p
+	return Driver{
+		Judges: func(stage string) bool {
+			return slices.Contains([]string{"funding", "counsel", "general", "focused", "decide"}, stage)
+		},
+		Step: func() {
+			p.handIn()
+			p.correspond()
+			p.perform()
+		},
+		Answer: p.answer,
+		Check:  p.check,
+	}
+}
+
+func (p *purchaseRun) answer(t *Turn) {
+	w := p.W
+	switch t.Task.Stage {
+	case "need":
+		t.Form["survey"], t.Form["asked"], t.Form["heard"] = w.Today().String(), supplierNames[:3], "采纳了增加回访的意见"
+		p.postponeTerm(t, latest(w.Today(), t.day("start")).AddDays(45))
+	case "start":
+		p.invite(t)
+	case "change":
+		t.Skip = !w.Upset(6)
+		t.Form["change"] = "回访改为每两周一次。"
+		if t.Doubtful = w.Upset(25); !t.Doubtful { // a late change must postpone the closing
+			t.Form["open"] = workdaysAfter(latest(t.day("open"), w.Today().AddDays(21)), 1).String()
+		}
+	case "open":
+		p.open(t)
+	case "report":
+		p.evaluate(t)
+	case "again":
+		p.restart(t)
+	case "signed":
+		p.sign(t)
+	case "accepted":
+		p.book.accept(p.form.Parts[p.paidParts].Day)
+		t.takeProposed("checked")
+		if w.Upset(8) {
+			t.Form["checked"], t.Doubtful = []Object{{"item": "全部服务", "passed": true}}, true
+		}
+	case "payment", "final_account":
+		p.book.settle()
+	case "termination":
+		if t.Skip, t.Answer = false, procedure.Abandon; p.book != nil && p.book.terminated {
+			t.Answer = procedure.Submit
+		}
+	case "archive":
+		p.book.close()
+	}
+}
+
+func latest(a, b calendar.Date) calendar.Date {
+	if a.Before(b) {
+		return b
+	}
+	return a
+}
+
+func (p *purchaseRun) invite(t *Turn) {
+	w := p.W
+	p.postponeTerm(t, w.Today().AddDays(30))
+	t.takeProposed("open")
+	if t.Doubtful = w.Upset(8); t.Doubtful {
+		t.Form["open"] = t.day("open").AddDays(-w.Between(1, 9)).String()
+	}
+	if slices.Contains(p.stage("start").Asks, "weight") {
+		p.chooseScoring(t)
+	}
+}
+
+// chooseScoring writes scoring rules that the law admits.
+func (p *purchaseRun) chooseScoring(t *Turn) {
+	w, f := p.W, p.form
+	for _, field := range []string{"weight", "deduction", "criteria"} {
+		delete(t.Form, field)
+	}
+	if f.Reserve == "open" && (f.scored() || f.Channel == "negotiation") {
+		t.Form["deduction"] = w.Between(10, 20)
+	}
+	if f.scored() {
+		weight := w.Between(10, 30)
+		if t.Form["weight"] = weight; w.Chance(40) {
+			t.Form["criteria"] = []Object{{"name": "服务方案", "most": 40}, {"name": "人员", "most": 60 - weight}}
+		}
+	}
+}
+
+// restart gives up after a few rounds, and otherwise begins anew with open competition.
+func (p *purchaseRun) restart(t *Turn) {
+	w := p.W
+	if w.Calm && p.rounds > 2 {
+		t.Answer = procedure.Abandon
+	}
+	t.Form["start"] = workdaysAfter(w.Today(), 1).String()
+	p.postponeTerm(t, w.Today().AddDays(45))
+	if p.form.Channel == "sole_source" {
+		t.Form["channel"] = "talks"
+	}
+	if p.form.Channel != "below_limit" {
+		delete(t.Form, "kept")
+		delete(t.Form, "kept_small")
+		t.Form["reserve"], t.Form["kept_why"] = "open", "上一次符合要求的供应商太少"
+	}
+}
+
+// sign divides the winner's price into parts. The paper may bear an earlier day than that of the entry.
+func (p *purchaseRun) sign(t *Turn) {
+	w := p.W
+	if p.winner == nil {
+		w.Fatalf("purchase.no-winner", p.Number, "a contract is to be signed, and no notice has named a bidder")
+	}
+	if w.Upset(12) {
+		t.Answer = "declined"
+	}
+	delete(t.Form, "signed_on")
+	if p.hasField("signed_on") && w.Upset(25) {
+		t.Form["signed_on"], t.Doubtful = w.Today().AddDays(-w.Between(1, 12)).String(), true
+	}
+	if w.Upset(10) {
+		t.Doubtful = true // the term is not looked at
+	} else {
+		p.postponeTerm(t, w.Today())
+	}
+	from, until, n := t.day("from"), t.day("until"), w.Between(1, 3)
+	var parts []Object
+	for i, left := 1, p.winner.typed; i <= n; i++ {
+		price := left / int64(n-i+1)
+		parts, left = append(parts, Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price}), left-price
+	}
+	if t.Form["parts"] = parts; w.Upset(6) {
+		parts[0]["price"], t.Doubtful = p.winner.typed+1000_00, true
+	}
+}
+
+// perform keeps the contract book between the tasks. A supplier may quit.
+func (p *purchaseRun) perform() {
+	w := p.W
+	for _, l := range p.cancelled {
+		l.annul()
+	}
+	if p.cancelled = nil; p.book == nil {
+		return
+	}
+	p.book.step()
+	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && w.Upset(3) {
+		p.book.terminate(Pick(w, []string{"refusal", "refusal", "agreement", "breach", "force_majeure", "public_interest"}))
+	}
+	if _, ended := p.passed["termination"]; !ended && p.book.terminated && !p.At("termination") && !w.Upset(70) {
+		p.amend("termination")
+	}
+}

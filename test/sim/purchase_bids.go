@@ -1,0 +1,230 @@
+package sim
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// bid is what a supplier has offered, and what the committee has found.
+type bid struct {
+	*supplier
+	online    bool
+	submitted int64 // at the opening
+	price     int64 // the supplier's last word
+	typed     int64 // in the report
+
+	qualified bool
+	valid     bool  // the committee has ranked it
+	points    int64 // beside the price, from each member
+}
+
+// expectBids decides who answers a notice, and with which price.
+func (p *purchaseRun) expectBids() {
+	w := p.W
+	n := Pick(w, []int{3, 3, 3, 4, 4, 5})
+	switch {
+	case p.form.Channel == "sole_source":
+		n = 1
+	case w.Upset(12):
+		n = w.Between(0, 2)
+	}
+	p.expected, p.bids = nil, nil
+	for i, s := range Shuffled(w, w.suppliers())[:n] {
+		share := w.Between(800, 1000)
+		if w.Upset(12) {
+			share = Pick(w, []int{w.Between(350, 700), w.Between(1001, 1100)})
+		}
+		b := &bid{supplier: s, online: w.Chance(65) && n > 1, submitted: p.form.Budget / 1000 * int64(share)}
+		if i > 0 && w.Chance(6) {
+			b.submitted = slices.Concat(p.expected, p.bids)[0].submitted
+		}
+		if b.online {
+			p.expected = append(p.expected, b)
+		} else {
+			p.bids = append(p.bids, b)
+		}
+	}
+}
+
+// handIn lets suppliers bid on /gys, change their price or withdraw. Some try when the time is over.
+func (p *purchaseRun) handIn() {
+	w, path := p.W, "//gys/cg/"+p.Number
+	inTime := p.Waiting("offers") != nil && w.Now().Before(p.form.Open.Start().Add(-time.Minute))
+	put := func(b *bid) *Response {
+		return w.online(b.supplier).Upload(path+"/offer", map[string]string{"price": yuan(b.submitted), "statement": "按采购文件提供服务。"})
+	}
+	p.expected = slices.DeleteFunc(p.expected, func(b *bid) bool {
+		switch {
+		case inTime && !w.Upset(25):
+			if r := put(b); b.submitted <= p.form.Budget || r.Status == http.StatusSeeOther {
+				r.mustPage()
+				p.bids = append(p.bids, b)
+			}
+		case p.At("report") || w.Now().After(p.form.Open.End()):
+			if put(b).OK() {
+				p.Failf("purchase.late-bid", "%s has bid after the closing", b.name)
+			}
+		default:
+			return false
+		}
+		return true
+	})
+	if i := w.Rand.IntN(len(p.bids) + 1); inTime && i < len(p.bids) && p.bids[i].online && w.Upset(12) {
+		if b := p.bids[i]; w.Chance(60) {
+			b.submitted = min(b.submitted, p.form.Budget) - 100_00
+			put(b).mustPage()
+			return
+		}
+		w.online(p.bids[i].supplier).PostForm(path+"/withdraw", url.Values{}).mustPage()
+		p.bids = slices.Delete(p.bids, i, i+1)
+	}
+}
+
+// row names a bidder as the form can.
+func (p *purchaseRun) row(b *bid) Object {
+	row := Object{"name": b.name}
+	if p.hasField("code") && (b.online || p.namesake(b) || b.submitted%200 == 0) {
+		row["code"] = b.code
+	}
+	return row
+}
+
+func (p *purchaseRun) namesake(b *bid) bool {
+	return slices.ContainsFunc(p.bids, func(o *bid) bool { return o != b && o.name == b.name })
+}
+
+// open registers the bidders and their qualification.
+func (p *purchaseRun) open(t *Turn) {
+	w, rows := p.W, []Object{}
+	for _, b := range p.bids {
+		b.qualified = !w.Upset(8) && (b.submitted <= p.form.Budget || p.hasField("correction"))
+		row := p.row(b)
+		if row["passed"] = b.qualified; p.hasField("correction") {
+			row["price"] = b.submitted
+		}
+		if b.online && w.Upset(3) { // overlooked
+			t.Doubtful = true
+			continue
+		}
+		rows = append(rows, row)
+	}
+	t.Form["bidders"] = rows
+	t.Done = func(r *Response) {
+		if r.OK() && len(rows) < len(p.bids) {
+			p.Failf("purchase.bid-lost", "%d have bid, and %d are registered", len(p.bids), len(rows))
+		}
+	}
+}
+
+// evaluate has the committee judge the offers, and the clerk type its report.
+func (p *purchaseRun) evaluate(t *Turn) {
+	w := p.W
+	for _, field := range []string{"sheets", "ranking", "tie_by", "tie_note"} {
+		delete(t.Form, field)
+	}
+	if late := !slices.Contains(p.stage("start").Asks, "weight"); late || w.Upset(5) { // with the prices in sight
+		p.chooseScoring(t)
+		t.Doubtful = !late
+	}
+	judges := p.committee(t)
+	criteria := t.Form["criteria"] != nil
+	offers, sheets, rows := []Object{}, []Object{}, map[*bid]Object{}
+	for i, b := range p.bids {
+		b.price, b.points, b.valid = b.submitted, int64(w.Between(40, 68)), false
+		if p.form.negotiated() {
+			b.price = b.submitted / 100_00 * 98_00
+		}
+		if twin := slices.IndexFunc(p.bids[:i], func(o *bid) bool { return o.price == b.price }); twin >= 0 {
+			b.points = p.bids[twin].points
+		}
+		if !b.qualified || w.Upset(5) { // the supplier has left
+			continue
+		}
+		b.valid = b.price <= p.form.Budget && !w.Upset(12)
+		rows[b] = p.offerRow(t, b)
+		offers = append(offers, rows[b])
+		switch {
+		case !p.form.scored():
+		case !criteria:
+			rows[b]["points"] = fmt.Sprint(b.points * int64(len(judges)))
+		case b.valid || !p.hasField("correction") && b.price >= p.form.Budget/2:
+			sheets = append(sheets, p.sheets(judges, b)...)
+			t.Doubtful = t.Doubtful || !b.valid
+		}
+	}
+	if t.Form["offers"] = offers; len(sheets) > 0 {
+		t.Form["sheets"] = sheets
+	}
+	if slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.tie" }) {
+		p.breakTie(t, rows)
+	}
+	t.takeProposed("ranking")
+}
+
+// committee names the members. Sometimes one is tied to a bidder, whose name he writes his own way.
+func (p *purchaseRun) committee(t *Turn) (names []string) {
+	w, judges := p.W, []Object{}
+	for i := range 5 {
+		names = append(names, fmt.Sprintf("评委%c", "ABCDE"[i]))
+		judges = append(judges, Object{"name": names[i], "expert": i > 0})
+	}
+	if t.Form["judges"] = judges; len(p.bids) == 0 || !w.Upset(5) {
+		return names
+	}
+	tied := Pick(w, p.bids)
+	judges[1]["ties"], t.Doubtful = []string{Pick(w, []string{tied.name, " " + tied.name, strings.TrimSuffix(tied.name, "服务中心")})}, true
+	t.Done = func(r *Response) {
+		if r.OK() {
+			p.Failf("purchase.conflict", "a member with ties to %s has judged", tied.name)
+		}
+	}
+	return names
+}
+
+func (p *purchaseRun) offerRow(t *Turn, b *bid) Object {
+	row := p.row(b)
+	if b.typed = b.price; !p.form.negotiated() && p.W.Upset(4) { // a slip, or a favour
+		b.typed, t.Doubtful = b.price-int64(p.W.Between(1, 9))*100_00, true
+	}
+	if row["price"] = b.typed; b.price < p.form.Budget*3/4 {
+		row["proof"] = "已听取说明，成本测算可信"
+	}
+	if !b.valid {
+		row["void"], row["proof"] = true, "评审小组认定不能诚信履约"
+	}
+	if b.small || p.form.Reserve == "whole" {
+		row["small"], row["declared"] = true, "从业人员 12 人，小型企业"
+	}
+	return row
+}
+
+func (p *purchaseRun) sheets(judges []string, b *bid) (all []Object) {
+	bidder := b.name
+	if p.namesake(b) {
+		bidder = b.code
+	}
+	for _, judge := range judges {
+		all = append(all, Object{"expert": judge, "bidder": bidder, "marks": fmt.Sprint(b.points-28, " ", 28), "total": fmt.Sprint(b.points)})
+	}
+	return all
+}
+
+// breakTie orders the offers with equal scores and prices.
+func (p *purchaseRun) breakTie(t *Turn, rows map[*bid]Object) {
+	t.Form["tie_by"], t.Form["tie_note"] = "lot", "在监督人员见证下确定"
+	if p.form.Channel == "talks" {
+		t.Form["tie_by"] = "merit"
+	}
+	for i, b := range p.bids {
+		equal := func(o *bid) bool { return o != b && o.valid && o.typed == b.typed }
+		if b.valid && slices.ContainsFunc(p.bids, equal) {
+			rows[b]["tie"] = len(slices.DeleteFunc(slices.Clone(p.bids[:i]), func(o *bid) bool { return !equal(o) })) + 1
+		}
+	}
+}

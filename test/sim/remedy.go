@@ -1,0 +1,160 @@
+package sim
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+// remedyModel drives the questions, challenges and complaints that suppliers raise in purchases.
+func remedyModel() Model {
+	return Model{Name: "remedy", Kinds: []procedure.Kind{"purchase-inquiry", "purchase-challenge", "purchase-complaint"}, Drive: driveRemedy}
+}
+
+// letter is a question or a challenge of a supplier.
+type letter struct {
+	by            *supplier
+	about, points string
+	timely        bool   // a challenge of the result by a bidder, within its period
+	number        string // of its case; empty: it has none yet
+	tried         bool   // the clerk has tried to register it
+	followed      bool   // the supplier has thought about a complaint
+}
+
+// correspond lets suppliers write, the clerk register their letters, and a supplier go on to the finance department.
+func (p *purchaseRun) correspond() {
+	w := p.W
+	challengeable := p.winner != nil && p.book == nil
+	switch {
+	case p.rounds == 0 || len(p.letters) >= 4:
+	case challengeable && w.Upset(14):
+		p.write("outcome")
+	case w.Upset(2):
+		p.write(Pick(w, []string{"question", "question", "documents", "steps", "outcome"}))
+	case p.book != nil && w.Upset(2): // delayed in the post
+		p.write("outcome")
+	}
+	for _, l := range p.letters {
+		switch c := w.Case(l.number); {
+		case l.number == "" && !l.tried:
+			p.register(l)
+		case c != nil && !c.Open() && l.about != "question" && !l.followed:
+			if l.followed = true; w.Upset(50) {
+				w.File(w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
+					Object{"purchase": p.Number, "challenge": l.number, "by": l.by.name, "received": w.Today().String(), "points": "对答复不满意。"})
+			}
+		}
+	}
+}
+
+// write sends a letter on /gys, or on paper to the clerk.
+func (p *purchaseRun) write(about string) {
+	w := p.W
+	l := &letter{by: Pick(w, w.suppliers()), about: about, points: fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1)}
+	if len(p.bids) > 0 {
+		l.by = Pick(w, p.bids).supplier
+	}
+	received := w.Today()
+	paper := w.Chance(30) || p.book != nil
+	if paper && p.book != nil && p.challengeEnd().Before(received) && w.Chance(70) {
+		received = p.challengeEnd()
+	}
+	l.timely = about == "outcome" && p.winner != nil && p.form.Channel != "below_limit" && !received.After(p.challengeEnd())
+	if !paper {
+		w.online(l.by).PostForm("//gys/cg/"+p.Number+"/letter", url.Values{"about": {about}, "points": {l.points}}).mustPage()
+		p.letters = append(p.letters, l)
+		p.findLetter(l)
+		return
+	}
+	kind, form := procedure.Kind("purchase-inquiry"), Object{"purchase": p.Number, "by": l.by.name, "received": received.String(), "points": l.points}
+	if about != "question" {
+		kind, form["about"], form["holds"] = "purchase-challenge", about, !w.Upset(20)
+	}
+	c, r := w.File(p.clerk(), kind, form)
+	switch {
+	case c != nil:
+		l.number = c.Number
+		p.letters = append(p.letters, l)
+	case about == "question" || l.timely && received == w.Today():
+		p.Failf("remedy.refused", "a letter in time cannot be registered: %s", r)
+	}
+}
+
+// findLetter looks an online letter up, and notes its case.
+func (p *purchaseRun) findLetter(l *letter) (id string) {
+	var all []server.SupplierLetter
+	p.W.Auditor.Get("/cases/" + p.Number + "/letters").Into(&all)
+	i := slices.IndexFunc(all, func(o server.SupplierLetter) bool { return o.Points == l.points })
+	if i < 0 {
+		p.W.Fatalf("remedy.letter-lost", p.Number, "the buyer does not see %q", l.points)
+	}
+	l.number = all[i].Case
+	return all[i].ID
+}
+
+// register makes a case of a letter that has none. Nothing tells the clerk to, so it may take a while.
+func (p *purchaseRun) register(l *letter) {
+	if p.W.Upset(60) {
+		return
+	}
+	l.tried = true
+	r := p.clerk().Post("/cases/"+p.Number+"/letters/"+p.findLetter(l), Object{"holds": l.about != "question"})
+	if p.findLetter(l); l.number == "" {
+		p.Failf("remedy.letter-stuck", "a letter can be neither registered nor dismissed: %s", r)
+	}
+}
+
+func driveRemedy(c *Case) Driver {
+	w, seen := c.W, 0
+	p := w.Memory[c.Case.Parent].(*purchaseRun)
+	return Driver{
+		Answer: func(t *Turn) {
+			if o := Pick(w, t.Offers); o.Allowed && w.Upset(40) { // remedies are few, and have many answers
+				t.Answer = o.Answer
+			}
+		},
+		Check: func() {
+			answers := EventsOf[procedure.Answered](c, procedure.TaskAnswered)
+			for _, e := range answers[seen:] {
+				if c.task(e.Value.Task).Added == "" {
+					p.ruled(c, e.Value.Answer)
+				}
+			}
+			seen = len(answers)
+			checkRuling(c)
+		},
+	}
+}
+
+// ruled takes up an answer in a remedy. An award is undone only before the contract is performed (财政部令第94号 art. 16, 32).
+func (p *purchaseRun) ruled(remedy *Case, answer procedure.Answer) {
+	switch answer {
+	case "suspend":
+		p.suspended[remedy.Number] = p.W.Today()
+	case "next", "anew":
+		p.awardVoided = true
+		if p.CaseDetail.Case.State == procedure.Executing {
+			remedy.Failf("remedy.ruling-untrue", "the ruling is %s, and the contract goes on", answer)
+		}
+	}
+}
+
+// checkRuling: the decision on a complaint is published, and says whether it is upheld (财政部令第94号 art. 34).
+func checkRuling(c *Case) {
+	if c.Case.Kind != "purchase-complaint" || c.Case.State != procedure.Completed && c.Case.State != procedure.Rejected {
+		return
+	}
+	notices := EventsOf[procedure.Posted](c, procedure.NoticePosted)
+	if len(notices) == 0 {
+		c.Failf("remedy.unpublished", "the decision is not published: %s", c.Case.Result)
+		return
+	}
+	text := notices[0].Value.Text
+	if dismissed := strings.Contains(text, "驳回") || strings.Contains(text, "不成立"); dismissed != (c.Case.State == procedure.Rejected) {
+		c.Failf("remedy.notice", "the result is %q, and the notice says %q", c.Case.Result, text)
+	}
+}

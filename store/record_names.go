@@ -42,7 +42,11 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return err
 	}
-	e.Note, err = writer.Names(n, corrected(filing.Form, answers), slices.Concat(answers, ballots, notices))
+	children, err := earlier(tx, e.Case, procedure.ChildEnded, before)
+	if err != nil {
+		return err
+	}
+	e.Note, err = writer.Names(n, corrected(filing.Form, answers), slices.Concat(answers, ballots, notices, children))
 	return err
 }
 

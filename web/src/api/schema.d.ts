@@ -4684,6 +4684,7 @@ export interface components {
             return?: components["schemas"]["ContractReturn"];
             settlement?: components["schemas"]["ContractSettlement"];
             supplement?: components["schemas"]["ContractSupplement"];
+            termination?: components["schemas"]["ContractTermination"];
             undo?: components["schemas"]["ContractUndo"];
             void?: components["schemas"]["ContractVoid"];
             work?: components["schemas"]["ContractWork"];
@@ -4908,6 +4909,7 @@ export interface components {
             serve: boolean;
         };
         ContractRow: {
+            annulled?: boolean;
             bond_by?: string;
             buyer: string;
             case?: string;
@@ -4926,6 +4928,7 @@ export interface components {
             price: number;
             provider: string;
             signed: string;
+            terminated?: boolean;
             title: string;
             unit: string;
             until: string;
@@ -4976,7 +4979,24 @@ export interface components {
             signed: string;
             why: string;
         };
+        ContractTermination: {
+            /** @description on which the agreement was made or the notice arrived */
+            day: string;
+            /**
+             * Format: int64
+             * @description the share of the advance that is part of the price of accepted work
+             */
+            earned?: number;
+            /** @enum {string} */
+            ground: "agreement" | "clause" | "force_majeure" | "refusal" | "delay" | "breach" | "public_interest" | "annulled";
+            /** @description reckoned from the day, whatever is sent */
+            pay_by?: string;
+            /** @description the facts, and the paper that ends the contract */
+            why: string;
+        };
         ContractTerms: {
+            /** @description of a contract without a case: the paper by which finance has admitted another method than a tender */
+            approval?: string;
             bonds?: components["schemas"]["ContractBond"][];
             /**
              * Format: int64
@@ -5022,7 +5042,7 @@ export interface components {
             accounts: components["schemas"]["ContractAccount"][];
             /**
              * Format: int64
-             * @description what was paid of a grant, not spent, and has to come back
+             * @description what was paid beyond the final sum, and has to come back
              */
             back?: number;
             bonds: components["schemas"]["ContractDeposit"][];
@@ -5037,6 +5057,11 @@ export interface components {
             /** @description what is to be done, and by when */
             dues: components["schemas"]["ContractDue"][];
             finished: boolean;
+            /**
+             * Format: int64
+             * @description budget that the termination has given back
+             */
+            freed?: number;
             /** @description hash over everything that was written down (核对码) */
             head: string;
             id: string;
@@ -5050,6 +5075,10 @@ export interface components {
             /** @description it is a grant whose expenses are not settled yet */
             settles?: boolean;
             stages: components["schemas"]["ContractStage"][];
+            /** @description it can be ended early */
+            terminable?: boolean;
+            /** @description how it was ended early */
+            termination?: components["schemas"]["ContractTermination"];
             terms: components["schemas"]["ContractTerms"];
             today: string;
             /**

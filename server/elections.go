@@ -243,6 +243,9 @@ func (s *Server) getElection(ctx context.Context, in *CasePath) (*rest.Reply[Ele
 		return nil, err
 	}
 	who, enters, err := s.counter(ctx, kase)
+	if err == nil && enters && len(ballots) > 0 {
+		enters, err = s.unrecused(ctx, kase, procedure.OnSheets)
+	}
 	if err != nil {
 		return nil, err
 	}

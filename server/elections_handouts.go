@@ -65,6 +65,9 @@ func (s *Server) atTable(ctx context.Context, in BallotPath) (f franchise, by pr
 	if !enters {
 		return f, by, b, errNotAtTable
 	}
+	if err := s.recusedOn(ctx, f.kase, procedure.OnSheets); err != nil {
+		return f, by, b, err
+	}
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
 	if err != nil {
 		return f, by, b, err

@@ -103,13 +103,18 @@ func (s *Server) changing(ctx context.Context, number string) (franchise, error)
 	case f.of.Mode == "":
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone, "还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
 	}
-	return f, nil
+	return f, s.recusedOn(ctx, f.kase, procedure.OnElectorate)
 }
 
 func (s *Server) getElectorate(ctx context.Context, in *CasePath) (*rest.Reply[ElectorateView], error) {
 	f, err := s.franchise(ctx, in.Number)
 	if err != nil {
 		return nil, err
+	}
+	if f.may.Change {
+		if f.may.Change, err = s.unrecused(ctx, f.kase, procedure.OnElectorate); err != nil {
+			return nil, err
+		}
 	}
 	v := ElectorateView{May: f.may, Twice: []TwiceView{}}
 	if v.Roll, err = s.Electorates.Electorate(ctx, in.Number); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"slices"
 	"time"
 
 	"gongzhi/internal/count"
@@ -78,6 +79,23 @@ func (s *Server) counter(ctx context.Context, kase record.Case) (procedure.Actor
 	return by, enters, nil
 }
 
+// recusedOn refuses the session where it must recuse itself from the stage that stands on some work: the count sheets, or the roll.
+func (s *Server) recusedOn(ctx context.Context, kase record.Case, work procedure.Stand) error {
+	kind, _ := s.catalogued(kase.Kind)
+	for _, stage := range kind.Stages {
+		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Stands == work }) {
+			return s.recused(ctx, kase.Number, stage.Name)
+		}
+	}
+	return nil
+}
+
+// unrecused tells whether the session may do some work, for the buttons of a page.
+func (s *Server) unrecused(ctx context.Context, kase record.Case, work procedure.Stand) (bool, error) {
+	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
+	return h.Why == "", err
+}
+
 func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
 	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
 	for _, e := range []*count.Entry{s.First, s.Second} {
@@ -114,6 +132,9 @@ func (s *Server) enterCount(ctx context.Context, in *countInput) (*rest.Reply[Co
 	}
 	if !enters {
 		return nil, errNotCounting
+	}
+	if err := s.recusedOn(ctx, kase, procedure.OnSheets); err != nil {
+		return nil, err
 	}
 	sheet, err := s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station,
 		count.Entry{By: by.User, Name: by.Name, At: s.now(), Count: in.Body.Count, Women: in.Body.Women})

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
+	"gongzhi/procedure"
 	"gongzhi/server"
 )
 
@@ -238,4 +239,38 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		candidate, names := e.organiser, append(slices.Clone(scriptedNames), e.organiser.Name)
+		e.importRoll(names...)
+		e.submit("roll", Object{"voters": len(names)})
+		e.submit("nomination", Object{"people": scriptedPeople(names...)})
+		e.organiser = e.W.Appoint(scriptedCommunity, procedure.ElectionCommittee) // the successor
+		recused := func(r *Response) { e.refused(r, "task.recused", "是本次选举的候选人") }
+		recused(e.try(candidate, "nomination", "submit", Object{}))
+		recused(candidate.Post("/elections/"+e.Number+"/roll/corrections", Object{"why": "迁出", "strike": []string{"00001"}}))
+		e.to("2026-11-03")
+		e.submit("decision", nil)
+		e.do(e.street, "vetting", "agree", nil)
+		require.Contains(t, e.lastNotice("成员变动公告"), "不再担任："+candidate.Name)
+		recused(e.try(candidate, "nominees", "publish", nil))
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-11-22")
+
+		ballot := "/elections/" + e.Number + "/ballots/1"
+		recused(candidate.Do(http.MethodPut, ballot+"/voters/00001", Object{"station": "一站"}))
+		e.organiser.Do(http.MethodPut, ballot+"/voters/00001", Object{"station": "一站"}).Must()
+		recused(candidate.Post(ballot+"/sheets", Object{"station": "一站", "count": Object{"issued": 9, "returned": 9, "offices": []Object{}}}))
+		var seen server.ElectionBoard
+		candidate.Get("/elections/" + e.Number).Into(&seen)
+		require.False(t, seen.May.Enter)
+		require.True(t, e.board().May.Enter)
+		e.sheet("一站", 9, 9, nil)
+		recused(e.try(candidate, "count", "submit", nil))
+	})
 }

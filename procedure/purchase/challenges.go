@@ -17,14 +17,20 @@ func (f Form) ChallengeDeadline(about procedure.LetterAbout, h History, cal *cal
 	if !begun {
 		return calendar.Date{}, nil
 	}
+	var planned calendar.Date
 	switch about {
 	case procedure.AboutOutcome:
 		return f.resultChallengeEnd(h, cal, pack), nil
 	case procedure.AboutDocuments:
 		plan, err := f.plan(cal, pack, h.Days, calendar.Date{}, today)
-		if step, planned := plan.Step("documents_challenge"); planned || err != nil {
-			return step.Day, err
+		if err != nil {
+			return calendar.Date{}, err
 		}
+		step, _ := plan.Step("documents_challenge")
+		if h.Documents.After(from) { // a correction can be challenged from its own day
+			from = h.Documents
+		}
+		planned = step.Day
 	default:
 		for _, step := range []string{Open, Reported, Decided} {
 			if d, done := h.Days[step]; done && d.After(from) {
@@ -33,6 +39,9 @@ func (f Form) ChallengeDeadline(about procedure.LetterAbout, h History, cal *cal
 		}
 	}
 	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))
+	if planned.After(day) {
+		return planned, nil
+	}
 	return day, nil
 }
 

@@ -85,9 +85,10 @@ type History struct {
 	Candidate int
 	// ScoringPublished tells that a notice of the current round has published scoring rules.
 	ScoringPublished bool
-	Holds            []Pause // by remedies, ended ones only
-	Serving          bool    // the service has begun
-	Paid             int     // parts of the contract
+	Documents        calendar.Date // on which the documents were last published or corrected
+	Holds            []Pause       // by remedies, ended ones only
+	Serving          bool          // the service has begun
+	Paid             int           // parts of the contract
 	// Checked is when the part that is not paid yet was accepted last; zero: never.
 	Checked time.Time
 }
@@ -142,7 +143,7 @@ func HistoryOf(events []procedure.Event) (h History, err error) {
 		case procedure.NoticePosted:
 			var p procedure.Posted
 			if err = json.Unmarshal(e.Data, &p); err == nil {
-				h.notice(p.What, e.Note)
+				h.notice(p.What, e)
 			}
 		}
 		if err != nil {
@@ -153,14 +154,15 @@ func HistoryOf(events []procedure.Event) (h History, err error) {
 }
 
 // notice takes up a published notice with the text that the recorder added to it.
-func (h *History) notice(what, text string) {
+func (h *History) notice(what string, e procedure.Event) {
 	switch {
 	case awardOf(what) > 0:
-		h.Award, h.AwardNotice = awardOf(what), text
+		h.Award, h.AwardNotice = awardOf(what), e.Note
 	case what == PaperVoid:
 		h.Candidate, h.ScoringPublished = 0, false
 	case what == PaperStart || what == PaperChange:
-		h.ScoringPublished = h.ScoringPublished || strings.Contains(text, scoringHeading)
+		h.ScoringPublished = h.ScoringPublished || strings.Contains(e.Note, scoringHeading)
+		h.Documents = calendar.DateOf(e.At)
 	}
 }
 

@@ -108,6 +108,7 @@ func TestLetters(t *testing.T) {
 		return f
 	}
 	complaint := of(func(f *Form) { f.Challenge, f.About, f.Received = "XW-ZY-1", "", day(t, "2026-12-02") })
+	corrected := world{more: []procedure.Event{procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "", procedure.Posted{What: purchase.PaperChange})}}
 	late := func(f Form, received string) Form {
 		f.Received = day(t, received)
 		return f
@@ -125,6 +126,8 @@ func TestLetters(t *testing.T) {
 		"the result is not known":         {ChallengeIntake, world{early: true}, "XW-01", letter, "remedy.early", ""},
 		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-19"), "", ""},
 		"the documents, a day later":      {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-20"), "remedy.late", "10月19日"},
+		"a correction, on the last day":   {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-21"), "", ""},
+		"a correction, a day later":       {ChallengeIntake, corrected, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-22"), "remedy.late", "10月21日"},
 		"a step, on the last day":         {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Steps }), "2026-10-30"), "", ""},
 		"nobody says against what":        {ChallengeIntake, world{}, "XW-01", of(func(f *Form) { f.About = "" }), "form.required", ""},
 		"of another street":               {ChallengeIntake, world{}, "XW-02", letter, "remedy.purchase", ""},

@@ -166,7 +166,25 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 	}
 }
 
-// The checker refuses this; a version that is in force must still reach its end.
+func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
+	t.Parallel()
+	d := testDefinition(t, "expenses")
+	d.Order[1] = flow.Line{Name: "posted", Show: &flow.Notice{Title: "报销公告", Text: "{amount}"}}
+	require.Empty(t, flow.Check(d).Flaws)
+	correction := procedure.Command{Action: procedure.ActAnswer, Actor: director("0101"), Answer: "done",
+		Amended: &procedure.Amended{Title: "报销", Facts: flowFacts(d, "0101", yuan(90))}}
+	c := perform(t, script{start: monday, filing: flowFiling(d, director("0101"), yuan(15)), state: procedure.Completed, street: "XW-01", scenes: []scene{
+		says("2026-09-07 10:00", "fix", "done", director("0101")),
+		does("2026-09-07 11:00", "fin", returning(street("XW-01"), "fix", procedure.Straight)),
+		does("2026-09-07 12:00", "fix", correction),
+		says("2026-09-07 13:00", "fin", procedure.Agree, street("XW-01")),
+	}})
+	notices := all[procedure.Posted](c, procedure.NoticePosted)
+	require.Len(t, notices, 2)
+	require.Equal(t, "9000", notices[1].Text)
+}
+
+// A version whose stage is come back to without its clock must still reach its end.
 func TestFlow_ACorrectionLeadsBackToAStoppedClock(t *testing.T) {
 	t.Parallel()
 	d := testDefinition(t, "expenses")

@@ -13,7 +13,7 @@ import (
 // Visit is a line on the path of a walk.
 type Visit struct {
 	At     int
-	Inputs Values // that decided whether, and by whom, the line was carried out
+	Inputs Values // see dependsOn
 }
 
 // Change is the form after a line.
@@ -137,8 +137,9 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 	return inputs
 }
 
-// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields. The lines within a
-// repetition are left out: each period evaluates them anew, and a period that is over cannot be repeated.
+// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also what a notice
+// says, and until when a wait lasts. The lines within a repetition are left out: each period evaluates them anew, and a period that is
+// over cannot be repeated.
 func (d *Definition) dependsOn(l Line) (names []string) {
 	tests := slices.Clone(l.When)
 	switch {
@@ -153,8 +154,8 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 			names = append(names, at)
 		}
 		names = append(names, d.shapes(l.Name)...)
-	case l.Each != nil:
-		names = append(names, l.Each.Of)
+	case l.Each != nil, l.Show != nil, l.Wait != nil:
+		names = slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })
 	}
 	for _, t := range tests {
 		if names = append(names, t.Of); t.Share != nil {

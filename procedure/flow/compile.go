@@ -49,7 +49,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2}
-	if s.Sign == procedure.Single && d.several(s.Who) {
+	if out.Excludes = d.excludes(out.Seat); s.Sign == procedure.Single && d.several(s.Who) {
 		out.Sign = procedure.Any
 	}
 	within := s.Within
@@ -67,7 +67,9 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	if s.Silence != "" {
 		out.Silence = procedure.Noted
 	}
-	out.Asks, out.Settled = d.fieldsAt(name)
+	if out.Asks = d.askedAt(name); s.Corrects {
+		out.Writes = []string{procedure.Application}
+	}
 	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
 	out.Binding = s.Binding || out.Corrects
 	out.Recall = !out.Binding && s.Sign == procedure.Single
@@ -170,23 +172,6 @@ func (d *Definition) several(w Who) bool {
 		return f != nil && f.Type == procedure.FieldUnits
 	}
 	return false
-}
-
-// fieldsAt are the fields that a stage asks for, and those that it takes over as they are. What later stages have asked for is
-// dropped when the matter comes back to it.
-func (d *Definition) fieldsAt(stage string) (asks, settled []string) {
-	for _, f := range d.Form {
-		switch {
-		case f.At == stage:
-			asks = append(asks, f.Name)
-		case !d.later(f.At, stage) && (f.At != "" || !d.Stage(stage).Corrects):
-			settled = append(settled, f.Name)
-		}
-	}
-	if len(asks) == 0 && !d.Stage(stage).Corrects {
-		return nil, nil
-	}
-	return asks, settled
 }
 
 // later tells whether one stage stands after another in the order; the empty one is the filing.

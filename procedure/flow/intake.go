@@ -299,18 +299,24 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 
 // FiledIn is the unit in which the form of a resident is filed. What is wrong with the form is for Check to say.
 func (p *Published) FiledIn(raw []byte) string {
+	community, discreet := p.Definition.community(raw)
+	if discreet {
+		return p.Procedure.District
+	}
+	return community
+}
+
+// community is the one that a form concerns, and whether the case is kept from it.
+func (d *Definition) community(raw []byte) (code string, discreet bool) {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form)
 	var values Values
-	for _, f := range p.Definition.Form {
+	for _, f := range d.Form {
 		v, _ := f.value(form[f.Name])
 		v.Group = cmp.Or(f.choice(v.Is), &Choice{}).Group
 		values = append(values, v)
 	}
-	if discreet := p.Definition.Discreet; len(discreet) > 0 && values.Hold(discreet) {
-		return p.Procedure.District
-	}
-	return values.Get(p.Definition.Concerned).Is
+	return values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet)
 }
 
 func (f Field) choice(title string) *Choice {

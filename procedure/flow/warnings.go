@@ -12,11 +12,11 @@ type Staffing map[procedure.Level][][]procedure.Role
 // Warnings finds what does not keep a proven definition from being published, and is probably not what its author means.
 func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c := &checker{d: d}
-	lines := d.Lines()
+	lines, p := d.Lines(), d.Procedure()
 	for _, l := range lines {
 		switch c.inLine(*l); {
 		case l.Ask != nil:
-			c.ownApproval(*l)
+			c.ownApproval(*l, p)
 			c.rarePost(l.Ask.Who, staff)
 		case l.Open != nil && !slices.Contains(d.used(), l.Name):
 			c.warn("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
@@ -42,18 +42,17 @@ func unstartedWords(k Clock) string {
 	return "它不起作用"
 }
 
-// ownApproval warns of a stage that judges the application and is held by a post that may file it.
-func (c *checker) ownApproval(l Line) {
-	if role := c.d.Seat(l.Ask.Who).Role; slices.Contains(c.d.Starts, role) && c.d.judges(l) {
+// ownApproval warns of an approval that is held by a post which may also file the case.
+func (c *checker) ownApproval(l Line, p procedure.Procedure) {
+	s, _ := p.Stage(l.Name)
+	approves := l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, Answer.saysYes)
+	switch role := s.Seat.Role; {
+	case !p.Opens(role):
+	case p.ExcludesApplicant(s, role):
 		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", role.Title())
+	case approves:
+		c.warn("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", role.Title())
 	}
-}
-
-// judges tells whether a stage approves the application, or can turn it down. One in which the form is filled in is the applicant's own work.
-func (d *Definition) judges(l Line) bool {
-	return l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool {
-		return a.saysYes() || a.Answer == procedure.Object || a.Answer == procedure.Refuse
-	})
 }
 
 // rarePost warns of a post that at least half of the units lack in which it may be looked for.

@@ -197,4 +197,36 @@ describe("事项设计", () => {
       await shot(page, "definitions-case");
     });
   });
+
+  it("warns of a filer who approves, and opens a vote with constants", async () => {
+    const { kind, revision, definition } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" });
+    const set = { estate: "槐荫社区", question: "是否同意？", rule: "seed75.of_all", counting: "household" };
+    const vote = { name: "vote", open: { kind: "consent", take: { title: "matter" }, set } };
+    const [review, ...ends] = definition.order;
+    review.ask.who = { role: "community.director", at: "initiator" };
+    await play.ask("admin.shui", "PUT", `/definitions/${kind}`, {
+      revision,
+      definition: { ...definition, name: "提请表决", prefix: "TQ", order: [review, vote, ...ends] },
+    });
+    await at.visit("wide", async (page) => {
+      await enter(page, "admin.shui", `/definitions/${kind}`);
+      const warnings = side(page).getByRole("region", { name: "提醒" });
+      await warnings.getByText(/社区主任既能发起，又在这里审批/).waitFor();
+      await button(side(page), /「表决的法律性质」没有带过去/).click();
+      const { choose } = handsOn(page);
+      for (const [field, value] of [
+        ["表决的法律性质", "居民（户）表决"],
+        ["提议人", "居民、居民小组"],
+      ]) {
+        await choose(`${field}取自`, "固定值");
+        await page.locator(".ant-select-dropdown:visible").waitFor({ state: "hidden" });
+        await choose(`${field}的固定值`, value);
+        await page.locator(".ant-select-dropdown:visible").waitFor({ state: "hidden" });
+      }
+      await proven(page);
+      await seen(page, "definitions-linked");
+      await button(page, "发布…").click();
+      await page.getByRole("dialog").getByText(/没有哪一步看它的结果/).waitFor();
+    });
+  });
 });

@@ -7,14 +7,17 @@ import { Figure, Part, Pick, Say, Tick, Words } from "./controls";
 import type { Editing, Open } from "./types";
 import { fieldOptions } from "./words";
 
-/** A linked case: which procedure, and which of its fields are filled in from ours. */
+/** A linked case: which procedure, and which of its fields are filled in from ours or with a constant. */
 export function OpenForm({ value, onChange }: Editing<Open>) {
   const { kind } = useEditor();
   return (
     <Loaded query={useProcedures()} rows={1}>
       {(cards) => (
         <>
-          <Say lead="发起" hint="以本件发起人的名义发起。后面的步骤可以按它的结果加条件。">
+          <Say
+            lead="发起"
+            hint="以本件发起人的名义发起。后面的步骤可以按它的结果加条件。没有发起成，或者没有结论就结束的，交申请单位重新发起或者终止。"
+          >
             <Pick
               label="发起哪个事项"
               value={value.kind}

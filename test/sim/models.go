@@ -14,5 +14,7 @@ func Models() []Model {
 		remedyModel(),
 		grantModel(),
 		projectModel(),
+		templatesModel(),
+		definitionsModel(),
 	}
 }

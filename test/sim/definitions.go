@@ -1,0 +1,271 @@
+package sim
+
+import (
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server"
+)
+
+// templatesModel publishes the templates of the library as they are, and drives their cases.
+func templatesModel() Model {
+	var kinds []procedure.Kind
+	for _, name := range flow.Templates() {
+		kinds = append(kinds, templateKind(name))
+	}
+	return Model{Name: "templates", Kinds: kinds, Weight: 3, Rounds: 4, MaxCalmSteps: 400, File: fileTemplate, Drive: driveDefinition}
+}
+
+// definitionsModel publishes random definitions, which open each other, and drives their cases.
+func definitionsModel() Model {
+	return Model{Name: "definitions", Weight: 2, Rounds: 4, MaxCalmSteps: 400, File: fileRandomDefinition, Drive: driveDefinition}
+}
+
+func templateKind(name string) procedure.Kind {
+	return procedure.Kind(strings.ToLower(DistrictCode) + "-" + name)
+}
+
+// library is what a world has published, and the codes of the residents who have filed a case.
+type library struct {
+	kinds    []procedure.Kind
+	versions map[procedure.Kind][]*flow.Definition
+	codes    map[string]string
+}
+
+func (w *World) library() *library {
+	if w.Memory["library"] == nil {
+		w.Memory["library"] = &library{versions: map[procedure.Kind][]*flow.Definition{}, codes: map[string]string{}}
+	}
+	return w.Memory["library"].(*library)
+}
+
+func (l *library) newest(kind procedure.Kind) *flow.Definition {
+	return l.versions[kind][len(l.versions[kind])-1]
+}
+
+// publish has a draft published and confirmed. It is false when the checker refuses it.
+func (w *World) publish(v server.DefinitionView) bool {
+	d, path := &v.Definition, "/definitions/"+string(v.Kind)
+	roles := slices.Clone(d.Starts)
+	for _, l := range d.Lines() {
+		if l.Ask != nil && l.Ask.Who.Role != "" {
+			roles = append(roles, l.Ask.Who.Role)
+		}
+	}
+	for _, role := range roles {
+		if len(w.Holders("", role)) == 0 {
+			w.Appoint(Pick(w, w.unitsFor(role)), role)
+		}
+	}
+	r := w.Admin.Post(path+"/versions", Object{"revision": v.Revision})
+	if r.Says("definition.flawed") {
+		return false
+	}
+	var proposed server.DefinitionView
+	r.Into(&proposed)
+	w.Operator.Post(path+"/review", Object{"revision": proposed.Revision, "agree": true}).Must()
+	l := w.library()
+	if l.versions[v.Kind] = append(l.versions[v.Kind], d); !slices.Contains(l.kinds, v.Kind) {
+		l.kinds = append(l.kinds, v.Kind)
+	}
+	return true
+}
+
+// unitsFor are the units in which a post belongs.
+func (w *World) unitsFor(role procedure.Role) []string {
+	if role.Level() == procedure.Department {
+		return departmentsWith(role)
+	}
+	return w.unitsAt(role.Level())
+}
+
+func (w *World) unitsAt(level procedure.Level) (codes []string) {
+	if level == procedure.Department {
+		return departmentsWith(procedure.DepartmentClerk)
+	}
+	for _, u := range slices.Concat(w.Streets, w.Communities) {
+		if u.Level == level {
+			codes = append(codes, u.Code)
+		}
+	}
+	return codes
+}
+
+// setRetired retires a definition, or restores it.
+func (w *World) setRetired(kind procedure.Kind, retired bool) {
+	var v server.DefinitionView
+	if w.Admin.Get("/definitions/" + string(kind)).Into(&v); v.Retired != retired {
+		w.Admin.Do(http.MethodPut, "/definitions/"+string(kind)+"/retirement", Object{"revision": v.Revision, "retired": retired}).Must()
+	}
+}
+
+// fileTemplate files one template in a world: publishing costs more than a case.
+func fileTemplate(w *World) {
+	if len(w.library().kinds) == 0 {
+		var v server.DefinitionView
+		w.Admin.Post("/definitions", Object{"template": Pick(w, flow.Templates())}).Into(&v)
+		if !w.publish(v) {
+			w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
+		}
+	}
+	for range 2 {
+		w.fileDefinition(w.library().kinds[0])
+	}
+}
+
+// fileDefinition files a case, sometimes after an attempt with a mistake in it.
+func (w *World) fileDefinition(kind procedure.Kind) {
+	d := w.library().newest(kind)
+	role := Pick(w, d.Starts)
+	by := w.Actor(Pick(w, w.unitsFor(role)), role)
+	var described procedure.Procedure
+	by.Get("/procedures/" + string(kind)).Into(&described)
+	filler, form := newFormFiller(w, d, described.Schema), Object{}
+	filler.fill(form, "")
+	if f := d.Field(d.Concerned); f != nil && f.Type == procedure.FieldUnit && role.Level() == procedure.Community {
+		form[f.Name] = by.Unit
+	}
+	file := func(form Object) *Response {
+		_, r := w.File(by, kind, form)
+		return r
+	}
+	if d.Public && w.Chance(70) {
+		file = func(form Object) *Response { return w.fileAsResident(kind, form) }
+	}
+	if w.Upset(20) {
+		if wrong, mistake := filler.spoil(form, ""); file(wrong).OK() {
+			w.Failf("definition.accepted", "", "%s was filed with %s", d.Name, mistake)
+		}
+	}
+	file(form).Must()
+}
+
+func (w *World) fileAsResident(kind procedure.Kind, form Object) *Response {
+	raw, _ := json.Marshal(form) // it has nothing but texts, numbers and lists
+	r := w.Stranger("resident").Upload("/public/cases", map[string]string{"kind": string(kind), "form": string(raw)})
+	if r.OK() {
+		var receipt server.PublicReceipt
+		r.Into(&receipt)
+		w.library().codes[receipt.Number] = receipt.Code
+	}
+	return r
+}
+
+// definitionCase drives a case of any definition.
+type definitionCase struct {
+	*Case
+	def    *flow.Definition
+	filler formFiller
+	given  map[string]int // how often each answer of each stage was given
+}
+
+func driveDefinition(c *Case) Driver {
+	versions := c.W.library().versions[c.Case.Kind]
+	if len(versions) == 0 { // a procedure in Go that has no model
+		return Driver{}
+	}
+	def := versions[max(c.Case.Version, 1)-1]
+	d := &definitionCase{Case: c, def: def, filler: newFormFiller(c.W, def, c.Filing.Schema), given: map[string]int{}}
+	driver := Driver{Step: d.step, Answer: d.answer, Check: d.check, Judges: d.judges}
+	if def.Template == "" {
+		driver.Coverage = NoCoverage
+	}
+	return driver
+}
+
+// judges: an approval is no work of the applicant when its post is another, nor when a street's only applying post can end the case with it.
+func (d *definitionCase) judges(stage string) bool {
+	s := d.def.Stage(stage)
+	if s == nil || s.Answer(procedure.Object) == nil || s.Who.Role == "" {
+		return false
+	}
+	to := d.def.Line(s.Answer(procedure.Object).Then)
+	sole := len(d.def.Starts) == 1 && s.Who.Role.Level() != procedure.Community
+	return !slices.Contains(d.def.Starts, s.Who.Role) || sole && to != nil && to.End != nil
+}
+
+// step lets the resident answer his call back, and the administrator retire or restore a procedure that the case will open.
+func (d *definitionCase) step() {
+	w := d.W
+	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
+		var seen server.Followed
+		resident := w.Stranger("resident")
+		if resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen); len(seen.Asks) > 0 {
+			ask := Pick(w, seen.Asks)
+			resident.Post("/public/cases/answer", Object{"code": code, "task": ask.Task, "answer": ask.Answer, "opinion": "我看过了。"})
+		}
+	}
+	for _, l := range d.def.Lines() {
+		switch {
+		case l.Open == nil:
+		case d.At(l.Name+procedure.ChildFailedSuffix) && !w.Upset(70):
+			w.setRetired(l.Open.Kind, false)
+		case w.Upset(6):
+			w.setRetired(l.Open.Kind, true)
+		}
+	}
+}
+
+func (d *definitionCase) answer(t *Turn) {
+	w, stage := d.W, t.Task.Stage
+	s := d.def.Stage(stage)
+	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o server.ActionOffer) bool { return !o.Allowed })
+	if s == nil || len(offers) == 0 {
+		return
+	}
+	if s.Silence != "" && t.Task.Due != nil && w.Upset(15) {
+		t.Skip = true
+		w.Advance(t.Task.Due.Add(1))
+		return
+	}
+	offer := d.choose(s, stage, offers)
+	t.Answer = offer.Answer
+	d.given[stage+"/"+string(t.Answer)]++
+	if !offer.Needs.Form {
+		return
+	}
+	if d.filler.fill(t.Form, stage); w.Upset(8) {
+		var mistake string
+		t.Form, mistake = d.filler.spoil(t.Form, stage)
+		t.Doubtful, t.Done = true, func(r *Response) {
+			if r.OK() {
+				d.Failf("definition.accepted", "%s took %s", s.Title, mistake)
+			}
+		}
+	}
+}
+
+// choose is mostly the first answer, and in an upset world often one that the world has not seen. Cooperating people do not repeat an answer
+// that has led in a circle: they try the others in turn.
+func (d *definitionCase) choose(s *flow.Stage, stage string, offers []server.ActionOffer) server.ActionOffer {
+	w := d.W
+	if w.Upset(30) {
+		seen := func(o server.ActionOffer) int {
+			return w.coverage[string(d.Case.Case.Kind)+"/"+stage+"/"+string(o.Answer)]
+		}
+		o := slices.MinFunc(Shuffled(w, offers), func(a, b server.ActionOffer) int { return seen(a) - seen(b) })
+		if a := s.Answer(o.Answer); a == nil || !a.Danger || w.Chance(50) {
+			return o
+		}
+	}
+	if !w.Calm {
+		return offers[0]
+	}
+	cost := func(o server.ActionOffer) int {
+		given := d.given[stage+"/"+string(o.Answer)] / max(1, len(d.roundTasks(stage)))
+		if o.Answer == offers[0].Answer {
+			return given / 6
+		}
+		return given + 1
+	}
+	return slices.MinFunc(offers, func(a, b server.ActionOffer) int { return cost(a) - cost(b) })
+}
+
+// roundTasks are the tasks of a stage's first round: as many as answer it each time.
+func (d *definitionCase) roundTasks(stage string) []server.TaskView {
+	return slices.DeleteFunc(slices.Clone(d.Tasks), func(t server.TaskView) bool { return t.Stage != stage || t.Round > 1 })
+}

@@ -1,0 +1,157 @@
+package sim
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// formFiller generates forms from a JSON Schema. The definition adds what the schema cannot say: who fills a field in, and what bounds it.
+type formFiller struct {
+	w      *World
+	def    *flow.Definition
+	schema struct{ Properties map[string]fieldSchema }
+}
+
+type fieldSchema struct {
+	Type, Format string
+	MaxLength    int
+	MaxItems     int
+	Maximum      int
+	OneOf        []struct{ Const string }
+}
+
+func newFormFiller(w *World, def *flow.Definition, schema json.RawMessage) formFiller {
+	f := formFiller{w: w, def: def}
+	if err := json.Unmarshal(schema, &f.schema); err != nil {
+		w.Fatalf("sim.response", "", "the schema of %s: %v", def.Name, err)
+	}
+	return f
+}
+
+// position is the place of a stage in the order; -1 for the filing.
+func (f formFiller) position(stage string) int {
+	return slices.IndexFunc(f.def.Lines(), func(l *flow.Line) bool { return l.Name == stage })
+}
+
+func (f formFiller) writes(field flow.Field, stage string) bool {
+	return field.At == stage || field.At == "" && f.def.Stage(stage).Corrects
+}
+
+// fill makes a form a lawful one for a stage; the empty stage is the filing. An applicant who corrects often changes what conditions read.
+func (f formFiller) fill(form Object, stage string) {
+	for _, field := range f.def.Form {
+		switch {
+		case f.position(field.At) > f.position(stage):
+			delete(form, field.Name)
+		case !f.writes(field, stage):
+		case !holds(f.def, field.When, form, nil), field.Optional && f.w.Chance(30):
+			delete(form, field.Name)
+		case field.At == stage, form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40):
+			form[field.Name] = f.value(field, form)
+		}
+	}
+}
+
+func (f formFiller) value(field flow.Field, form Object) any {
+	w, s := f.w, f.schema.Properties[field.Name]
+	switch {
+	case len(s.OneOf) > 0:
+		return Pick(w, s.OneOf).Const
+	case s.Type == "boolean":
+		return w.Chance(50)
+	case s.Type == "integer":
+		return float64(f.number(field, s, form)) // as JSON is read
+	case s.Type == "array":
+		units := Shuffled(w, w.unitsAt(field.Level))
+		return units[:w.Between(1, min(2, len(units), s.MaxItems))]
+	case field.Level != "":
+		return Pick(w, w.unitsAt(field.Level))
+	case s.Format == "date":
+		day := w.Today().AddDays(w.Between(1, 5))
+		if ahead := field.Ahead; ahead != nil {
+			day = day.AddDays(ahead.N + map[calendar.Unit]int{calendar.Workday: 14}[ahead.Unit]) // the longest holiday, with its weekends
+		}
+		earliest, _ := form[field.Within].(string)
+		return max(day.String(), earliest)
+	case field.Type == procedure.FieldPhone:
+		return fmt.Sprintf("139%08d", w.Between(0, 99_999_999))
+	}
+	text := []rune(fmt.Sprintf("%d号%s", w.Between(1, 99), field.Title))
+	return string(text[:min(len(text), s.MaxLength)])
+}
+
+// number is one with which meetings are quorate and budgets kept, and in an upset world often one at or just below a limit.
+func (f formFiller) number(field flow.Field, s fieldSchema, form Object) int {
+	w, most, usual := f.w, s.Maximum, 60
+	if field.Type == procedure.FieldMoney {
+		usual = 150_000
+	}
+	if bound, ok := form[field.Within].(float64); ok {
+		most, usual = min(most, int(bound)), int(bound)
+	}
+	var limits []int
+	for _, l := range f.def.Lines() {
+		tests := l.When
+		for _, a := range cmp.Or(l.Ask, &flow.Stage{}).Answers {
+			tests = slices.Concat(tests, a.When)
+		}
+		for _, t := range tests {
+			whole, _ := form[cmp.Or(t.Share, &flow.Share{}).Of].(float64)
+			switch {
+			case t.Of != field.Name:
+			case t.AtLeast != nil:
+				limits = append(limits, int(*t.AtLeast), int(*t.AtLeast)-1, 45*int(*t.AtLeast))
+			case t.Share != nil:
+				n := int(whole) * int(t.Share.Num) / int(t.Share.Den)
+				limits = append(limits, n-1, n, n+1)
+				if field.Within == "" {
+					usual = int(whole)
+				}
+			}
+		}
+	}
+	if len(limits) > 0 && w.Upset(40) {
+		usual = Pick(w, limits)
+	}
+	return max(0, min(usual, most))
+}
+
+// spoil gives a lawful form one entry that must be refused: a mistake, or a change of what another stage has established.
+func (f formFiller) spoil(lawful Object, stage string) (form Object, mistake string) {
+	w, form := f.w, maps.Clone(lawful)
+	field := Pick(w, slices.DeleteFunc(slices.Clone(f.def.Form), func(field flow.Field) bool { return form[field.Name] == nil }))
+	s := f.schema.Properties[field.Name]
+	var wrong []any
+	switch n, numeric := form[field.Name].(float64); {
+	case numeric && !f.writes(field, stage):
+		wrong = []any{n + 1}
+	case numeric:
+		wrong = []any{-1, s.Maximum + 1, 1.5, "一百"}
+		if bound, ok := form[field.Within].(float64); ok {
+			wrong = append(wrong, bound+1)
+		}
+	case s.Format == "date":
+		wrong = []any{"9999-12-31", "0001-01-01", "2926-01-01", "2026-02-30", "明天"}
+	case s.Type == "boolean":
+		wrong = []any{"是"}
+	case s.Type == "array":
+		wrong = []any{[]string{"9999"}, []string{DistrictCode}}
+	case s.MaxLength > 0:
+		wrong = []any{strings.Repeat("长", s.MaxLength+1)}
+	default:
+		wrong = []any{"没有这一项"}
+	}
+	if f.writes(field, stage) && !field.Optional && s.Type != "boolean" {
+		wrong = append(wrong, nil)
+	}
+	form[field.Name] = Pick(w, wrong)
+	return form, fmt.Sprintf("%s = %.20v", field.Name, form[field.Name])
+}

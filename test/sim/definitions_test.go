@@ -1,0 +1,32 @@
+package sim
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server"
+)
+
+// The control of the evaluator: it is given a definition with one approval more than the product runs.
+func TestASkippedApprovalIsReported(t *testing.T) {
+	t.Parallel()
+	m := templatesModel()
+	m.Rounds = 1
+	m.File = func(w *World) {
+		var v server.DefinitionView
+		w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
+		require.True(t, w.publish(v))
+		d := w.library().newest(v.Kind)
+		d.Order = slices.Insert(d.Order, 1, newAuthor(w, procedure.CommunityDirector).stage("head", flow.Who{}, verdicts("")...))
+		w.fileDefinition(v.Kind)
+		w.PlayOut()
+	}
+	r, err := onSQLite(t.Context(), 1, m)
+	require.NoError(t, err)
+	require.Len(t, r.Violations, 1)
+	require.Equal(t, "definition.skipped", r.Violations[0].Rule)
+}

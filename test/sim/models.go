@@ -4,6 +4,10 @@ package sim
 func Models() []Model {
 	return []Model{
 		admissionModel(),
+		refusalModel(),
+		revisionModel(),
+		conventionModel(),
+		consentModel(),
 		electionModel(),
 		byElectionModel(),
 		recallModel(),

@@ -29,6 +29,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
+	if who.Stage == Assembly.Name && who.Case != "" {
+		found, err := i.checkHeld(ctx, who.Case, form.Held)
+		check.Findings = append(found, check.Findings...)
+		return check, err
+	}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}

@@ -113,7 +113,7 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 	kase := resultcheck.Case{Events: events, Judges: func(name string) bool {
 		stage, known := p.Stage(name)
 		canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
-		return known && canRefuse && !p.Opens(stage.Seat.Role)
+		return known && canRefuse && p.ExcludesApplicant(stage, events[0].Actor.Role)
 	}}
 	var unreadable error
 	switch {

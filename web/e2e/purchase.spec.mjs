@@ -224,5 +224,33 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `purchase-contract-${size}`);
       });
     });
+
+    it("ends the contract early, in its book and in the case", () =>
+      at.visit(size, async (page) => {
+        await enter(page, who.office, `/contracts/new?case=${number}`);
+        assert.ok(await page.getByLabel("承接单位", { exact: true }).isDisabled(), "the case has established it");
+        await page.getByLabel("合同编号", { exact: true }).fill(`HT-${size}`);
+        const code = page.getByLabel("统一社会信用代码", { exact: true });
+        if (await code.isEnabled()) {
+          await code.fill("52510100MJ0000018W");
+        }
+        await page.getByRole("button", { name: /^登记合同，金额/ }).click();
+        await page.getByRole("button", { name: "解除合同" }).click();
+        const dialog = page.getByRole("dialog");
+        await dialog.getByLabel("解除事由").click();
+        await page.locator(".ant-select-dropdown:visible").getByText("承接单位表明不再履行").click();
+        await dialog.getByLabel("事实和依据的文书").fill("承接单位来函，因停业不再提供服务。");
+        await dialog.getByText("结算 0.00 元，已支付 0.00 元").waitFor();
+        await shot(page, `contract-termination-${size}`);
+        await dialog.getByRole("button", { name: "解除合同" }).click();
+        await page.getByText("解除后释放的预算").waitFor();
+        await shot(page, `contract-terminated-${size}`);
+        await page.getByRole("link", { name: "采购办件" }).click();
+        await page.locator(".actions").getByRole("button", { name: "解除合同" }).click();
+        await page.locator(".act textarea").last().fill("供应商停业。");
+        await shot(page, `purchase-termination-${size}`);
+        await page.locator(".act-buttons").getByRole("button", { name: "合同已解除，停止履行" }).click();
+        await page.getByText(/没有履行的部分不再履行，已履行的部分结算 0.00 元/).first().waitFor();
+      }));
   });
 }

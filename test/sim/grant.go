@@ -104,7 +104,10 @@ func (g *grantRun) handIn() {
 func (g *grantRun) answer(t *Turn) {
 	w := g.W
 	switch t.Task.Stage {
+	case "approval", "decision":
+		t.vary(w, 20)
 	case "revision":
+		t.vary(w, 50)
 		g.postponeTerm(t, w.Today().AddDays(40))
 	case "notice":
 		t.takeProposed("last")
@@ -121,10 +124,8 @@ func (g *grantRun) answer(t *Turn) {
 			p.passed = !w.Upset(15)
 		}
 		g.list(t)
-	case "none", "few":
-		if o := Pick(w, t.Offers); o.Allowed && w.Upset(50) {
-			t.Answer = o.Answer
-		}
+	case "none", "few", "completion":
+		t.vary(w, 50)
 	case "review":
 		g.review(t)
 	case "selection":
@@ -141,6 +142,7 @@ func (g *grantRun) answer(t *Turn) {
 			Pick(w, rows).(Object)["fen"], t.Doubtful = g.form.Ceiling, true
 		}
 	case "objections":
+		t.vary(w, 30)
 		t.Form["answers"] = "收到一件异议，已经核实。"
 	case "succession":
 		if by := g.publisher(); by != nil && w.Upset(40) { // projects are opened in his name
@@ -148,9 +150,7 @@ func (g *grantRun) answer(t *Turn) {
 		}
 		fallthrough
 	case "opening":
-		if o := Pick(w, t.Offers); o.Allowed && w.Upset(40) {
-			t.Answer = o.Answer
-		}
+		t.vary(w, 40)
 	}
 }
 

@@ -63,6 +63,8 @@ func (p *projectRun) answer(t *Turn) {
 		if t.Skip, t.Answer = false, procedure.Abandon; p.quit {
 			t.Answer = procedure.Submit
 		}
+	case "midterm", "opinion":
+		t.vary(w, 30)
 	case "rework":
 		if w.Upset(40) {
 			t.Answer = procedure.Keep

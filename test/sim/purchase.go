@@ -55,7 +55,7 @@ func filePurchase(w *World) {
 	}
 	channel := Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
 	budget := int64(w.Between(310, 1900)) * 1000_00
-	start := workdaysAfter(w.Today().AddDays(w.Between(33, 45)), 1)
+	start := workdaysAfter(w.Today().AddDays(w.Between(40, 50)), 1)
 	from := start.AddDays(w.Between(45, 90))
 	form := Object{
 		"title": fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1), "nature": "service", "communities": w.someCommunities(street), "need": "每周上门两次，按月回访",
@@ -167,6 +167,8 @@ func (p *purchaseRun) answer(t *Turn) {
 		if t.Doubtful = w.Upset(25); !t.Doubtful { // a late change must postpone the closing
 			t.Form["open"] = workdaysAfter(latest(t.day("open"), w.Today().AddDays(21)), 1).String()
 		}
+	case "argument":
+		t.vary(w, 50)
 	case "open":
 		p.open(t)
 	case "report":

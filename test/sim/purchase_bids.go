@@ -146,7 +146,11 @@ func (p *purchaseRun) evaluate(t *Turn) {
 		if !b.qualified || w.Upset(5) { // the supplier has left
 			continue
 		}
-		b.valid = b.price <= p.form.Budget && !w.Upset(12)
+		doubted := 5
+		if !slices.ContainsFunc(p.bids, func(o *bid) bool { return o.submitted < b.submitted }) { // committees look hardest at the cheapest
+			doubted = 30
+		}
+		b.valid = b.price <= p.form.Budget && !w.Chance(doubted)
 		rows[b] = p.offerRow(t, b)
 		offers = append(offers, rows[b])
 		switch {

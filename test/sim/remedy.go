@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/server"
 )
@@ -19,6 +20,7 @@ func remedyModel() Model {
 type letter struct {
 	by            *supplier
 	about, points string
+	received      calendar.Date
 	timely        bool   // a challenge of the result by a bidder, within its period
 	number        string // of its case; empty: it has none yet
 	tried         bool   // the clerk has tried to register it
@@ -31,11 +33,11 @@ func (p *purchaseRun) correspond() {
 	challengeable := p.winner != nil && p.book == nil
 	switch {
 	case p.rounds == 0 || len(p.letters) >= 4:
-	case challengeable && w.Upset(14):
+	case challengeable && w.Upset(25):
 		p.write("outcome")
 	case w.Upset(2):
 		p.write(Pick(w, []string{"question", "question", "documents", "steps", "outcome"}))
-	case p.book != nil && w.Upset(2): // delayed in the post
+	case p.book != nil && w.Upset(4): // delayed in the post
 		p.write("outcome")
 	}
 	for _, l := range p.letters {
@@ -44,8 +46,12 @@ func (p *purchaseRun) correspond() {
 			p.register(l)
 		case c != nil && !c.Open() && l.about != "question" && !l.followed:
 			if l.followed = true; w.Upset(50) {
+				received := w.Today()
+				if sent := workdaysAfter(l.received, 15); sent.Before(received) { // it has lain in the office
+					received = sent
+				}
 				w.File(w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
-					Object{"purchase": p.Number, "challenge": l.number, "by": l.by.name, "received": w.Today().String(), "points": "对答复不满意。"})
+					Object{"purchase": p.Number, "challenge": l.number, "by": l.by.name, "received": received.String(), "points": "对答复不满意。"})
 			}
 		}
 	}
@@ -63,6 +69,7 @@ func (p *purchaseRun) write(about string) {
 	if paper && p.book != nil && p.challengeEnd().Before(received) && w.Chance(70) {
 		received = p.challengeEnd()
 	}
+	l.received = received
 	l.timely = about == "outcome" && p.winner != nil && p.form.Channel != "below_limit" && !received.After(p.challengeEnd())
 	if !paper {
 		w.online(l.by).PostForm("//gys/cg/"+p.Number+"/letter", url.Values{"about": {about}, "points": {l.points}}).mustPage()
@@ -98,7 +105,7 @@ func (p *purchaseRun) findLetter(l *letter) (id string) {
 
 // register makes a case of a letter that has none. Nothing tells the clerk to, so it may take a while.
 func (p *purchaseRun) register(l *letter) {
-	if p.W.Upset(60) {
+	if p.W.Upset(85) {
 		return
 	}
 	l.tried = true
@@ -112,11 +119,7 @@ func driveRemedy(c *Case) Driver {
 	w, seen := c.W, 0
 	p := w.Memory[c.Case.Parent].(*purchaseRun)
 	return Driver{
-		Answer: func(t *Turn) {
-			if o := Pick(w, t.Offers); o.Allowed && w.Upset(40) { // remedies are few, and have many answers
-				t.Answer = o.Answer
-			}
-		},
+		Answer: func(t *Turn) { t.vary(w, 50) },
 		Check: func() {
 			answers := EventsOf[procedure.Answered](c, procedure.TaskAnswered)
 			for _, e := range answers[seen:] {

@@ -59,6 +59,9 @@ func (s *Server) reseat(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// A pass may run out of time: the cases that stand still come first.
+	rank := map[bool]int{false: 1}
+	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
 	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
 	var faults []error
 	for _, desk := range desks {

@@ -240,11 +240,11 @@ func TestChangePassword(t *testing.T) {
 func TestSwitchPost(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	second := post("clerk", "XW-CZ", procedure.AdmissionMember)
+	second := post("office", "XW-CZ", procedure.AdmissionMember)
 	second.ID = "p2"
 	require.NoError(t, w.SavePost(t.Context(), second))
-	c := w.as("clerk")
-	require.Equal(t, 200, c.do(http.MethodPut, "/session/post", `{"post":"p-clerk"}`).Code)
+	c := w.as("office")
+	require.Equal(t, 200, c.do(http.MethodPut, "/session/post", `{"post":"p-office"}`).Code)
 	require.Equal(t, 403, c.do(http.MethodPost, w.taskPath(w.taskID)+"/actions", `{"action":"answer","answer":"agree"}`).Code)
 	me := read[Me](t, c.do(http.MethodPut, "/session/post", `{"post":"p2"}`))
 	require.Equal(t, "p2", me.Active.ID)

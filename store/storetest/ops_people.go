@@ -129,6 +129,22 @@ func testOpsUnmanned(t *testing.T, b Bundle) {
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-GV", Role: "supervision", RoleName: "督查", From: "2026-09-01"}))
 	Sweep(t, b, Now.AddDate(0, 0, 2).Add(time.Minute), detector)
 	require.Empty(t, Live(t, b))
+
+	// Held by a party, with nobody above.
+	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first, Recused: true})
+	more(t, b, s)
+	Sweep(t, b, Now.AddDate(0, 0, 2).Add(2*time.Minute), detector)
+	require.Contains(t, one(t, b).Sentence.Text, "应当回避，上级也没有人能接办")
+
+	desks, err := b.OpenDesks(ctx)
+	require.NoError(t, err)
+	require.Len(t, desks, 2)
+	filers, err := b.Filers(ctx, []string{caseOwn, caseOther})
+	require.NoError(t, err)
+	for _, d := range desks {
+		require.Len(t, d.Tasks, 1, "without the task that is closed")
+		require.Equal(t, d.Case.Filer(), filers[d.Case.Number])
+	}
 }
 
 // A case that is sent back three times between the same two stages goes in circles; what is taken back does not count, and

@@ -79,7 +79,13 @@ func testHolders(t *testing.T, b Bundle) {
 		got, err := b.Manned(ctx, h, day)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
+		people, err := b.Incumbents(ctx, h, day)
+		require.NoError(t, err)
+		require.Equal(t, want, len(people) > 0)
 	}
+	people, err := b.Incumbents(ctx, Office, "2026-09-01")
+	require.NoError(t, err)
+	require.Equal(t, []procedure.Person{{User: "li", Name: "示例-li", Units: []string{"LH-CZ", "XW-BG"}, Since: "2026-01-01"}}, people)
 	manned(true, Office, "2026-09-01")
 	manned(false, Office, "2025-12-31")
 	manned(false, StreetA, "2026-09-01") // the account is disabled

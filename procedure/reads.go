@@ -95,6 +95,9 @@ type Cases interface {
 	Running(ctx context.Context, district string, kind Kind) ([]Filed, error)
 	// Concerning are the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
 	Concerning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
+	// Mentioning are the cases of some kinds that a unit or the one above it has filed with the unit's code in the application, ended ones
+	// too, the oldest first. The unit need not have had a task in them.
+	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
 }
 

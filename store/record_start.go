@@ -161,6 +161,12 @@ func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure
 	return r.filed(ctx, "cases.kind IN ? AND EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", kinds, unit)
 }
 
+// Mentioning are the cases of some kinds that a unit or its parent has filed with the unit's code in the application, the oldest first.
+func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+	return r.filed(ctx, "cases.kind IN ? AND cases.unit IN (?, (SELECT u.parent FROM units AS u WHERE u.code = ?)) AND filings.form LIKE ?",
+		kinds, unit, unit, `%"`+unit+`"%`)
+}
+
 func (r *Reader) filed(ctx context.Context, which string, args ...any) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").

@@ -101,4 +101,15 @@ func testListsAdmitted(t *testing.T, b Bundle) {
 	of, err := b.Concerning(ctx, Initiator.Unit, "other")
 	require.NoError(t, err)
 	require.Empty(t, of)
+
+	// The application names 0101. It is found by that unit once the applicant's unit is its parent, and by no other.
+	for _, u := range []struct {
+		code, parent string
+		n            int
+	}{{"0101", "elsewhere", 0}, {"0101", Initiator.Unit, 1}, {"0102", Initiator.Unit, 0}} {
+		require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: u.code, Name: u.code, Level: procedure.Community, Parent: u.parent, Path: "/x/" + u.code + "/"}))
+		of, err = b.Mentioning(ctx, u.code, Kind)
+		require.NoError(t, err)
+		require.Len(t, of, u.n, u)
+	}
 }

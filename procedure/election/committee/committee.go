@@ -93,9 +93,18 @@ type change struct {
 	to func(*Committee)
 }
 
+// CasesOf are the cases of some kinds about a community, the oldest first. The street may have carried one through without the community.
+func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+	filed, err := cases.Mentioning(ctx, community, kinds...)
+	return slices.DeleteFunc(slices.Clone(filed), func(f procedure.Filed) bool {
+		var about struct{ Community string }
+		return json.Unmarshal(f.Form, &about) == nil && about.Community != community
+	}), err
+}
+
 // Of reads how a community's committee stands now.
 func Of(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
-	filed, err := cases.Concerning(ctx, community, election.Kind, Recall, Departure, ByElection)
+	filed, err := CasesOf(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
 		return Committee{}, err
 	}

@@ -3,6 +3,7 @@ package committee
 import (
 	"context"
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,7 +22,7 @@ type past struct {
 	events map[string][]procedure.Event
 }
 
-func (p past) Concerning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
+func (p past) Mentioning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
 	return p.filed, nil
 }
 
@@ -33,6 +34,9 @@ func (p past) Events(_ context.Context, number string, _ int64, _ int) ([]proced
 func (p *past) add(t *testing.T, kind procedure.Kind, state procedure.CaseState, form string, day int, what procedure.EventType, payload, fields any) {
 	t.Helper()
 	number := string(kind) + time.Month(len(p.filed)+1).String()
+	if !strings.Contains(form, "community") {
+		form = strings.Replace(`{"community":"0201",`+form[1:], ",}", "}", 1)
+	}
 	p.filed = append(p.filed, procedure.Filed{Number: number, Kind: kind, State: state, Form: json.RawMessage(form)})
 	e := procedure.NewEvent(what, time.Date(2027, 1, day, 20, 0, 0, 0, calendar.Zone), procedure.SystemEngine, "", payload)
 	raw, err := json.Marshal(fields)
@@ -70,6 +74,7 @@ func TestOf(t *testing.T) {
 	p.add(t, Recall, procedure.Running, `{}`, 10, procedure.BallotCounted, procedure.Counted{}, recalled)
 	p.add(t, Departure, procedure.Running, `{"name":"甲"}`, 11, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
 	p.add(t, Departure, procedure.Rejected, `{"name":"乙"}`, 12, procedure.NoticePosted, procedure.Posted{What: "other"}, nil)
+	p.add(t, Departure, procedure.Completed, `{"community":"0202","name":"丁","proof":"0201"}`, 13, procedure.NoticePosted, procedure.Posted{What: PaperChange}, nil)
 	require.Equal(t, "乙、丁、戊", of().Names())
 	require.EqualValues(t, 1, of().Open(rules.Chair))
 	require.EqualValues(t, 1, of().Open(rules.Member))

@@ -24,7 +24,7 @@ type Rolls map[rules.ElectionMode]Roll
 
 // RollsOf reads the latest rolls of a community, with their corrections.
 func RollsOf(ctx context.Context, cases procedure.Cases, electorates procedure.Electorates, community string) (Rolls, error) {
-	filed, err := cases.Concerning(ctx, community, election.Kind, ByElection)
+	filed, err := CasesOf(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	if form.Community != "" && who.Case == "" {
-		others, err := i.Concerning(ctx, form.Community, Kind)
+		others, err := committee.CasesOf(ctx, i, form.Community, Kind)
 		if err != nil {
 			return procedure.Check{}, err
 		}

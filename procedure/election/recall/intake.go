@@ -86,7 +86,7 @@ func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remainin
 
 // earlier are the other recalls of a community that stand against a new one.
 func (i intake) earlier(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
-	cases, err := i.Concerning(ctx, community, Kind)
+	cases, err := committee.CasesOf(ctx, i, community, Kind)
 	if err != nil {
 		return nil, err
 	}

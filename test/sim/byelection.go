@@ -33,7 +33,7 @@ func sittingCommittee(w *World) *electionCommunity {
 	}
 	m := electionCommunityOf(w, Pick(w, w.Communities).Code)
 	w.Memory[key] = m
-	if m.members != nil || w.Chance(70) {
+	if m.members != nil || w.Chance(50) {
 		fileElection(w, m.code)
 		w.PlayOut()
 		return m

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -65,6 +66,9 @@ func driveDeparture(c *Case) Driver {
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
 	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
 	answer := func(t *Turn) {
+		if w.Upset(10) { // the member changes his mind, or the papers prove nothing
+			t.Answer = cmp.Or(map[string]procedure.Answer{"adopt": procedure.Abandon, "verify": procedure.Object}[t.Task.Stage], t.Answer)
+		}
 		if t.Task.Stage != "adopt" {
 			return
 		}

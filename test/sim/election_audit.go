@@ -178,8 +178,10 @@ func (a *electionAudit) posted(e procedure.Event) {
 	switch n.What {
 	case "roll":
 		names = []string{fmt.Sprintf("共%d人", a.electorate())}
-	case "nominees", "final", "stood_down", "renominated":
+	case "nominees", "final", "stood_down":
 		names, a.listed = nomineeNames(a.form.standing()), text
+	case "renominated":
+		names, a.listed = a.run.added, a.listed+text
 	case "barred":
 		names = a.form.Barred
 	case "result":

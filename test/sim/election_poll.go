@@ -315,7 +315,7 @@ func levelRace(sheets []pollSheet, seats int) {
 }
 
 func (p *paperPoll) witness(t *Turn) {
-	if p.W.Upset(5) {
+	if p.W.Upset(8) {
 		t.Answer = procedure.Object
 	}
 }

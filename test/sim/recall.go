@@ -87,6 +87,10 @@ func (r *recallRun) form() (f recallForm) {
 func (r *recallRun) answer(t *Turn) {
 	w, m := r.W, r.community
 	switch t.Task.Stage {
+	case "check":
+		if w.Upset(8) {
+			t.Answer = procedure.Refuse
+		}
 	case "defence":
 		t.Form["defence"] = Pick(w, []string{"", "账目已经补公开。"})
 	case "call":

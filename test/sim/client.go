@@ -141,7 +141,9 @@ func (c *Client) sendAs(key, method, path, contentType string, body []byte, summ
 	}
 	if method != http.MethodGet && !slices.Contains(unlogged, path) {
 		w.Logf("%s  %s %s → %s", c.name, r.request, summary, r)
-		w.advance(w.Now().Add(time.Second))
+		if !w.racing {
+			w.advance(w.Now().Add(time.Second))
+		}
 	}
 	w.checkResponse(r)
 	return r

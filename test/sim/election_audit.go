@@ -183,7 +183,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 	case "renominated":
 		names, a.listed = a.run.added, a.listed+text
 	case "barred":
-		names = a.form.Barred
+		names = a.form.Barred[len(a.form.Barred)-1:]
 	case "result":
 		for _, o := range a.last.Offices {
 			names = append(names, o.Elected...)

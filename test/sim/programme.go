@@ -11,7 +11,16 @@ import (
 // programmeModel drives 换届工作. The elections that it opens are driven by their own models.
 func programmeModel() Model {
 	return Model{Name: "programme", Kinds: []procedure.Kind{"election-programme"}, Weight: 1, Rounds: 1, File: fileProgramme,
-		Drive: func(c *Case) Driver { return Driver{Check: func() { checkProgramme(c) }} }}
+		Drive: driveProgramme}
+}
+
+func driveProgramme(c *Case) Driver {
+	answer := func(t *Turn) {
+		if t.Task.Stage == "again" && len(EventsOf[procedure.Child](c, procedure.ChildRefused)) > 1 { // a second try has not helped
+			t.Answer = procedure.Abandon
+		}
+	}
+	return Driver{Answer: answer, Check: func() { checkProgramme(c) }}
 }
 
 func fileProgramme(w *World) {
@@ -32,8 +41,16 @@ func fileProgramme(w *World) {
 		}
 	}
 	form["communities"] = communities
-	_, r := w.File(office, "election-programme", form)
-	r.Must()
+	file := func() {
+		office.Post("/cases", Object{"kind": "election-programme", "form": form, "files": []string{}}).Must()
+	}
+	if !w.Upset(30) {
+		file()
+		return
+	}
+	colleague := w.Appoint(street, procedure.StreetOffice) // opens one of the elections by hand at the same moment
+	single := Object{"community": communities[0], "term": 7, "day": form["day"], "chooser": form["chooser"]}
+	w.Race("OpenCase", func() { colleague.Post("/cases", Object{"kind": "election", "form": single, "files": []string{}}) }, file)
 }
 
 // checkProgramme: it elects only in its own street, once in each community; it is summed up after all elections have ended, with their number.

@@ -38,6 +38,7 @@ type World struct {
 	violations []Violation
 	coverage   Coverage
 	observing  bool
+	racing     bool // a request is made in the middle of another one
 }
 
 // Violation is a broken invariant.
@@ -128,6 +129,17 @@ func (w *World) advance(to time.Time) {
 	if w.Today() != day {
 		w.engineNow = w.engineNow.Add(cacheAge)
 	}
+}
+
+// Race makes the requests of rival between a request and an activity that it causes. No time passes during them.
+func (w *World) Race(activity string, rival, request func()) {
+	w.engine.Before(activity, func() {
+		w.racing = true
+		defer func() { w.racing = false }()
+		rival()
+	})
+	defer w.engine.Before(activity, nil)
+	request()
 }
 
 // Chance is true in so many of 100 cases.

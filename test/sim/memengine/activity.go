@@ -103,6 +103,10 @@ func (e *Engine) call(name string, input *commonpb.Payloads) (output *commonpb.P
 	if !ok {
 		return nil, fmt.Errorf("no activity %s is registered", name)
 	}
+	if first := e.before[name]; first != nil {
+		delete(e.before, name)
+		first()
+	}
 	dc := converter.GetDefaultDataConverter()
 	args, err := decodeArguments(dc, fn.Interface(), input)
 	if err != nil {
@@ -139,3 +143,6 @@ func decodeArguments(dc converter.DataConverter, fn any, input *commonpb.Payload
 	}
 	return args, nil
 }
+
+// Before has a function run once, just before an activity is next called. A nil function takes that back.
+func (e *Engine) Before(activity string, first func()) { e.before[activity] = first }

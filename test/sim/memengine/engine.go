@@ -26,6 +26,7 @@ type Engine struct {
 	signals    []signal // sent and not yet delivered
 	changed    map[string]bool
 	faults     []Fault
+	before     map[string]func() // by activity
 }
 
 // Fault is a workflow that has failed, or an activity that the server would try again for ever.
@@ -42,7 +43,8 @@ type signal struct {
 
 // New makes an engine for workflow functions by type name.
 func New(now time.Time, workflows map[string]any) *Engine {
-	return &Engine{now: now, workflows: workflows, activities: map[string]reflect.Value{}, runs: map[string]*run{}, changed: map[string]bool{}}
+	return &Engine{now: now, workflows: workflows, activities: map[string]reflect.Value{}, runs: map[string]*run{}, changed: map[string]bool{},
+		before: map[string]func(){}}
 }
 
 // Register makes the exported methods of values activities.

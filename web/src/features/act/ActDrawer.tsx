@@ -169,6 +169,8 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
           e.preventDefault();
           e.currentTarget.requestSubmit();
+        } else if (e.key === "Enter" && corrects && e.target instanceof HTMLInputElement) {
+          e.preventDefault(); // it ends a date or an amount, and does not send an answer that takes effect at once
         }
       }}
       onSubmit={(e) => {

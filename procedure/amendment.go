@@ -18,7 +18,7 @@ type Amendment struct {
 // AmendmentOptions are the answers of an amendment: to make the change, with a reason, or to leave everything as it is.
 func AmendmentOptions(label string) []Option {
 	return []Option{
-		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true},
+		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入经过"},
 		{Answer: Abandon, Label: "不再变更", Said: "不再变更", Effect: Stop, After: "办件照原样继续办理"},
 	}
 }

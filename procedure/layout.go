@@ -48,12 +48,10 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.askedAt(field)
 		filed := first < 0 && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
-		undeclared := at.Corrects && at.Amends == nil && at.Writes == nil && (at.Settled != nil || len(at.Asks) == 0 || p.Definition != "" && !at.Anew) &&
-			first <= here && !slices.Contains(at.Settled, field) && !slices.Contains(p.Fixed, field)
 		switch {
-		case filed, undeclared, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
+		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
 			a.writable = append(a.writable, field)
-		case here < 0, first > here && at.Amends == nil && p.Stages[first].Amends == nil && !slices.Contains(at.Settled, field):
+		case here < 0, first > here && at.Amends == nil && p.Stages[first].Amends == nil:
 			a.later = append(a.later, field)
 		default:
 			a.settled = append(a.settled, field)

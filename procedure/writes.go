@@ -44,6 +44,11 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 			form[field] = was[field]
 		}
 	}
+	for field, value := range form { // several procedures may share one type of form, each with a part of its fields
+		if _, known := schema.Properties[field]; !known && content(value) != nil && !(formField{}).same(was[field], value) {
+			return Written{}, errMalformed
+		}
+	}
 	for _, field := range a.writable {
 		w.Refused = append(w.Refused, p.outOfBounds(schema, field, was[field], form[field])...)
 	}

@@ -39,7 +39,7 @@ func TestWrite(t *testing.T) {
 		}
 		require.Equal(t, c.refusal, refusal, name)
 	}
-	for _, sent := range []string{`[]`, `null`, `"a"`} {
+	for _, sent := range []string{`[]`, `null`, `"a"`, `{"unknown":1}`} {
 		_, err := meetingProcedure().Write("list", []byte(`{}`), []byte(sent))
 		require.Equal(t, "form.malformed", AsError(err).Code)
 	}

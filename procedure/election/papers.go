@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -17,9 +16,9 @@ func (f Facts) Paper(what, result string) procedure.Posted {
 	if what == PaperNewDay && f.OrganisersMoved {
 		p.By = "committee"
 	}
-	no := f.number(p)
+	no, filled := f.number(p), f.fill(p.Text, result)
 	posted := procedure.Posted{What: what, Title: f.Title + "：" + p.Title, Series: f.Title + "公告", No: no, Subject: p.Title,
-		Signed: f.issuer(p.By), Text: f.fill(p.Text, result), Objections: f.objections(what), Local: p.Local}
+		Signed: f.issuer(p.By), Text: filled.Text, Missing: filled.Missing, Objections: f.objections(what), Local: p.Local}
 	if no != "" {
 		posted.Title = fmt.Sprintf("%s第 %s 号：%s", posted.Series, no, p.Title)
 	}
@@ -41,30 +40,25 @@ func (f Facts) objections(what string) string {
 	return ""
 }
 
-func (f Facts) fill(text, result string) string {
-	day := func(key string) string { return long(f.Days[key]) }
+func (f Facts) fill(text, result string) procedure.Posted {
+	day := func(key string) string { return f.Days[key].Long() }
 	corrected := ""
 	if f.OnRoll > 0 {
 		corrected = fmt.Sprintf("，更正后共 %d 人，按居民小组重新张贴", f.OnRoll)
 	}
-	return strings.NewReplacer(
-		"{社区}", f.Name, "{届}", number(f.Term), "{选举日}", long(f.Day), "{推选机构}", f.Chooser.Name(), "{推选日}", day(Committee.Name),
-		"{登记开始}", day("registration_from"), "{登记截止}", day("registration_to"), "{申诉截止}", day("objection"),
-		"{提名开始}", day("nomination_from"), "{提名截止}", day("nomination_to"), "{选举方式}", f.Mode.Label(),
-		"{主任}", number(f.Chairs), "{副主任}", number(f.Vices), "{委员}", number(f.Members), "{选民}", number(f.Voters),
-		"{再次投票日}", long(f.Next), "{投票结果}", result, "{预选日}", day(Preselection.Name), "{居民代表}", number(f.Delegates),
-		"{代表人数}", delegates(f.Chosen, f.Women), "{流动票箱}", number(int64(f.Mobile)), "{更正后}", corrected,
-	).Replace(text)
+	values := map[string]string{
+		"社区": f.Name, "届": number(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(), "推选日": day(Committee.Name),
+		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
+		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
+		"主任": number(f.Chairs), "副主任": number(f.Vices), "委员": number(f.Members), "选民": number(f.Voters),
+		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": number(f.Delegates),
+		"代表人数": delegates(f.Chosen, f.Women), "流动票箱": number(int64(f.Mobile)),
+	}
+	text = strings.ReplaceAll(text, "{更正后}", corrected) // a clause that may be absent
+	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
 }
 
 func number(n int64) string { return strconv.FormatInt(n, 10) }
-
-func long(d calendar.Date) string {
-	if d.IsZero() {
-		return "（日期待定）"
-	}
-	return d.Long()
-}
 
 // delegates says how many representatives were chosen, and how many of them are women where it was counted.
 func delegates(n int, women int64) string {

@@ -1,0 +1,68 @@
+package catalog
+
+// What the rules of case data let pass, each with its reason. The conformance test refuses an entry that is no longer needed.
+
+// exception lists, separated by spaces, some procedures and what is let pass in each of them.
+type exception struct{ kinds, what, why string }
+
+const (
+	elections = "election by-election"
+	planning  = "need from until start channel approval reserve kept kept_small kept_why"
+)
+
+// rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
+var rewrites = map[string][]exception{
+	"request":      {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
+	"runoff":       {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
+	"method":       {{"election", "meetings", "a list to which each meeting adds its own row"}},
+	"roll":         {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
+	"preselection": {{elections, "people", "a selection from the vetted list"}},
+	"final": {{elections, "people", "a selection from the vetted list"},
+		{elections, "voters", "objections have corrected the roll"}, {"election", "representatives women", "the same, where representatives vote"}},
+	"stand_down":   {{elections, "people", "whoever steps in comes from the vetted list"}},
+	"renomination": {{elections, "people", "the nomination repeated; its vetting is repeated too"}},
+	"new_day":      {{elections, "day", "the law's own step after a failed vote; it is checked as the amendment is"}},
+	"defence":      {{"recall", "roll_note", "explains the size of the electorate that the street verifies here"}},
+	"need":         {{"purchase", planning, "the filing is a plan; the survey of needs establishes them"}},
+	"again":        {{"purchase", planning + " survey asked heard", "a failed purchase is planned anew, and every later stage is repeated"}},
+	"start":        {{"purchase", "from until", "the term as the notice announces it"}},
+	"signed":       {{"purchase", "from until", "the term may not begin before the signing, nor be longer than announced"}},
+	"report":       {{"purchase", "weight deduction criteria", "only where the notice stated none; otherwise they must equal the published ones"}},
+	"revision":     {{"grant", "title needs budget source ceiling expected social conditions from until criteria", "the correction of the application"}},
+	"notice":       {{"grant", "from until", "the term as the notice announces it"}},
+	"review":       {{"grant", "proposals", "the judges may strike a proposal that passed the screening, and change nothing else"}},
+	"change": {{"purchase", "open weight deduction criteria", "a published correction (更正公告), possible only before the opening"},
+		{"grant", "last from until", "a published correction, possible only before the last day"}},
+}
+
+// names are the text fields that name a person or a firm, each with what it refers to.
+var names = []exception{
+	{"admission", "contact", "free text that is shown and compared with nothing"},
+	{elections, "people.name staff.name proxies.voter proxies.agent", "a line of the voters' roll, where one was imported"},
+	{elections, "withdrawn barred", "a candidate, and somebody elected, of the case's record"},
+	{"election", "organisers reserves representatives supervisors", "free text: residents without accounts"},
+	{"by-election", "sitting.name", "a member of the sitting committee"},
+	{"recall", "people.name", "a member of the sitting committee"},
+	{"departure", "name", "a member of the sitting committee"},
+	{"party", "people", "free text: the platform keeps no list of Party members"},
+	{"party", "secretary deputies", "somebody whom the case has elected"},
+	{"purchase", "asked", "free text: firms that were surveyed, and need not be registered"},
+	{"purchase", "bidders.name offers.name sheets.bidder", "a bidder, by name or credit code; a sealed offer where there is one"},
+	{"grant", "proposals.name grants.name sheets.bidder", "a proposal that was handed in"},
+	{"purchase grant", "judges.name sheets.expert judges.ties", "outside experts, compared with each other and with the bidders"},
+	{"purchase-inquiry purchase-challenge purchase-complaint", "by", "a firm, by name or credit code"},
+}
+
+// ownWork are the stages that can refuse or return, and that a post holds which may also file the case.
+var ownWork = []exception{
+	{"consent", "deliberation meeting", "the organiser records what the residents have decided"},
+	{"consent", "committee-advice", "advice that decides nothing; both answers lead on"},
+	{"purchase-challenge", "dismissal", "the office files a supplier's letter: he is the applicant"},
+	{"purchase-complaint", "admission decision", "the office files a supplier's letter: he is the applicant"},
+	{"appraisal", "read verify", "the street files the appraisal, and judges the secretaries"},
+	{"deliberation", "screen", "a first check of what is entered for residents; other posts follow"},
+	{"matching", "confirm", "the community says whether what the street has found meets its need"},
+	{"report", "dispatch extension holding", "the hotline enters what residents report, and judges the handlers' requests"},
+	{"transfer", "review", "the secretary files for a Party member, and the street follows"},
+	{"pairing", "match record check", "the street judges a pairing of a community and a unit, also one that it has proposed"},
+}

@@ -52,8 +52,9 @@ func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults
 		if !followed[s.Name] {
 			faults = append(faults, fmt.Sprintf("in no story does anything follow from the amendment %s", s.Name))
 		}
-		for _, name := range s.Amends.During {
-			if _, known := p.Stage(name); !known && !slices.Contains(waits, name) {
+		for _, name := range s.Amends.During { // procedures that share an amendment share its window
+			has := func(of procedure.Procedure) bool { _, known := of.Stage(name); return known }
+			if !slices.ContainsFunc(append(catalog.All(), p), has) && !slices.Contains(waits, name) {
 				faults = append(faults, fmt.Sprintf("the window of %s names %s, which is no stage and no wait of any story", s.Name, name))
 			}
 		}

@@ -131,7 +131,7 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 // period for objections, the window of a vote.
 func Announced(clock string) bool {
 	switch clock {
-	case "display", "roll", "notice", "opinions", "voting":
+	case "display", "roll", "notice", "opinions", "voting", "need", "single", "list":
 		return true
 	}
 	return strings.HasPrefix(clock, "display:") // one of several

@@ -34,6 +34,7 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 			}
 		}()
 		w.play()
+		w.verifyResults(ctx)
 	}()
 	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace}
 	for _, c := range w.Cases {

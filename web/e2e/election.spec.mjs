@@ -275,6 +275,35 @@ it("takes a voters' roll as a table, leaves out who may not vote, and is correct
   });
 });
 
+it("asks for the roll number of a nominee who has a namesake", async () => {
+  const play = new Play(at.url);
+  const take = taking(play, second);
+  await play.ask(street, "POST", `/cases/${second.number}/actions`, { action: "amend", stage: "move_day" });
+  await take(street, "move_day", "submit", { opinion: "选民名单没有按期公布。" }, { day: "2026-12-20" });
+  await take(second.organiser, "roll", "submit", {}, { voters: 2 });
+  const nominee = { name: "示例-陈一", office: "member", sex: "male", by: "party" };
+  await take(second.organiser, "nomination", "submit", {}, { people: [nominee, ...people] });
+  await play.ask(second.organiser, "POST", `/elections/${second.number}/roll/corrections`, {
+    why: "漏登",
+    add: [{ name: "示例-陈一", id: "990101198811200020", group: "2组", kind: "local" }],
+  });
+  await at.visit("wide", async (page) => {
+    await enter(page, second.organiser, `/cases/${second.number}`);
+    await page.getByText("截止以前又收到提名的再提交").first().waitFor();
+    await page.getByRole("button", { name: /^办理：/ }).click();
+    await page.getByRole("button", { name: "提交资格审查" }).click();
+    const question = page.getByText("选民名单上有 2 位示例-陈一").first();
+    await question.waitFor();
+    await shot(page, "election-namesake-wide");
+    await page.locator("#f_people_0_no").fill("1");
+    await question.waitFor({ state: "detached" });
+    await page.getByRole("button", { name: "提交资格审查" }).click();
+    await told(page, "已办理");
+  });
+  const { filing } = await play.ask(street, "GET", `/cases/${second.number}`);
+  assert.equal(filing.form.people[0].no, "1");
+});
+
 it("shows a resident the notices on a phone, without an account", () =>
   at.visit("phone", async (page) => {
     await page.goto(`${at.url}/gs/${encodeURIComponent(number)}`);

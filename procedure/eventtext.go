@@ -124,6 +124,8 @@ var tellings = map[EventType]telling{
 	ClockRedated: told("clock", func(e Event, p Clocked) string {
 		text, why := "「"+p.Title+"」按新公布的放假安排重算", ""
 		switch {
+		case e.Actor == SystemEngine && p.Deadline.Day.String() < p.Was: // the day from which it is planned has moved
+			text, why = "「"+p.Title+"」提前", basis(p.Basis)
 		case e.Actor == SystemEngine: // the procedure itself knows an extension
 			text, why = "「"+p.Title+"」延长", basis(p.Basis)
 		case e.Actor.Role == Admin:

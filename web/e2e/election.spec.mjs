@@ -36,7 +36,8 @@ function taking(play, { number, form }) {
 async function enrol(play, number) {
   const rows = Array.from(
     { length: 2400 },
-    (_, i) => `示例-选${i + 1},990101********${String(i).padStart(4, "0")},1970-01-01,${(i % 4) + 1}组,${i + 1}-101,本地户籍`,
+    (_, i) =>
+      `示例-选${i + 1},990101********${String(i).padStart(4, "0")},1970-01-01,${(i % 4) + 1}组,${i + 1}-101,本地户籍`,
   );
   const table = new File([["姓名,身份证号,出生日期,居民小组,房号,类别", ...rows].join("\n")], "选民.csv");
   await play.send(organiser, `/elections/${number}/roll`, { file: table, accept: "true" });

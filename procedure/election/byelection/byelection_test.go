@@ -162,3 +162,13 @@ func TestItsOwnRoll(t *testing.T) {
 	require.Zero(t, of)
 	require.Equal(t, "nomination_from", first())
 }
+
+func TestADayBeyondThreeMonthsIsWarnedOf(t *testing.T) {
+	t.Parallel()
+	form, against := vacant(t)
+	form.Day = calendar.Date{Year: 2027, Month: 6, Day: 1}
+	require.Empty(t, form.putOff(election.MoveDay.Name, against.Figures))
+	form.Day = form.Day.AddDays(1)
+	require.Len(t, form.putOff(election.MoveDay.Name, against.Figures), 1)
+	require.Empty(t, form.putOff(election.Place.Name, against.Figures))
+}

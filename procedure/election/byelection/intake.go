@@ -54,10 +54,20 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	reviewed, err := form.Review(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
+		reviewed.Findings = append(reviewed.Findings, form.putOff(who.Stage, against.Figures)...)
 		return reviewed, err
 	}
 	check.Findings = append(check.Findings, reviewed.Findings...)
 	return check, err
+}
+
+// putOff warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
+func (f Form) putOff(stage string, figures map[string]int64) (found committee.Findings) {
+	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
+	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.Short(left, figures) && f.Day.After(latest) {
+		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s第四十三条）", left, figures["committee_least"], latest.Long(), lawSichuan)
+	}
+	return found
 }
 
 // enrols tells whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.

@@ -130,8 +130,13 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 // Announced tells whether the last day of a clock has been announced to the public, so that nothing moves it: a display (公示), a
 // period for objections, the window of a vote.
 func Announced(clock string) bool {
+	return ReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
+}
+
+// ReservedClock tells whether the name of an announced clock is closed to definitions. The set never grows: stored definitions must stay valid.
+func ReservedClock(clock string) bool {
 	switch clock {
-	case "display", "roll", "notice", "opinions", "voting", "need", "single", "list":
+	case "display", "roll", "notice", "opinions", "voting":
 		return true
 	}
 	return strings.HasPrefix(clock, "display:") // one of several

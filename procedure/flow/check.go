@@ -78,7 +78,7 @@ var (
 
 // reserved tells whether a name means something already, here or to the kit. A browser finds «constructor» in every form.
 func reserved(name string) bool {
-	return placed(name) || procedure.Announced(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
+	return placed(name) || procedure.ReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
 
 func (c *checker) name(name string) {

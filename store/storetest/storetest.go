@@ -229,6 +229,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Ops/Views":               testOpsViews,
 		"Ops/Overdue":             testOpsOverdue,
 		"Ops/Unmanned":            testOpsUnmanned,
+		"Ops/ChildFailed":         testOpsChildFailed,
 		"Ops/Circling":            testOpsCircling,
 		"Ops/Silent":              testOpsSilent,
 		"Ops/Clock":               testOpsClock,

@@ -17,7 +17,7 @@ func templatesModel() Model {
 	for _, name := range flow.Templates() {
 		kinds = append(kinds, templateKind(name))
 	}
-	return Model{Name: "templates", Kinds: kinds, Weight: 3, Rounds: 4, MaxCalmSteps: 400, File: fileTemplate, Drive: driveDefinition}
+	return Model{Name: "templates", Kinds: kinds, Weight: 3, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition}
 }
 
 // definitionsModel publishes random definitions, which open each other, and drives their cases.
@@ -228,6 +228,7 @@ func (d *definitionCase) answer(t *Turn) {
 	if !offer.Needs.Form {
 		return
 	}
+	d.filler.borderline = t.Task.Round <= 2
 	if d.filler.fill(t.Form, stage); w.Upset(8) {
 		var mistake string
 		t.Form, mistake = d.filler.spoil(t.Form, stage)
@@ -239,16 +240,17 @@ func (d *definitionCase) answer(t *Turn) {
 	}
 }
 
-// choose is mostly the first answer, and in an upset world often one that the world has not seen. Cooperating people do not repeat an answer
-// that has led in a circle: they try the others in turn.
+// choose is mostly the first answer, and often one that the world has not seen: also in a calm world, or the late stages of a long template
+// would never be left by another. Cooperating people do not repeat an answer that has led in a circle: they try the others in turn.
 func (d *definitionCase) choose(s *flow.Stage, stage string, offers []server.ActionOffer) server.ActionOffer {
 	w := d.W
-	if w.Upset(30) {
-		seen := func(o server.ActionOffer) int {
-			return w.coverage[string(d.Case.Case.Kind)+"/"+stage+"/"+string(o.Answer)]
+	for _, o := range Shuffled(w, offers[1:]) {
+		seen, counted := w.coverage[string(d.Case.Case.Kind)+"/"+stage+"/"+string(o.Answer)]
+		percent := 60
+		if a := s.Answer(o.Answer); a != nil && a.Then != "" && d.def.Line(a.Then) != nil && d.def.Line(a.Then).End != nil {
+			percent = 20 // it ends the case
 		}
-		o := slices.MinFunc(Shuffled(w, offers), func(a, b server.ActionOffer) int { return seen(a) - seen(b) })
-		if a := s.Answer(o.Answer); a == nil || !a.Danger || w.Chance(50) {
+		if counted && seen == 0 && w.Chance(percent) || w.Upset(percent/4) {
 			return o
 		}
 	}

@@ -18,6 +18,8 @@ type formFiller struct {
 	w      *World
 	def    *flow.Definition
 	schema struct{ Properties map[string]fieldSchema }
+	// borderline: numbers at the limits of conditions come also in a calm world. Later rounds of a stage do without, so that cases end.
+	borderline bool
 }
 
 type fieldSchema struct {
@@ -88,7 +90,7 @@ func (f formFiller) value(field flow.Field, form Object) any {
 	return string(text[:min(len(text), s.MaxLength)])
 }
 
-// number is one with which meetings are quorate and budgets kept, and in an upset world often one at or just below a limit.
+// number is one with which meetings are quorate and budgets kept, and often one at or just below a limit.
 func (f formFiller) number(field flow.Field, s fieldSchema, form Object) int {
 	w, most, usual := f.w, s.Maximum, 60
 	if field.Type == procedure.FieldMoney {
@@ -118,7 +120,7 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form Object) int {
 			}
 		}
 	}
-	if len(limits) > 0 && w.Upset(40) {
+	if len(limits) > 0 && (f.borderline || !w.Calm) && w.Chance(40) {
 		usual = Pick(w, limits)
 	}
 	return max(0, min(usual, most))

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -220,6 +221,11 @@ func (d *definitionCase) answer(t *Turn) {
 	if s.Silence != "" && t.Task.Due != nil && w.Upset(15) {
 		t.Skip = true
 		w.Advance(t.Task.Due.Add(1))
+		return
+	}
+	if s.Due != "" && w.Now().Sub(t.Task.OpenedAt) < 24*time.Hour && w.Chance(15) { // the work takes a quarter, and what repeats beside it falls due
+		t.Skip = true
+		w.Advance(w.Now().AddDate(0, 3, 2))
 		return
 	}
 	offer := d.choose(s, stage, offers)

@@ -22,11 +22,13 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 		require.True(t, w.publish(v))
 		d := w.library().newest(v.Kind)
 		d.Order = slices.Insert(d.Order, 1, newAuthor(w, procedure.CommunityDirector).stage("head", flow.Who{}, verdicts("")...))
-		w.fileDefinition(v.Kind)
-		w.PlayOut()
+		for range 2 { // at most one of them is turned down
+			w.fileDefinition(v.Kind)
+			w.PlayOut()
+		}
 	}
 	r, err := onSQLite(t.Context(), 1, m)
 	require.NoError(t, err)
-	require.Len(t, r.Violations, 1)
+	require.NotEmpty(t, r.Violations)
 	require.Equal(t, "definition.skipped", r.Violations[0].Rule)
 }

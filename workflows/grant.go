@@ -116,7 +116,7 @@ func (c grantCase) gather() bool {
 // somebody gets money.
 func (c grantCase) choose() bool {
 	for held := true; held; {
-		if c.Chain(One(grant.Review), One(grant.Selection), One(grant.Decision)) != procedure.Agree {
+		if c.judge() != procedure.Agree {
 			return false
 		}
 		const title = "拟资助名单公示"
@@ -132,6 +132,25 @@ func (c grantCase) choose() bool {
 		}
 	}
 	return false
+}
+
+// judge has the proposals scored, and the list drawn up and decided. A review that is repeated needs a new list, also when the matter was
+// to come straight back to the head (直达).
+func (c grantCase) judge() procedure.Answer {
+	stale := false // the list is older than the review
+	step := func(s procedure.Stage, outdates bool) Step {
+		return Step{[]procedure.Stage{s}, func(k Case, again []Option) *round {
+			stale = outdates
+			return k.ask(s, again...)
+		}}
+	}
+	decision := Step{[]procedure.Stage{grant.Decision}, func(k Case, again []Option) *round {
+		if stale && k.since("a new list after a new review") {
+			step(grant.Selection, false).run(k, nil)
+		}
+		return k.ask(grant.Decision, again...)
+	}}
+	return c.Chain(step(grant.Review, true), step(grant.Selection, false), decision)
 }
 
 // carryOut has every project of the list carried out, side by side.

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"context"
+	"errors"
 	"slices"
 
 	"gongzhi/procedure"
@@ -75,7 +77,7 @@ func (w *World) changeStaff(c *Case) {
 
 // housekeep runs what the product runs on a schedule.
 func (w *World) housekeep() {
-	if err := w.engine.Run(workflows.Housekeeping); err != nil {
+	if err := errors.Join(w.program.Reseat(context.Background()), w.engine.Run(workflows.Housekeeping)); err != nil {
 		w.Failf("housekeeping.failed", "", "%v", err)
 	}
 	w.Advance(w.Now())

@@ -3,11 +3,13 @@ package sim
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 )
@@ -42,6 +44,13 @@ func TestFixedSeeds(t *testing.T) {
 			r, err := Run(t.Context(), 1000, m, Models(), postgres(t), t.TempDir())
 			requireSound(t, r, err)
 		})
+	}
+}
+
+func TestEveryProcedureHasAModel(t *testing.T) {
+	t.Parallel()
+	for _, p := range catalog.All() {
+		require.True(t, slices.ContainsFunc(Models(), func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }), "no model drives %s", p.Kind)
 	}
 }
 

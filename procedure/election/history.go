@@ -25,6 +25,8 @@ type history struct {
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
 	last   *counted
 	voting bool
+	// decided tells that a ballot was valid: whatever follows is about the seats that it left open.
+	decided bool
 }
 
 // counted is a count as the record keeps it.
@@ -114,7 +116,9 @@ func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history,
 		case procedure.StageLeft:
 			err = h.left(e, form)
 		case procedure.BallotCounted:
-			h.voting = true
+			var c procedure.Counted
+			err = json.Unmarshal(e.Data, &c)
+			h.voting, h.decided = true, h.decided || c.State == rules.ElectionValid
 		}
 		if err != nil {
 			return h, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)

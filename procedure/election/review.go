@@ -91,6 +91,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 		return facts, err
 	}
 	facts.Days, facts.Shifted = daysOf(plan), p.shifted
+	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	facts.OnRoll, err = r.VotersOn(ctx, who.Case)
 	return facts, err

@@ -82,6 +82,10 @@ func (k *checker) successor(h history, p Person, free bool) {
 
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
 func (k *checker) shortage(h history) {
+	if h.decided {
+		k.enoughCandidates(h)
+		return
+	}
 	for _, c := range k.form.contests() {
 		if !c.Short() {
 			continue

@@ -83,6 +83,8 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		e.refused(e.try(e.street, "new_day", "submit", nil), "election.day", "晚于今天")
 		e.refused(e.try(e.street, "new_day", "submit", Object{"day": "2026-11-23"}), "election.late", "公布投票时间")
 		e.do(e.street, "new_day", "submit", Object{"day": "2026-12-06"})
+		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}})
+		require.False(t, e.At("renomination"), "the chair is elected")
 		e.place("一站")
 		e.to("2026-12-06")
 		contests := e.board().Ballots[3].Contests

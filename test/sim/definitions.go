@@ -253,8 +253,8 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []server.Act
 	for _, o := range Shuffled(w, offers[1:]) {
 		seen, counted := w.coverage[string(d.Case.Case.Kind)+"/"+stage+"/"+string(o.Answer)]
 		percent := 60
-		if a := s.Answer(o.Answer); a != nil && a.Then != "" && d.def.Line(a.Then) != nil && d.def.Line(a.Then).End != nil {
-			percent = 20 // it ends the case
+		if a := s.Answer(o.Answer); a != nil && d.def.Line(a.Then) != nil && d.def.Line(a.Then).Ask == nil {
+			percent = 20 // it ends the case, at once or after a notice
 		}
 		if counted && seen == 0 && w.Chance(percent) || w.Upset(percent/4) {
 			return o

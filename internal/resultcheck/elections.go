@@ -60,7 +60,7 @@ func (c *checker) election() {
 	var last ballotResult
 	for _, e := range c.entries {
 		switch {
-		case e.answers("vetting", procedure.Agree):
+		case e.answers("vetting", procedure.Agree), e.answers("revetting", procedure.Agree):
 			for _, p := range form[electionForm](c, e).People {
 				eligible.add(p.Name)
 			}

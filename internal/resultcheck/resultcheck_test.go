@@ -39,6 +39,9 @@ func TestCheck(t *testing.T) {
 	vetted := func(name string) events {
 		return events{answer("nomination", "submit", `{"people":[{"name":"`+name+`"}]}`), answer("vetting", "agree", "")}
 	}
+	revetted := func(name string) events {
+		return events{answer("renomination", "submit", `{"people":[{"name":"`+name+`"}]}`), answer("revetting", "agree", "")}
+	}
 	elected, bar, filed := counted(1, `{"elected":["甲"]}`), answer("bar", "submit", `{"barred":[" 甲"]}`), answer("review", "agree", "")
 	ruled := func(ruling procedure.Answer, votes string) events {
 		return events{answer("base", ruling, ""), answer("session", "submit", `{"due":46,"secretary":"甲","votes":[{"name":"甲","for":`+votes+`}]}`), answer("approval", "agree", "")}
@@ -65,6 +68,7 @@ func TestCheck(t *testing.T) {
 		"one too many":             {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
 		"vetted":                   {"election", append(vetted("甲"), elected, filed), ""},
 		"written in":               {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
+		"nominated later":          {"election", slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), ""},
 		"never vetted":             {"by-election", append(vetted("乙"), elected, filed), "election.unvetted"},
 		"voided":                   {"election", append(vetted("甲"), elected, bar, elected, filed), "election.voided"},
 		"voided, not yet filed":    {"election", append(vetted("甲"), elected, bar, elected), ""},

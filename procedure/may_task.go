@@ -34,7 +34,7 @@ func (d Docket) onTask(c Command) *Error {
 		if err := d.inPost(c); err != nil {
 			return err
 		}
-		return d.mayMove(*t, c.Action)
+		return d.mayMove(*t, c)
 	}
 	if err := d.holds(*t, c); err != nil {
 		return err
@@ -138,13 +138,13 @@ func (t Turn) mayUrge(now time.Time) *Error {
 
 // mayMove judges what an operator does to set a task going. None of it leads forward: a step that the law asks for is nobody's to take
 // for somebody else.
-func (d Docket) mayMove(t Turn, a Action) *Error {
-	switch a {
+func (d Docket) mayMove(t Turn, c Command) *Error {
+	switch c.Action {
 	case ActSendBack:
 		return t.goesBack()
 	case ActEscalate:
 		switch {
-		case t.Alone:
+		case t.Alone && c.Target == nil: // a superior who was appointed after the stage opened comes with the command
 			return Errorf(Conflict, "escalate.none", "这个环节没有可以上报的上级。")
 		case !t.Told.IsZero() && calendar.DateOf(t.Told) == calendar.DateOf(d.Now):
 			return Errorf(Conflict, "escalate.told", "今天已上报%s。", t.ToldTo)

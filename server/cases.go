@@ -56,6 +56,9 @@ func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) 
 	if m, err = s.withWindows(ctx, m); err != nil {
 		return m, err
 	}
+	if m.superiors, err = s.superiors(ctx, m); err != nil {
+		return m, err
+	}
 	m.missing, err = s.lacks(ctx, m.kind, number, desk.Tasks)
 	return m, err
 }

@@ -91,6 +91,9 @@ func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error
 	if err := s.fitTarget(ctx, m, t, c); err != nil {
 		return a, err
 	}
+	if stage, _ := m.kind.Stage(t.Stage); b.Action == procedure.ActEscalate {
+		c.Target = m.superiors[stage.EscalateTo.Role]
+	}
 	corrected, err := s.amending(ctx, m, t, a.offer, b.Form)
 	if err != nil {
 		return a, err

@@ -24,6 +24,8 @@ type matter struct {
 	missing   map[string]map[procedure.Answer]polls.Lack // of the tasks of a vote
 	windows   windows
 	parties   []procedure.Party // whom its form names
+	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
+	superiors map[procedure.Role]*procedure.Holder
 	docket    *procedure.Docket // the same for the rules of who may do what; nil until somebody asks them
 }
 

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"slices"
 
 	"gongzhi/internal/record"
@@ -14,7 +15,36 @@ func (m matter) operate(t record.Task, action procedure.Action, next string) off
 }
 
 func (m matter) escalate(t record.Task) offer {
-	return m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+	o := m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+	stage, _ := m.kind.Stage(t.Stage)
+	if h, read := m.superiors[stage.EscalateTo.Role]; read && h == nil {
+		return o.refuse(conflict("escalate.none", "本区还没有单位设「%s」岗位，无处上报。请管理员任职以后再上报。", stage.EscalateTo.Role.Title()))
+	}
+	return o
+}
+
+// superiors finds the units with the posts to which an operator could report the open tasks. Only a post that is looked for in the whole
+// district can be in no unit.
+func (s *Server) superiors(ctx context.Context, m matter) (map[procedure.Role]*procedure.Holder, error) {
+	if m.who.Active.Role != procedure.Operator {
+		return nil, nil
+	}
+	found := map[procedure.Role]*procedure.Holder{}
+	for _, t := range m.tasks {
+		stage, _ := m.kind.Stage(t.Stage)
+		seat := stage.EscalateTo
+		if _, read := found[seat.Role]; read || !unfinished(t) || seat.Where != procedure.AtDistrict {
+			continue
+		}
+		holders, err := s.Reader.Holders(ctx, procedure.HolderQuery{District: m.kase.District, Seat: seat, Day: s.today()})
+		if err != nil {
+			return nil, err
+		}
+		if found[seat.Role] = nil; len(holders) > 0 {
+			found[seat.Role] = &holders[0]
+		}
+	}
+	return found, nil
 }
 
 func (m matter) extend(t record.Task) offer {

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -14,6 +15,7 @@ import (
 func (c Case) operate(t *ticket, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
+		t.round.superior = cmp.Or(t.round.superior, cmd.Target)
 		t.told = append(t.told, c.now(c.ctx))
 		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: t.round.superior})
 	case procedure.ActExtend:

@@ -338,3 +338,22 @@ func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
 		require.Equal(t, []int{0, 1}, []int{late[social], late[finance]})
 	})
 }
+
+func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
+	story(t, func(*World) bool { return true }, func(w *World) {
+		for _, a := range w.Holders("", procedure.GovernmentOffice) {
+			w.Dismiss(a)
+		}
+		w.Actor(social, procedure.AdmissionOffice)
+		c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))
+		escalate := func() *Response {
+			return w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": procedure.ActEscalate, "opinion": "久未办理。"})
+		}
+		require.Contains(t, escalate().Problem.Detail, "请管理员任职")
+		w.Appoint(government, procedure.GovernmentOffice)
+		escalate().Must()
+		w.Observe()
+		reminders := EventsOf[procedure.Reminded](c, procedure.TaskReminded)
+		require.Equal(t, government, reminders[len(reminders)-1].Value.To.Unit)
+	})
+}

@@ -19,7 +19,12 @@ func electionModel() Model {
 
 func fileElection(w *World, community string) {
 	form := Object{"community": community, "term": w.Between(2, 12), "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"})}
-	_, r := w.File(w.Actor(w.StreetOf(community), procedure.StreetOffice), "election", form)
+	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
+	_, r := w.File(street, "election", form)
+	if r.Says("election.passed") { // a long holiday lies in the way: the refusal asks for a later day
+		form["day"] = w.Today().AddDays(75)
+		_, r = w.File(street, "election", form)
+	}
 	r.Must()
 }
 

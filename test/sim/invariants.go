@@ -137,7 +137,7 @@ func (c *Case) sendTwice(first *Response) {
 var unfilled = regexp.MustCompile(`\{[a-z_]+\}|%!|<nil>|<no value>|0001-01-01|\b1年1月1日`)
 
 func (c *Case) checkNotice(n procedure.Posted) {
-	if n.Title == "" || n.Text == "" || unfilled.MatchString(n.Title+n.Text) {
+	if n.Title == "" || n.Text == "" || len(n.Missing) > 0 || unfilled.MatchString(n.Title+n.Text) {
 		c.Failf("notice.unfilled", "%s: %s", n.Title, n.Text)
 	}
 }

@@ -29,7 +29,7 @@ func fileProgramme(w *World) {
 	for _, u := range Shuffled(w, w.CommunitiesOf(street))[:w.Between(1, 2)] {
 		communities = append(communities, u.Code)
 	}
-	form := Object{"term": 7, "day": w.Today().AddDays(w.Between(55, 75)), "chooser": Pick(w, []string{"assembly", "representatives"}), "parts": "committee"}
+	form := Object{"term": 7, "day": w.Today().AddDays(w.Between(68, 80)), "chooser": Pick(w, []string{"assembly", "representatives"}), "parts": "committee"}
 	if w.Chance(70) {
 		form["parts"], form["party_term"], form["party_day"], form["party_seats"] = "both", 5, w.Today().AddDays(w.Between(1, 40)), Pick(w, []int{3, 5, 7})
 	}

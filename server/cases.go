@@ -56,9 +56,6 @@ func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) 
 	if m, err = s.withWindows(ctx, m); err != nil {
 		return m, err
 	}
-	if m.superiors, err = s.superiors(ctx, m); err != nil {
-		return m, err
-	}
 	m.missing, err = s.lacks(ctx, m.kind, number, desk.Tasks)
 	return m, err
 }
@@ -112,6 +109,9 @@ func (s *Server) getCase(ctx context.Context, in *CasePath) (*rest.Reply[CaseDet
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
+		return nil, err
+	}
+	if m.superiors, err = s.superiors(ctx, m); err != nil {
 		return nil, err
 	}
 	m.kase.StateName = m.kind.StateName(m.kase.State)

@@ -59,6 +59,11 @@ func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error
 			return a, err
 		}
 	}
+	if b.Action == procedure.ActEscalate {
+		if m.superiors, err = s.superiors(ctx, m); err != nil {
+			return a, err
+		}
+	}
 	m = m.judged()
 	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.as(t), Answer: b.Answer,
 		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days}

@@ -139,6 +139,9 @@ func (s *Server) getTask(ctx context.Context, in *TaskPath) (*rest.Reply[TaskDet
 	if err != nil {
 		return nil, err
 	}
+	if m.superiors, err = s.superiors(ctx, m); err != nil {
+		return nil, err
+	}
 	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
 	return rest.Answer(TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.task(t), m.who.Active.Role))}), err
 }

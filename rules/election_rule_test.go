@@ -12,8 +12,8 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 	t.Helper()
 	p := load(t, id)
 	for key, f := range p.Figures {
-		// Neither what goes first, nor what may come again, nor who registers anew is a matter of a count.
-		if f.Unit != UnitChoice && f.Unit != UnitFlag || slices.Contains([]string{"party_first", "recall_again_few", "by_election_roll"}, key) {
+		// Neither what goes first, nor what may come again, nor who registers anew, nor who moves the day is a matter of a count.
+		if f.Unit != UnitChoice && f.Unit != UnitFlag || slices.Contains([]string{"party_first", "recall_again_few", "by_election_roll", "day_decider"}, key) {
 			continue
 		}
 		most := max(int64(len(f.Choices)), 2)

@@ -102,7 +102,7 @@ func (s *Server) sendLetter(ctx context.Context, v supplierVisit) (supplierPage,
 		return page, err
 	}
 	if err := s.startLetter(ctx, l.Case, l.ID); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
-		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "letter", l.ID, "error", err)
+		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
 	}
 	// Sent again, the letter is the same one, and so is its message.
 	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Notifying.Messages.Tell(ctx, []notify.Message{{

@@ -245,7 +245,7 @@ func TestOfferRefusals(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	b := m.registers(sunny)
-	for price, words := range map[string]string{"0": "须大于 0", "-5": "请用数字填写", "99999999999999999999": "请用数字填写", "2000000000": "不超过", "": "请用数字填写"} {
+	for price, words := range map[string]string{"0": "须大于 0", "-5": "请用数字填写", "99999999999999999999": "最多 10 亿元", "2000000000": "最多 10 亿元", "": "请用数字填写"} {
 		r := b.offers(price, "已经写好的说明<i>")
 		refuses(t, r, 422, words)
 		require.Contains(t, r.Body.String(), "已经写好的说明&lt;i&gt;")

@@ -92,6 +92,11 @@ func (d Docket) seated(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
+// NoSignerAfter refuses to add a signer after an answer that takes effect when it is given.
+func NoSignerAfter(s Stage) *Error {
+	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", s.Title)
+}
+
 // onAmendment judges what is particular to the task of an amendment.
 func (d Docket) onAmendment(c Command) *Error {
 	t := d.turn(c.Task)
@@ -99,7 +104,7 @@ func (d Docket) onAmendment(c Command) *Error {
 		return nil
 	}
 	if c.Action == ActAddAfter {
-		return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", t.Stage.Title)
+		return NoSignerAfter(t.Stage)
 	}
 	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.Possible(d.Open) {
 		return t.Stage.Amends.closed()

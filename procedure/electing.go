@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"context"
 	"fmt"
 
 	"gongzhi/calendar"
@@ -44,6 +45,12 @@ type Elector interface {
 	Electorate(facts []byte) string
 	// ElectionDay is the day on which people vote.
 	ElectionDay(p DayPlan) calendar.Date
+}
+
+// WriteInResolver is an Elector whose voters may write a name in (另选他人).
+type WriteInResolver interface {
+	// ResolveWriteIns maps each name whose remark points to one line of the roll to the name under which that person is counted.
+	ResolveWriteIns(ctx context.Context, number string, form []byte, names []string) (map[string]string, error)
 }
 
 // Profiler is an Elector whose applications say of those who stand what is reported of a committee (统计).
@@ -149,6 +156,8 @@ type Franchise struct {
 	Months    int64              // of work here that a community worker from elsewhere needs
 	Proxies   []Proxy            // as far as their list is published
 	Partial   bool               // it fills vacant seats only: the last roll may be taken over, and corrected
+	// Nominees have a name, and a number where the form gives one.
+	Nominees []RollLine
 }
 
 // Proxy is a voter who is away, and who votes for him (委托投票).

@@ -248,6 +248,8 @@ type Stage struct {
 	Amends *Amendment `json:"-"`
 	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
 	Excludes []PartyKind `json:"-"`
+	// Confirms names the stage whose work this one confirms. Whoever answered that stage last recuses himself.
+	Confirms string `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
 }

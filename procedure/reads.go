@@ -137,6 +137,8 @@ type Electorates interface {
 	VotersOn(ctx context.Context, number string) (int64, error)
 	// Namesakes are the lines of that roll that have one of some names, however it is spaced and whatever remark follows it.
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
+	// StruckOff are the lines with such names that only earlier versions of the roll have.
+	StruckOff(ctx context.Context, number string, names []string) ([]RollLine, error)
 }
 
 // Books reads the books of contracts (合同台账).

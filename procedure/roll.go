@@ -47,20 +47,20 @@ func IndexRoll(lines []RollLine) RollIndex {
 // the number, the group or the home of one of them: 王芳（3-1-201）.
 func (index RollIndex) Find(name, no string) []RollLine {
 	lines := index[identity.BareName(name)]
-	only := func(keep func(RollLine) bool) []RollLine {
-		return slices.DeleteFunc(slices.Clone(lines), func(l RollLine) bool { return !keep(l) })
-	}
 	if no != "" {
-		return only(func(l RollLine) bool { return l.No == RollNumber(no) })
+		return slices.DeleteFunc(slices.Clone(lines), func(l RollLine) bool { return l.No != RollNumber(no) })
 	}
-	_, remark := identity.SplitRemark(name)
-	if remark == "" {
-		return lines
-	}
-	if meant := only(func(l RollLine) bool {
-		return identity.SameName(l.Name, name) || remark == l.No || remark == l.Group || remark == l.Home
-	}); len(meant) > 0 {
+	if meant := index.Marked(name); len(meant) > 0 {
 		return meant
 	}
 	return lines
+}
+
+// Marked returns the lines that the remark after a name points to; none for a name without one.
+func (index RollIndex) Marked(name string) []RollLine {
+	_, remark := identity.SplitRemark(name)
+	return slices.DeleteFunc(slices.Clone(index[identity.BareName(name)]), func(l RollLine) bool {
+		return remark == "" || !(identity.SameName(l.Name, name) || RollNumber(remark) == l.No || identity.SameName(remark, l.Group) ||
+			identity.SameName(remark, l.Home) || identity.SameName(remark, l.Group+l.Home))
+	})
 }

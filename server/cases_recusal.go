@@ -38,7 +38,25 @@ func (m matter) recusal(name string) procedure.Recusal {
 	if !known {
 		return procedure.Recusal{}
 	}
-	return procedure.NewRecusal(m.kase.Filer(), m.kind.ExcludesApplicant(stage, m.kase.InitiatorRole), stage.Excludes, m.parties)
+	r := procedure.NewRecusal(m.kase.Filer(), m.kind.ExcludesApplicant(stage, m.kase.InitiatorRole), stage.Excludes, m.parties)
+	r.Parties = append(r.Parties, m.authors(stage.Confirms)...)
+	return r
+}
+
+// authors are the person who last answered a stage, and the one for whom he acted.
+func (m matter) authors(stage string) (parties []procedure.Party) {
+	var last record.Task
+	for _, t := range m.tasks {
+		if t.Stage == stage && t.State == record.TaskDone && t.Added == "" && t.Seq > last.Seq {
+			last = t
+		}
+	}
+	for _, user := range []string{last.ActorUser, last.ActorFor} {
+		if user != "" {
+			parties = append(parties, procedure.Party{User: user, Why: "办理了「" + last.Title + "」"})
+		}
+	}
+	return parties
 }
 
 // postOf is the post whose task it is; that of an added signer belongs to the post that added him.
@@ -91,6 +109,10 @@ func (m matter) barred(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActTransfer && t.Holder.Missing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
 		return conflict("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
+	}
+	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
+	if stage, _ := m.kind.Stage(t.Stage); c.Action == procedure.ActAddAfter && stage.Optional && stage.Corrects {
+		return procedure.NoSignerAfter(stage)
 	}
 	return m.recusedFrom(t)
 }

@@ -66,7 +66,7 @@ func (s *Server) reseat(ctx context.Context) error {
 	var faults []error
 	for _, desk := range desks {
 		changes, err := s.seatChanges(ctx, desk, staffing)
-		if len(changes) > 0 { // the tasks that have been answered matter too
+		if len(changes) > 0 || s.confirming(desk) { // the tasks that have been answered matter too
 			err = s.reseatCase(ctx, desk.Case.Number, staffing)
 		}
 		if err != nil {
@@ -77,6 +77,15 @@ func (s *Server) reseat(ctx context.Context) error {
 		}
 	}
 	return errors.Join(append(faults, ctx.Err())...)
+}
+
+// confirming tells whether an open task confirms the work of another stage, and so depends on who answered that.
+func (s *Server) confirming(desk record.Desk) bool {
+	kind, _ := s.catalogued(desk.Case.Kind)
+	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		stage, _ := kind.Stage(t.Stage)
+		return stage.Confirms != "" && unfinished(t)
+	})
 }
 
 // cachedStaffing reads the people of each post once: posts are few and tasks are many.

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/electorate"
@@ -205,12 +206,18 @@ type CorrectionInput struct {
 	Why    string                 `json:"why" minLength:"1" maxLength:"200"`
 }
 
+// CorrectionView is the version of a roll that a correction has made.
+type CorrectionView struct {
+	electorate.Edition
+	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
+}
+
 type correctRollInput struct {
 	CasePath
 	Body CorrectionInput
 }
 
-func (s *Server) correctElectorate(ctx context.Context, in *correctRollInput) (*rest.Reply[electorate.Edition], error) {
+func (s *Server) correctElectorate(ctx context.Context, in *correctRollInput) (*rest.Reply[CorrectionView], error) {
 	f, err := s.changing(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -235,8 +242,28 @@ func (s *Server) correctElectorate(ctx context.Context, in *correctRollInput) (*
 			return nil, err
 		}
 	}
-	v, err := s.Electorates.CorrectElectorate(ctx, in.Number, in.Body.Strike, add, electorate.Edition{Why: in.Body.Why, By: f.by.Title(), At: s.now()})
+	var v CorrectionView
+	if v.Warnings, err = s.struckNominees(ctx, f, in.Body.Strike); err != nil {
+		return nil, err
+	}
+	v.Edition, err = s.Electorates.CorrectElectorate(ctx, in.Number, in.Body.Strike, add, electorate.Edition{Why: in.Body.Why, By: f.by.Title(), At: s.now()})
 	return rest.Answer(v), err
+}
+
+// struckNominees warns of the nominees among the lines that are about to be struck off.
+func (s *Server) struckNominees(ctx context.Context, f franchise, strike []string) (warnings []string, err error) {
+	var names []string
+	for _, p := range f.of.Nominees {
+		names = append(names, p.Name)
+	}
+	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
+	roll := procedure.IndexRoll(lines)
+	for _, p := range f.of.Nominees {
+		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
+			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请办理「候选人退出」。")
+		}
+	}
+	return warnings, err
 }
 
 // RollObjectionInput is what somebody says against the roll, at the counter or in writing.

@@ -136,10 +136,36 @@ func (s *Server) enterCount(ctx context.Context, in *countInput) (*rest.Reply[Co
 	if err := s.recusedOn(ctx, kase, procedure.OnSheets); err != nil {
 		return nil, err
 	}
-	sheet, err := s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station,
-		count.Entry{By: by.User, Name: by.Name, At: s.now(), Count: in.Body.Count, Women: in.Body.Women})
+	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)
+	if err != nil {
+		return nil, err
+	}
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.now(), Count: in.Body.Count, Women: in.Body.Women}
+	sheet, err := s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))
 	if err != nil {
 		return nil, err
 	}
 	return rest.Answer(sheetView(sheet, 0, by.User, true)), nil
+}
+
+// resolveWriteIns finds the names under which the write-ins on a sheet of the n-th ballot are counted.
+func (s *Server) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
+	resolver, ok := s.Intakes[kase.Kind].(procedure.WriteInResolver)
+	if !ok {
+		return nil, nil
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == n })
+	if err != nil || at < 0 {
+		return nil, err
+	}
+	names := ballots[at].WriteIns(sheet)
+	if len(names) == 0 {
+		return nil, nil
+	}
+	_, form, err := s.filedForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	return resolver.ResolveWriteIns(ctx, kase.Number, form, names)
 }

@@ -79,6 +79,31 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	return nil
 }
 
+// WriteIns are the names on a sheet that are not on the ballot paper.
+func (b Ballot) WriteIns(s rules.CountSheet) (names []string) {
+	for _, o := range s.Offices {
+		for _, v := range o.Votes {
+			if !b.isCandidate(v.Name) {
+				names = append(names, v.Name)
+			}
+		}
+	}
+	return names
+}
+
+// Renamed is the entry with some names replaced. Lines that are then about one person are added up.
+func (e Entry) Renamed(names map[string]string) Entry {
+	if len(names) == 0 {
+		return e
+	}
+	known := spellings{}
+	for from, to := range names {
+		known[identity.FoldName(from)] = to
+	}
+	e.Count, e.Women = known.sheet(e.Count), known.all(e.Women)
+	return e
+}
+
 // isCandidate tells whether a name is on the ballot paper.
 func (b Ballot) isCandidate(name string) bool {
 	return slices.ContainsFunc(b.Contests(), func(c rules.Contest) bool { return containsName(c.Candidates, name) })

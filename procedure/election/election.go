@@ -88,7 +88,7 @@ var (
 		Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: submit("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: planned,
-		Writes: []string{"people", "voters", "representatives", "women"}, Excludes: candidatesRecuse,
+		Writes: []string{"people", "voters", "roll_note", "representatives", "women"}, Excludes: candidatesRecuse,
 		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: orNominate(submit("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: planned,
@@ -107,8 +107,8 @@ var (
 		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Stands: procedure.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: atOnce,
-		Excludes: candidatesRecuse,
-		Basis:    law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		Excludes: candidatesRecuse, Confirms: Count.Name,
+		Basis: law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}

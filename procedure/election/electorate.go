@@ -39,12 +39,14 @@ var listAt = map[string]string{
 }
 
 // onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. It returns values to propose.
-func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who procedure.Filer) (proposed map[string]any, err error) {
+func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who procedure.Filer, h history) (proposed map[string]any, err error) {
 	voters, err := rolls.VotersOn(ctx, who.Case)
 	if err != nil {
 		return nil, err
 	}
 	switch {
+	case who.Stage == Final.Name:
+		k.rollSize(h, voters)
 	case who.Stage != Roll.Name:
 	case voters == 0:
 		k.add(procedure.Warn, "election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
@@ -69,6 +71,13 @@ func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who p
 		}
 		if lines, err = rolls.Namesakes(ctx, who.Case, names); err != nil {
 			return nil, err
+		}
+		if field == "people" {
+			struck, err := rolls.StruckOff(ctx, who.Case, names)
+			if err != nil {
+				return nil, err
+			}
+			mentions = k.withoutStruck(who.Stage, mentions, procedure.IndexRoll(lines), procedure.IndexRoll(struck))
 		}
 	}
 	if strangers := k.identify(mentions, procedure.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
@@ -134,7 +143,7 @@ func (k *checker) strangers(stage string, names []string) {
 	slices.Sort(names)
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
-	case stage == Nomination.Name || stage == Renomination.Name:
+	case listAt[stage] == "people":
 		k.add(procedure.Warn, "election.stranger", "people", "选民名单上没有%s，请核对", said)
 	case stage != Proxies.Name:
 	case k.form.Mode == rules.AllVoters:
@@ -159,6 +168,9 @@ func (f Form) Franchise(figures map[string]int64) (procedure.Franchise, error) {
 	of := procedure.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Months: pack.WithValues(figures).Values()["worker_months"], Partial: f.Partial}
 	for _, p := range f.Proxies {
 		of.Proxies = append(of.Proxies, procedure.Proxy(p))
+	}
+	for _, p := range f.People {
+		of.Nominees = append(of.Nominees, procedure.RollLine{No: p.No, Name: p.written()})
 	}
 	return of, err
 }

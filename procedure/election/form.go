@@ -30,8 +30,10 @@ type Form struct {
 
 	Delegates int64 `json:"delegates,omitempty"` // 居民代表 that are chosen in the course of this election; 0: none
 
-	Voters int64    `json:"voters,omitempty"` // on the roll, as it was corrected last
-	People []Person `json:"people,omitempty"` // nominees, and then candidates
+	Voters int64 `json:"voters,omitempty"` // on the roll, as it was corrected last
+	// RollNote says why Voters differs from the published size of a roll that is kept on paper.
+	RollNote string   `json:"roll_note,omitempty"`
+	People   []Person `json:"people,omitempty"` // nominees, and then candidates
 	// Withdrawn are candidates who have stood down after the final list: People has none of them once the form is parsed.
 	Withdrawn []string `json:"withdrawn,omitempty"`
 
@@ -255,7 +257,8 @@ type Facts struct {
 	Timed bool `json:"timed,omitempty"`
 
 	// What notices there are.
-	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the imported roll, as corrected
+	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the roll, as corrected
+	Republished     []string          `json:"republished,omitempty"`      // notices about the roll that the final list corrects
 	Shifted         bool              `json:"shifted,omitempty"`          // the nominations begin later than the scheme of a by-election said
 	OrganisersMoved bool              `json:"organisers_moved,omitempty"` // the election committee has moved the day, not the street
 	Numbers         map[string]string `json:"numbers,omitempty"`          // that the place gives them itself, by what they are

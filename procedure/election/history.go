@@ -16,6 +16,11 @@ type history struct {
 	figures  map[string]int64 // with which the case was filed
 	progress progress
 
+	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
+	roll Form
+	// corrected tells that the objections to that roll were answered with a correction and its reason.
+	corrected bool
+
 	vetted    []Person // everybody whom the street has found eligible
 	standing  []Person // the list in force; a further nomination counts once it is vetted
 	withdrawn []string
@@ -153,6 +158,9 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 		return before, err
 	}
 	form.Drop()
+	if a.Stage == Roll.Name || a.Stage == SchemeStage {
+		h.roll, h.corrected = form, false
+	}
 	h.barred = form.Barred
 	h.withdrawn = slices.Concat(h.withdrawn, form.Withdrawn)
 	if a.Stage == Nomination.Name || a.Stage == Preselection.Name || a.Stage == Final.Name || a.Stage == StandDown.Name {
@@ -175,6 +183,8 @@ func (h *history) left(e procedure.Event, form Form) error {
 	case left.Stage == Vetting.Name, left.Stage == Revetting.Name:
 		earlier := slices.DeleteFunc(h.vetted, func(p Person) bool { return indexOf(form.People, p) >= 0 })
 		h.vetted, h.standing = slices.Concat(form.People, earlier), form.People
+	case left.Stage == Objections.Name:
+		h.corrected = left.Answer == procedure.Publish
 	case left.Stage == NewDay.Name:
 		h.voting = false
 	}

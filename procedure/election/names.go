@@ -45,7 +45,7 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperAudit:
 		return said(before, Audit.Name), nil
 	case PaperCorrected:
-		return said(before, Objections.Name), nil
+		return cmp.Or(f.resizedWhy(before), said(before, Objections.Name)), nil
 	case PaperCommittee:
 		return strings.Join(f.Organisers, "、"), nil
 	case PaperDelegates:

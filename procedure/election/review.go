@@ -17,7 +17,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		return procedure.Check{}, err
 	}
 	k := checker{form: f, figures: h.progress.pack.Values(), today: calendar.DateOf(now)}
-	proposed, err := k.onRoll(ctx, r, who)
+	proposed, err := k.onRoll(ctx, r, who, h)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -93,8 +93,16 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	facts.Days, facts.Shifted = daysOf(plan), p.shifted
 	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
-	facts.OnRoll, err = r.VotersOn(ctx, who.Case)
-	return facts, err
+	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
+		return facts, err
+	}
+	if facts.OnRoll == 0 && h.resized(f) {
+		facts.OnRoll, facts.Republished = f.Voters, []string{PaperCorrected}
+	}
+	if len(f.Representatives) > 0 && (!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
+		facts.Republished = append(facts.Republished, PaperDelegates)
+	}
+	return facts, nil
 }
 
 func daysOf(plan Plan) map[string]calendar.Date {

@@ -147,6 +147,10 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 		return nil
 	case stage == MoveDay.Name:
 		stage = NewDay.Name
+	case stage == Final.Name:
+		for _, what := range f.Republished {
+			all = append(all, Hung{what, true})
+		}
 	}
 	for _, p := range f.set() {
 		holds := conditions[p.If].holds

@@ -216,6 +216,16 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 
 // Namesakes implements electorate.Reader.
 func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.linesCalled(ctx, number, names, "until = 0")
+}
+
+// StruckOff implements procedure.Electorates.
+func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.linesCalled(ctx, number, names, "until > 0")
+}
+
+// linesCalled finds lines by name among the versions that a condition selects.
+func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]procedure.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
@@ -228,7 +238,7 @@ func (r *Reader) Namesakes(ctx context.Context, number string, names []string) (
 	var lines []procedure.RollLine
 	for part := range slices.Chunk(slices.Compact(called), lookedFor) {
 		var rows []voterRow
-		if err := r.db.Read(ctx).Where("case_number = ? AND until = 0 AND name IN ?", number, part).Find(&rows).Error; err != nil {
+		if err := r.db.Read(ctx).Where("case_number = ? AND name IN ?", number, part).Where(versions).Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}
 		voters, err := open(people, rows)

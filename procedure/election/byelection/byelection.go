@@ -44,7 +44,7 @@ func stages() []procedure.Stage {
 	roll := election.Roll
 	roll.Asks = []string{"voters"}
 	final := election.Final
-	final.Writes = []string{"people", "voters"}
+	final.Writes = []string{"people", "voters", "roll_note"}
 	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, final,
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.Count, election.Witnessing, election.Arrange, election.NewDay, election.Review, election.Bar} {

@@ -175,9 +175,19 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 }
 
 var (
-	_ procedure.RecordPlanner = intake{}
-	_ procedure.PartyNamer    = intake{}
+	_ procedure.RecordPlanner   = intake{}
+	_ procedure.PartyNamer      = intake{}
+	_ procedure.WriteInResolver = intake{}
 )
+
+// ResolveWriteIns implements procedure.WriteInResolver.
+func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return f.ResolveWriteIns(ctx, i, number, names)
+}
 
 // PlanFrom implements procedure.RecordPlanner. Before the scheme there is no day to plan from.
 func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {

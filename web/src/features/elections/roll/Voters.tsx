@@ -90,7 +90,7 @@ export function Voters({ number, groups, change }: Props) {
 }
 
 function Strike({ number, voter, onDone }: { number: string; voter: Elector; onDone: () => void }) {
-  const { message } = App.useApp();
+  const { message, modal } = App.useApp();
   const [why, setWhy] = useState("");
   const save = useRollWrite(number, () => correctElectorate(number, { strike: [voter.no], why: why.trim() }));
   return (
@@ -105,6 +105,7 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
         save.mutate(undefined, {
           onSuccess: (v) => {
             message.success(`已更正为第 ${v.version} 版`);
+            if (v.warnings?.length) modal.warning({ title: "除名的是被提名人", content: v.warnings.join(""), okText: "知道了" });
             onDone();
           },
         })

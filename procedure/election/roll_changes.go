@@ -1,0 +1,66 @@
+package election
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// resized tells whether a form gives the roll another size than was published.
+func (h history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
+
+// rollSize checks a change of the number from which the quorum is counted. imported is the size of the imported roll; 0: it is on paper.
+func (k *checker) rollSize(h history, imported int64) {
+	switch f := k.form; {
+	case !h.resized(f), imported > 0 && f.Voters == imported:
+	case imported > 0:
+		k.block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
+	case f.Voters < 1 || f.Voters > 1_000_000:
+		k.roll()
+	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
+		k.block("election.voters", "voters", "公布的名单是 %d 人，这里填写的是 %d 人：选举是否有效按这个人数计算（%s第十七条、第十九条）。请填写 %[1]d；名单确有更正的，请写明「人数变动的原因」",
+			h.roll.Voters, f.Voters, lawCommittee)
+	default:
+		k.add(procedure.Warn, "election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
+	}
+}
+
+// resizedWhy is the reason for a correction that comes with the final list; empty: it comes with the answer to the objections.
+func (f Form) resizedWhy(before []procedure.Event) string {
+	for _, e := range slices.Backward(before) {
+		var a procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
+			continue
+		}
+		switch a.Stage {
+		case Final.Name:
+			return strings.TrimSpace(f.RollNote)
+		case Objections.Name:
+			return ""
+		}
+	}
+	return ""
+}
+
+// withoutStruck reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote, such a person is
+// no voter of the community any more, and no list of candidates is published with him.
+func (k *checker) withoutStruck(stage string, mentions []mention, roll, struck procedure.RollIndex) []mention {
+	return slices.DeleteFunc(mentions, func(m mention) bool {
+		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
+			return false
+		}
+		const code = "election.struck"
+		switch name := procedure.WithRollNumber(m.name, *m.no); {
+		case k.form.Mode == rules.AllVoters && stage == Final.Name:
+			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
+		case k.form.Mode == rules.AllVoters && stage == StandDown.Name:
+			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
+		default:
+			k.add(procedure.Warn, code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
+		}
+		return true
+	})
+}

@@ -1,0 +1,54 @@
+package election
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+var _ procedure.WriteInResolver = intake{}
+
+// ResolveWriteIns implements procedure.WriteInResolver.
+func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return f.ResolveWriteIns(ctx, i, number, names)
+}
+
+// ResolveWriteIns gives one name to each line of the roll, however it is pointed to. A candidate has the name on the ballot; anybody else has
+// the name on the roll, with the number where there are namesakes.
+func (f Form) ResolveWriteIns(ctx context.Context, rolls procedure.Electorates, number string, names []string) (map[string]string, error) {
+	lines, err := rolls.Namesakes(ctx, number, names)
+	if err != nil {
+		return nil, err
+	}
+	imported := len(lines) > 0
+	if !imported {
+		lines = declared(f.mentions())
+	}
+	roll, resolved := procedure.IndexRoll(lines), map[string]string{}
+	for _, name := range names {
+		meant := roll.Marked(name)
+		if len(meant) != 1 {
+			continue
+		}
+		line := meant[0]
+		candidate := slices.IndexFunc(f.People, func(p Person) bool {
+			return (imported || p.No != "") && slices.Equal(roll.Find(p.written(), p.No), meant)
+		})
+		namesake := slices.ContainsFunc(lines, func(l procedure.RollLine) bool { return l != line && identity.SameName(l.Name, line.Name) })
+		switch {
+		case candidate >= 0:
+			resolved[name] = f.People[candidate].Name
+		case namesake || !imported:
+			resolved[name] = procedure.WithRollNumber(line.Name, line.No)
+		default:
+			resolved[name] = line.Name
+		}
+	}
+	return resolved, nil
+}

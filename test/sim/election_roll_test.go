@@ -1,0 +1,133 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/server"
+)
+
+func TestElection_SizeOfAPaperRollChangesOnlyWithAReasonAndANotice(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 300, "representatives": []string{"代甲", "代乙"}})
+		e.untilFinal(scriptedPeople(scriptedNames...))
+		e.refused(e.try(e.organiser, "final", "submit", Object{"voters": 100}), "election.voters", "公布的名单是 300 人")
+		require.Empty(t, e.notices("更正公告"))
+
+		e.submit("final", Object{"voters": 298, "roll_note": "两人重复登记", "representatives": []string{"代甲", "代丙"}})
+		require.Contains(t, e.lastNotice("更正公告"), "更正后共 298 人")
+		require.Contains(t, e.lastNotice("更正公告"), "两人重复登记")
+		require.Contains(t, e.lastNotice("居民代表名单"), "代甲、代丙")
+		e.place("一站")
+		e.to("2026-11-22")
+		require.EqualValues(t, 298, e.board().Ballots[0].Voters)
+	})
+}
+
+func TestElection_CorrectionAtTheObjectionsIsTheReasonForAnotherSize(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 300})
+		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
+		e.to("2026-11-03")
+		e.do(e.organiser, "decision", "publish", nil)
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.submit("final", Object{"voters": 302})
+		require.Contains(t, e.lastNotice("更正公告"), "更正后共 302 人")
+	})
+}
+
+func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		names := slices.Concat([]string{"李明", "委丁"}, scriptedNames)
+		e.importRoll(names...)
+		e.submit("roll", Object{"voters": len(names)})
+		strike := func(no string) (v server.CorrectionView) {
+			e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
+			return v
+		}
+		people := scriptedPeople(names[1:]...)
+		e.submit("nomination", Object{"people": people})
+		require.Empty(t, strike("00001").Warnings)
+		require.Contains(t, fmt.Sprint(strike("00002").Warnings), "委丁是本次选举的被提名人")
+		e.untilFinal(people)
+
+		e.refused(e.try(e.organiser, "final", "submit", nil), "election.struck", "委丁已经从选民名单上除名")
+		e.refused(e.try(e.organiser, "final", "submit", Object{"people": people[1:], "voters": 3}), "election.voters", "选民名单上有 8 人")
+		e.submit("final", Object{"people": people[1:]})
+		require.NotContains(t, e.lastNotice("正式候选人公告"), "委丁")
+		require.Len(t, e.notices("更正公告"), 1)
+	})
+}
+
+func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		names := slices.Concat([]string{"王芳", "王芳", "王芳", "李明"}, scriptedNames) // 委甲 is line 9
+		e.importRoll(names...)
+		e.submit("roll", Object{"voters": len(names)})
+		e.untilFinal(append(scriptedPeople(scriptedNames...), Object{"name": "王芳", "no": "2", "office": "member", "sex": "female", "by": "party"}))
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-11-22")
+
+		lines := func(votes ...any) (all []Object) {
+			for pair := range slices.Chunk(votes, 2) {
+				all = append(all, Object{"name": pair[0], "for": pair[1]})
+			}
+			return all
+		}
+		offices := []Object{
+			{"office": "chair", "votes": lines("主甲", 12, "主乙", 0)},
+			{"office": "vice_chair", "votes": lines("副甲", 12, "副乙", 0)},
+			{"office": "member", "votes": lines("委甲", 5, "委乙", 8, "委丙", 0, "委戊", 0, "王芳", 4, "委甲（00009）", 1, "委甲（9-101）", 1, "王芳(2)", 3,
+				"王芳（3）", 1, "王芳（00003）", 1, "李明", 1, "李明（4）", 2)},
+		}
+		for _, by := range []*Actor{e.organiser, e.witness} {
+			by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 12, "returned": 12, "offices": offices}}).Must()
+		}
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		require.ElementsMatch(t, []string{"主甲", "副甲", "委甲", "委乙", "王芳"}, e.seated())
+		for _, says := range []string{"委甲 7 票", "王芳 7 票", "王芳（00003） 2 票", "李明 3 票"} {
+			require.Contains(t, e.lastNotice("结果"), says)
+		}
+	})
+}
+
+func TestElection_WithdrawalTakesNoSignerAfterIt(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		add := func(stage, action string) *Response {
+			return e.organiser.Post("/tasks/"+e.open(stage).ID+"/actions",
+				Object{"action": action, "target": Object{"unit": e.W.StreetOf(scriptedCommunity), "user": e.street.User}})
+		}
+		e.refused(add("stand_down", "add_after"), "amend.add_after", "前加签")
+		add("stand_down", "add_before").Must()
+		add("place", "add_after").Must()
+	})
+}
+
+func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.sheet("一站", 900, 900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
+		e.organiser.Post("/tasks/"+e.open("count").ID+"/actions",
+			Object{"action": "transfer", "opinion": "请代办", "target": Object{"unit": scriptedCommunity, "user": e.witness.User}}).Must()
+		e.W.Observe()
+		e.do(e.witness, "count", "submit", nil)
+		e.refused(e.try(e.witness, "witness", "agree", nil), "task.recused", "办理了「投票计票」")
+		e.W.housekeep()
+		e.W.Observe()
+		require.Equal(t, procedure.StreetOffice, e.open("witness").Holder.Role)
+		e.do(e.street, "witness", "agree", nil)
+		require.Len(t, e.seated(), 5)
+	})
+}

@@ -260,6 +260,7 @@ func (s *Server) getElection(ctx context.Context, in *CasePath) (*rest.Reply[Ele
 				return nil, err
 			}
 		}
+		view.Result.markVoided(ballots)
 		b.Ballots = append(b.Ballots, view)
 		b.May.Enter = enters && ballot.Result == nil
 	}
@@ -303,8 +304,28 @@ func electionBallot(b count.Ballot, sheets []count.Sheet, who string, enters boo
 	}
 	if b.Result != nil {
 		v.Result = countedView(*b.Result)
+		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
+			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
+				v.Result.Offices[i].Seats = b.Contests()[at].Seats
+			}
+		}
 	}
 	return v
+}
+
+// markVoided shows that somebody whom a ballot elected has lost the seat to a ruling after a later one. v is nil before the count.
+func (v *CountedView) markVoided(ballots []count.Ballot) {
+	if v == nil {
+		return
+	}
+	for _, o := range v.Offices {
+		for i, p := range o.Votes {
+			if p.Elected && slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.Result != nil && slices.Contains(b.Result.Barred, p.Name) }) {
+				o.Votes[i].Elected = false
+				v.Text += p.Name + "的当选后来公告无效。"
+			}
+		}
+	}
 }
 
 func countedView(r count.Result) *CountedView {

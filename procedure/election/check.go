@@ -99,6 +99,8 @@ func (k *planner) passed(r row, s Step) {
 	switch {
 	case r.key == Vote:
 		k.block(codePassed, r.key, "选举日%s已经过去。%s", k.said(s.Day), k.remedy())
+	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
+		k.block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
 		k.block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.said(s.Latest), s.Basis.Text, k.remedy())
 	default:

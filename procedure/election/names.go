@@ -210,6 +210,9 @@ func Result(before []procedure.Event) (string, error) {
 		text = strings.Replace(text, o.String(), strings.TrimSuffix(o.String(), "。")+"\n", 1)
 	}
 	lines := []string{strings.TrimSuffix(text, "\n")}
+	if len(r.Barred)+len(r.Result.Left) > 0 && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
+		lines = append(lines, r.standing()...)
+	}
 	for _, o := range r.Sheet.Offices {
 		var votes []string
 		for _, v := range o.Votes {
@@ -226,4 +229,23 @@ func Result(before []procedure.Event) (string, error) {
 		lines = append(lines, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
 	}
 	return strings.Join(lines, "\n"), nil
+}
+
+// standing says who has a seat and which seats are open. A ruling, or the election to a higher office, can vacate a seat that was not
+// on the last ballot.
+func (c *counted) standing() (lines []string) {
+	var seated, open []string
+	for _, s := range c.Result.Seated {
+		seated = append(seated, s.Office.Label()+s.Name)
+	}
+	for _, o := range c.Open {
+		open = append(open, fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats))
+	}
+	if len(seated) > 0 {
+		lines = append(lines, "现有成员："+strings.Join(seated, "、"))
+	}
+	if len(open) > 0 {
+		lines = append(lines, "现有缺额："+strings.Join(open, "、"))
+	}
+	return lines
 }

@@ -120,7 +120,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
 		s := plan.Steps[at]
 		switch {
-		case !f.has(s.Key, h.figures):
+		case !f.has(s.Key, h.figures), h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
 			return true
 		case s.Chosen: // nobody changes the day of what is done; an election day that comes too soon after it is said
 			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)

@@ -36,9 +36,11 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	case Bar.Name:
 		k.voided(h)
 	}
-	if who.Stage == MoveDay.Name || who.Stage == NewDay.Name {
+	switch {
+	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
 		err = k.anotherDay(h, who.Stage)
-	} else if !f.Day.IsZero() {
+	case who.Stage == Proxies.Name && len(f.Proxies) == 0: // the period protects a list; without one, the poll can be held
+	case !f.Day.IsZero():
 		err = k.ahead(h, who.Stage)
 	}
 	return procedure.Check{Findings: k.findings, Proposed: proposed}, err

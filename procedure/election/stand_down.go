@@ -37,6 +37,7 @@ func (k *checker) withdrawal(h history) {
 			}
 		case hasName(h.last.elected(), p.Name):
 			k.block("election.withdrawn", "withdrawn", "%s已经当选：不愿任职的，备案以后办理辞职", p.Name)
+			return
 		default:
 			free[p.Office]++
 		}

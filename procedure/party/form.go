@@ -20,6 +20,7 @@ type Form struct {
 	Departments []string      `json:"departments,omitempty"` // unit codes
 	People      []string      `json:"people,omitempty"`
 	Meeting
+	RunoffMeeting
 	Secretary string   `json:"secretary,omitempty"`
 	Deputies  []string `json:"deputies,omitempty"`
 }
@@ -35,6 +36,14 @@ type Meeting struct {
 	Again    []Vote        `json:"again,omitempty"` // among people with equal votes
 	More     []Vote        `json:"more,omitempty"`  // for the seats that were left open
 	Fewer    int64         `json:"fewer,omitempty"` // who agreed to leave them open
+}
+
+// RunoffMeeting is the attendance of the later meeting that settles a tie after the street's ruling. Its votes are in Again.
+type RunoffMeeting struct {
+	RunoffHeld     calendar.Date `json:"runoff_held,omitzero"`
+	RunoffPresent  int64         `json:"runoff_present,omitempty"`
+	RunoffIssued   int64         `json:"runoff_issued,omitempty"`
+	RunoffReturned int64         `json:"runoff_returned,omitempty"`
 }
 
 // Vote is what somebody was given.
@@ -98,7 +107,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 	case Assembly.Name:
 		k.meeting(today)
 	case Runoff.Name:
-		k.runoff()
+		k.runoff(today)
 	case Session.Name:
 		k.leaders()
 	}

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // counted tells whether everybody's votes are filled in.
@@ -96,8 +97,8 @@ func (k *checker) sheetNames(t tally) {
 }
 
 // runoff checks the vote among those whom the street's ruling has left tied.
-func (k *checker) runoff() {
-	if !k.counted() {
+func (k *checker) runoff(today calendar.Date) {
+	if !k.counted() || !k.runoffMeeting(today) {
 		return
 	}
 	switch t := k.form.count(k.figures, k.form.Due); {
@@ -110,6 +111,34 @@ func (k *checker) runoff() {
 	default:
 		k.add(procedure.Fine, "party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
 	}
+}
+
+// runoffMeeting tells whether the later meeting could elect: it needs the same quorum as the first.
+func (k *checker) runoffMeeting(today calendar.Date) bool {
+	f := k.form
+	sheet := f.sheet(nil)
+	sheet.SignedIn, sheet.Issued, sheet.Returned = f.RunoffPresent, f.RunoffIssued, f.RunoffReturned
+	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: k.rule()}.Count(sheet)
+	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
+	switch {
+	case f.RunoffHeld.IsZero():
+		k.block("form.required", "runoff_held", "请填写再次开会的日期")
+	case f.RunoffHeld.After(today) || f.RunoffHeld.Before(f.Held):
+		k.block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
+	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
+		k.block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
+	case err != nil:
+		k.block("party.votes", "runoff_present", "%v", err)
+	case r.State == rules.ElectionTooFew:
+		k.block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
+	case r.State == rules.ElectionVoid:
+		k.block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
+	case excess >= 0:
+		k.block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
+	default:
+		return true
+	}
+	return false
 }
 
 func (k *checker) stillTied(t tally) {

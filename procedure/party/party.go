@@ -96,7 +96,8 @@ var (
 		}}
 	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them have equal votes.
 	Runoff = procedure.Stage{Name: "runoff", Title: "再次投票", Segment: "选举", Does: "组织党员在得票相同的人之间再次投票，登记结果", Seat: secretary, EscalateTo: street,
-		Basis: basis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定", Corrects: true, Asks: []string{"again"},
+		Basis: basis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定", Corrects: true,
+		Asks:    []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
 	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
 		EscalateTo: street, Basis: basis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: within("report", calendar.Workday), RemindDays: 1,

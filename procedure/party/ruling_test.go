@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -90,7 +91,7 @@ func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []any{int64(4), int64(0), true}, []any{facts.Elected, facts.Confirm, facts.Tied})
 
-	f.Secretary = "己"
+	f.Secretary, f.RunoffMeeting = "己", RunoffMeeting{today, 37, 37, 37}
 	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, agreed), "neither sits before the runoff")
 	require.Equal(t, []string{"party.open"}, blocked(t, f, Runoff.Name, agreed))
 	f.Again = []Vote{vote("戊", 18), vote("甲", 19)}
@@ -102,6 +103,27 @@ func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
 	require.Empty(t, blocked(t, f, Assembly.Name), "it can be held on the spot")
 	require.Equal(t, "委员：甲、乙、丙、丁、己；书记：己", result(t, f, agreed))
 	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
+}
+
+func TestARunoffIsAMeetingWithAQuorum(t *testing.T) {
+	t.Parallel()
+	f := met(35, 34, 33, 30, 20, 20)
+	f.Again = []Vote{vote("戊", 20), vote("己", 10)}
+	for name, c := range map[string]struct {
+		meeting RunoffMeeting
+		code    string
+	}{
+		"four fifths attend":        {RunoffMeeting{today, 37, 37, 36}, ""},
+		"one fewer":                 {RunoffMeeting{today, 36, 36, 36}, "party.invalid"},
+		"more returned than issued": {RunoffMeeting{today, 38, 37, 38}, "party.invalid"},
+		"more votes than ballots":   {RunoffMeeting{today, 37, 37, 19}, "party.votes"},
+		"more present than due":     {RunoffMeeting{today, 47, 37, 37}, "party.votes"},
+		"before the first meeting":  {RunoffMeeting{today.AddDays(-1), 37, 37, 37}, "party.held"},
+		"no attendance":             {RunoffMeeting{RunoffHeld: today}, "form.required"},
+	} {
+		f.RunoffMeeting = c.meeting
+		require.Equal(t, c.code, strings.Join(blocked(t, f, Runoff.Name, ruled(procedure.Agree)), ","), name)
+	}
 }
 
 func TestTheMeetingFollowsTheDisplay(t *testing.T) {

@@ -161,3 +161,39 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 		require.Contains(t, e.Case.Case.Result, "现有成员 5 人")
 	})
 }
+
+func TestElection_PollIsHeldWhenNobodyHasAProxy(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "服务中心"}}})
+		e.to("2026-11-22")
+		e.refused(e.try(e.organiser, "proxies", "submit", Object{"proxies": []Object{{"voter": "赵一", "agent": "李明"}}}), "election.passed", "请提交空的名单")
+		e.submit("proxies", Object{})
+		e.vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
+		require.Len(t, e.seated(), 5)
+	})
+}
+
+func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委戊": 800, "委乙": 300, "委丙": 200})
+		e.submit("arrange", Object{"next": "2026-11-24"})
+		e.to("2026-11-24")
+		e.vote(900, map[string]int{"委乙": 800})
+		e.do(e.street, "review", "object", nil)
+		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
+		require.Contains(t, e.lastNotice("结果"), "现有成员：副主任副甲、")
+		require.Contains(t, e.lastNotice("结果"), "现有缺额：主任缺 1 人")
+
+		first := e.board().Ballots[0].Result
+		require.Contains(t, first.Text, "主甲的当选后来公告无效")
+		require.False(t, first.Offices[0].Votes[0].Elected)
+		require.True(t, first.Offices[1].Votes[0].Elected)
+		require.Empty(t, e.board().Findings)
+		e.submit("arrange", Object{"next": "2026-11-26"})
+		e.to("2026-11-26")
+		e.vote(10, nil)
+		require.EqualValues(t, 1, e.board().Ballots[2].Result.Offices[0].Seats)
+	})
+}

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"strings"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -34,7 +36,9 @@ func (p *electionPeriods) read(e procedure.Event) {
 	case procedure.NoticePosted:
 		var n procedure.Posted
 		p.c.Decode(e.Data, &n)
-		p.posted(n, today)
+		if p.posted(n, today); n.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
+			delete(p.published, n.What)
+		}
 	case procedure.TaskAnswered:
 		var a procedure.Answered
 		p.c.Decode(e.Data, &a)

@@ -117,6 +117,11 @@ func TestElection_WithdrawalTakesNoSignerAfterIt(t *testing.T) {
 
 func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
+		for _, other := range e.W.Holders(scriptedCommunity, procedure.Witness) {
+			if other != e.witness {
+				e.W.Dismiss(other)
+			}
+		}
 		e.untilPoll("一站")
 		e.sheet("一站", 900, 900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
 		e.organiser.Post("/tasks/"+e.open("count").ID+"/actions",

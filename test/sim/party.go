@@ -79,6 +79,7 @@ func (p *partyRun) answer(t *Turn) {
 	case "runoff":
 		f := p.form()
 		t.Form["again"] = p.runoff(f.count(true).tied, f.count(true).free, f.Present)
+		t.Form["runoff_held"], t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] = w.Today(), f.Present, f.Present, f.Present
 	case "session":
 		p.session(t)
 	}

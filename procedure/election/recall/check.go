@@ -42,6 +42,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 			k.Block("form.required", "defence", "申辩意见最多 2000 字")
 		}
 		k.verified()
+		k.unverified()
 	case Call.Name:
 		k.call()
 	case Again.Name:
@@ -78,6 +79,14 @@ func (k *checker) verified() {
 	}
 }
 
+// unverified has the street enter the figure itself where the petition says that the last roll is out of date.
+func (k *checker) unverified() {
+	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
+		k.Block("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人：过半数按有权投票的人数计算（%s第二十条），请街道核定以后填写",
+			k.All, roll.Case, roll.Voters, lawCommittee)
+	}
+}
+
 // voters compares the number of those who may vote with the record. Whoever calls the vote cannot choose it.
 func (k *checker) voters() {
 	voters, source := k.electorate(k.Mode, k.Rolls)
@@ -99,6 +108,9 @@ func (k *checker) petition() {
 	}
 	if k.All > 0 {
 		k.Electorate(k.Rolls, k.By, "all", k.All, k.RollNote)
+	}
+	if roll := k.Rolls.Least(rules.AllVoters); k.All > 0 && roll.Voters > 0 && k.Rolls.Least(k.By).Voters == 0 {
+		k.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", k.By.Label(), k.All, roll.Case, roll.Voters)
 	}
 	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
 	switch {

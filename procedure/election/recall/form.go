@@ -66,11 +66,8 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 
 // electorate is how many may vote in a mode, and what says so: the street's own figure goes before the last roll. 0: nothing does.
 func (f Form) electorate(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
-	switch {
-	case f.Verified > 0:
+	if f.Verified > 0 {
 		return f.Verified, "街道核定"
-	case f.By == mode && rolls[mode].Voters > 0 && strings.TrimSpace(f.RollNote) != "":
-		return f.All, "街道核实联名时核定"
 	}
 	return rolls[mode].Voters, rolls[mode].Case + " 的选民名单上"
 }

@@ -109,15 +109,14 @@ func (k *checker) petition() {
 	if k.All > 0 {
 		k.Electorate(k.Rolls, k.By, "all", k.All, k.RollNote)
 	}
-	if roll := k.Rolls.Least(rules.AllVoters); k.All > 0 && roll.Voters > 0 && k.Rolls.Least(k.By).Voters == 0 {
-		k.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", k.By.Label(), k.All, roll.Case, roll.Voters)
-	}
 	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
-	switch {
+	switch roll := k.Rolls.Least(rules.AllVoters); {
 	case err != nil:
 		k.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
 	case !t.Pass:
 		k.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）", k.Signed, k.All, t.Ratio, t.Least(k.All), t.Article)
+	case roll.Voters > 0 && k.Rolls.Least(k.By).Voters == 0:
+		k.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", k.By.Label(), k.All, roll.Case, roll.Voters)
 	}
 }
 

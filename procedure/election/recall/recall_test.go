@@ -46,7 +46,7 @@ func TestExamine(t *testing.T) {
 		"exactly a tenth":                 {"", func(*Form, *Context) {}, "", ""},
 		"one too few":                     {"", func(f *Form, _ *Context) { f.Signed = 239 }, "recall.petition", procedure.Block},
 		"more than all":                   {"", func(f *Form, _ *Context) { f.Signed = 2401 }, "recall.petition", procedure.Block},
-		"a third of the representatives":  {"", func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.ResidentReps, 20, 60 }, "", ""},
+		"a third of the representatives":  {"", func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.ResidentReps, 20, 60 }, "recall.base", procedure.Warn},
 		"fewer than on the roll":          {"", func(f *Form, _ *Context) { f.Signed, f.All = 10, 100 }, "committee.electorate", procedure.Block},
 		"people have moved away":          {"", func(f *Form, _ *Context) { f.All, f.RollNote = 2300, "两栋楼拆迁" }, "committee.electorate", procedure.Warn},
 		"fewer voters than households":    {"", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.HouseholdReps: {Voters: 2401}} }, "committee.electorate", procedure.Block},

@@ -5148,6 +5148,20 @@ export interface components {
             strike?: string[];
             why: string;
         };
+        CorrectionView: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            /** @description hex SHA-256 over the voters: see Fingerprint */
+            fingerprint: string;
+            /** Format: int64 */
+            version: number;
+            /** Format: int64 */
+            voters: number;
+            /** @description about nominees who were struck off */
+            warnings?: string[];
+            why: string;
+        };
         CountInput: {
             count: components["schemas"]["CountSheet"];
             station: string;
@@ -12509,7 +12523,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Edition"];
+                    "application/json": components["schemas"]["CorrectionView"];
                 };
             };
             /** @description 出错 */

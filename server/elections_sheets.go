@@ -159,7 +159,7 @@ func (s *Server) resolveWriteIns(ctx context.Context, kase record.Case, n int, s
 	if err != nil || at < 0 {
 		return nil, err
 	}
-	names := ballots[at].WriteIns(sheet)
+	names := ballots[at].RemarkedWriteIns(sheet)
 	if len(names) == 0 {
 		return nil, nil
 	}

@@ -79,11 +79,11 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	return nil
 }
 
-// WriteIns are the names on a sheet that are not on the ballot paper.
-func (b Ballot) WriteIns(s rules.CountSheet) (names []string) {
+// RemarkedWriteIns are the names on a sheet that are not on the ballot paper and have a remark in brackets.
+func (b Ballot) RemarkedWriteIns(s rules.CountSheet) (names []string) {
 	for _, o := range s.Offices {
 		for _, v := range o.Votes {
-			if !b.isCandidate(v.Name) {
+			if _, note := identity.SplitRemark(v.Name); note != "" && !b.isCandidate(v.Name) {
 				names = append(names, v.Name)
 			}
 		}

@@ -105,7 +105,8 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
         save.mutate(undefined, {
           onSuccess: (v) => {
             message.success(`已更正为第 ${v.version} 版`);
-            if (v.warnings?.length) modal.warning({ title: "除名的是被提名人", content: v.warnings.join(""), okText: "知道了" });
+            if (v.warnings?.length)
+              modal.warning({ title: "除名的是被提名人", content: v.warnings.join(""), okText: "知道了" });
             onDone();
           },
         })

@@ -241,12 +241,18 @@ func (k *checker) proxies() {
 }
 
 func (k *checker) next() {
-	last := k.form.Day.AddDays(int(k.figures["second_ballot"]))
+	within := int(k.figures["second_ballot"])
+	last := k.form.Day.AddDays(within)
+	// No new roll is made for this ballot. One that is overdue already must still be held, and soon.
+	limit := later(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
 	switch {
 	case k.form.Next.IsZero():
 		k.block("form.required", "next", "请选择再次投票的日期")
 	case k.form.Next.Before(k.today):
 		k.block("election.next", "next", "再次投票的日期不能早于今天")
+	case k.figures["postponement"] > 0 && k.form.Next.After(limit):
+		k.block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s第十七条、第三十五条）：请尽早安排，不能晚于%s",
+			last.Seen(k.today.Start()), LikeSichuan, limit.Seen(k.today.Start()))
 	case k.form.Next.After(last):
 		k.add(procedure.Warn, "election.next", "next", "另行选举最迟%s（%s第三十五条）", last.Seen(k.today.Start()), LikeSichuan)
 	}

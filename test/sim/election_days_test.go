@@ -178,6 +178,7 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
 		e.vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委戊": 800, "委乙": 300, "委丙": 200})
+		e.refused(e.try(e.organiser, "arrange", "submit", Object{"next": "2026-12-23"}), "election.next", "不能晚于12月22日")
 		e.submit("arrange", Object{"next": "2026-11-24"})
 		e.to("2026-11-24")
 		e.vote(900, map[string]int{"委乙": 800})

@@ -24,6 +24,9 @@ type Filing struct {
 	// Follows is the case that this one takes up again (再次申请); of one case Most may do so.
 	Follows string `json:"follows,omitempty"`
 	Most    int64  `json:"most,omitempty"`
+	// KeptFrom is the community that the case complains of. Its people see the case only once it is given to them: not because one of them
+	// has entered it, nor as somebody's deputy.
+	KeptFrom string `json:"kept_from,omitempty"`
 	// Definition is the digest of a procedure that is written as data. Its Text joins the filing on the way to the engine: so a replay needs
 	// no database, and the record keeps the digest alone.
 	Definition string          `json:"definition,omitempty"`

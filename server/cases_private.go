@@ -24,7 +24,7 @@ func examines(ctx context.Context) bool { return slices.Contains(examiners, whoI
 
 // hidden are the fields of the form that the session may not read. The applicant reads what he wrote.
 func (m matter) hidden() ([]string, error) {
-	if _, ok := m.initiator(); ok || slices.Contains(examiners, m.who.Active.Role) {
+	if _, ok := m.initiator(); ok && !m.party() || slices.Contains(examiners, m.who.Active.Role) {
 		return nil, nil
 	}
 	var stages, entered []string
@@ -40,6 +40,14 @@ func (m matter) hidden() ([]string, error) {
 	}
 	hidden, err := m.kind.Hidden(stages)
 	return slices.DeleteFunc(hidden, func(field string) bool { return slices.Contains(entered, field) }), err
+}
+
+// party tells whether the form names the session's person, or his unit, as a party. Who has filed the case himself is none.
+func (m matter) party() bool {
+	if len(m.parties) == 0 || m.who.User.ID == m.kase.Initiator {
+		return false
+	}
+	return procedure.Recusal{Parties: m.parties}.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), "") != ""
 }
 
 // inPostOf tells whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.

@@ -3,6 +3,7 @@ package server
 import (
 	"encoding/json"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -95,5 +96,23 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 		require.Equal(t, http.StatusOK, r.Code, how)
 		require.NotContains(t, r.Body.String(), phone, how)
 		refusedWith(t, w.as("director").do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 403, "archive.hidden")
+	}
+}
+
+// Whoever shares the applicant's post reads the whole form, unless the case is about him.
+func TestAPartyInTheApplicantsPostReadsNoPrivateField(t *testing.T) {
+	t.Parallel()
+	const phone, number = "13800138000", "XW-ZR-2026-014"
+	for accused, reads := range map[string]bool{"witness": true, "clerk": false} {
+		w := withParties(t, procedure.Party{User: accused})
+		w.kind.Schema = []byte(`{"type":"object","properties":{"phone":{"title":"联系电话"}}}`)
+		w.kind.UI = []byte(`{"only":{"phone":["review"]}}`)
+		w.filed = record.Filing{Form: []byte(`{"phone":"` + phone + `"}`)}
+		kase := w.cases[number]
+		kase.Initiator = "predecessor"
+		w.cases[number] = kase
+		r := w.as("clerk").do(http.MethodGet, "/cases/"+number, nil)
+		require.Equal(t, http.StatusOK, r.Code)
+		require.Equal(t, reads, strings.Contains(r.Body.String(), phone), accused)
 	}
 }

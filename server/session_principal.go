@@ -176,18 +176,28 @@ func (s *Server) unitsByCode(ctx context.Context) (map[string]record.Unit, error
 }
 
 // newPrincipal puts an account into one of its posts. A delegation for all procedures widens what the person sees as a post of
-// one's own does; one for some procedures is a grant of its own.
+// one's own does; one for some procedures, or to somebody who works in a community, is a grant of its own.
 func newPrincipal(a account, active record.Post, units map[string]record.Unit) *Principal {
 	p := &Principal{User: a.user, Posts: a.posts, Active: active, Represents: a.represents, District: districtOf(active.Unit, units),
 		Area:     record.AreaOf(units[active.Unit]),
 		Disabled: units[active.Unit].Disabled}
 	own := record.Grant{Users: []string{a.user.ID}}
 	own = widened(own, active, a.user.ID, a.user.Name, units)
+	var communities []string
+	for _, post := range a.posts {
+		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
+			communities = append(communities, post.Unit)
+		}
+	}
 	var limited record.Scope
 	for _, r := range a.represents {
 		g := &own
-		if len(r.Kinds) > 0 {
-			limited = append(limited, record.Grant{Kinds: r.Kinds})
+		// What is given to his own community stays open to him as a colleague's deputy.
+		deputyIn := slices.DeleteFunc(slices.Clone(communities), func(unit string) bool {
+			return len(r.Posts) > 0 && !slices.ContainsFunc(r.Posts, func(post record.Post) bool { return post.Unit != unit })
+		})
+		if len(r.Kinds) > 0 || len(deputyIn) > 0 {
+			limited = append(limited, record.Grant{Kinds: r.Kinds, DeputyIn: deputyIn})
 			g = &limited[len(limited)-1]
 		}
 		g.Users = append(g.Users, r.From)

@@ -101,8 +101,16 @@ func sees(g record.Grant, table, column, holders string) condition {
 	return either(list)
 }
 
-// ofKinds limits a condition to the procedures of a grant: a delegation may be for some only.
+// keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
+// to nobody.
+func keptFrom(unit string) string { return "kept_from:" + unit }
+
+// ofKinds limits a condition to the cases that a delegation covers: those of some procedures, and no complaint about the deputy's unit.
 func ofKinds(c condition, g record.Grant, table, column string) condition {
+	for _, unit := range g.DeputyIn {
+		c = c.and(where("NOT EXISTS (SELECT 1 FROM "+holdersTable+" AS kept WHERE kept.case_number = "+table+"."+column+" AND kept.role = ?)",
+			keptFrom(unit)))
+	}
 	switch {
 	case len(g.Kinds) == 0:
 		return c

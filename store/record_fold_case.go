@@ -26,6 +26,12 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case
 	}
+	if unit := p.Filing.KeptFrom; unit != "" {
+		f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
+		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street {
+			by.Unit = p.Filing.District // whoever has entered it sees it, his unit does not
+		}
+	}
 	f.hold(procedure.Holder{Unit: by.Unit, Role: by.Role})
 	for _, user := range []string{by.User, by.For} {
 		if user != "" {

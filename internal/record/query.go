@@ -19,6 +19,7 @@ type Grant struct {
 	Paths      []string           // unit path prefixes whose cases are visible
 	Holders    []procedure.Holder // tasks of these holders, and the cases they belong to, are visible
 	Users      []string           // the person, or those represented
+	DeputyIn   []string           // of a delegation: the deputy's own communities; cases that are kept from them are left out
 }
 
 // CaseFilter chooses cases. Zero values do not filter.

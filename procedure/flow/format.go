@@ -23,7 +23,7 @@ type Definition struct {
 	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
 	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it"`
 	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
-	// Discreet says when the case of a resident is filed with the district instead of his community, which may be what he complains of:
+	// Discreet says when a case is kept from the community concerned, which may be what it complains of:
 	// nobody there sees it unless it is given to him.
 	Discreet []Test `json:"discreet,omitempty"`
 	Title    string `json:"title" doc:"of a case: a text"`

@@ -339,6 +339,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
 	p := i.Procedure
 	f := procedure.Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor, Definition: p.Definition}
+	if community, discreet := i.Definition.community(raw); discreet {
+		f.KeptFrom = community
+	}
 	f.Facts, err = json.Marshal(facts)
 	return f, facts.Title, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 )
@@ -67,6 +68,29 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
 		require.Equal(t, http.StatusNotFound, w.as(t, login).do(t, request{method: http.MethodGet, path: "/cases/" + complaint.Number}).status, "a complaint is nobody's until it is given to him")
 	}
+	status := func(login, number string) int {
+		return w.as(t, login).do(t, request{method: http.MethodGet, path: "/cases/" + number}).status
+	}
+	registers := func(login, topic string) string {
+		var filed struct{ Number string }
+		form := map[string]any{"topic": topic, "what": "请处理", "community": "0101", "place": "服务大厅", "phone": phone}
+		w.as(t, login).post(t, "/cases", map[string]any{"kind": "xw-report", "form": form}, &filed)
+		open(filed.Number)
+		return filed.Number
+	}
+	byGrid := registers("wg0101.gu", "投诉单位或工作人员")
+	for login, want := range map[string]int{"sq0101.tao": 404, "jd01.jin": 404, "wg0101.gu": 200, "cy.ye": 200} {
+		require.Equal(t, want, status(login, byGrid), "a complaint that the community's grid worker has entered, read by %s", login)
+	}
+	require.Contains(t, reads("wg0101.gu", byGrid), phone)
+
+	byHotline, today := registers("cy.ye", "投诉单位或工作人员"), calendar.DateOf(open(byGrid).OpenedAt)
+	w.as(t, "cy.ye").post(t, "/delegations", map[string]any{"to": "sq0101.tao", "begin": today.String(), "end": today.AddDays(1).String()}, nil)
+	require.Contains(t, reads("sq0101.tao", registers("cy.ye", "垃圾、卫生")), phone, "the deputy reads what the hotline has entered")
+	require.Equal(t, http.StatusNotFound, status("sq0101.tao", byHotline), "but no complaint about his own community")
+	require.NotContains(t, reads("sq0101.tao", byHotline), byHotline+".", "nor is its task in his list")
+	says("cy.ye", byHotline, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
+
 	says("cy.ye", complaint.Number, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
 	p.kill()
 	p = up(t, nil, dir, "--demo")

@@ -43,13 +43,13 @@ func (p Party) includes(who Person) bool {
 }
 
 // ExcludesApplicant tells whether a stage judges an application that was filed in a post. Every stage does, except the applicant's own
-// work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage says Judges.
+// work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage says Judges or Screens.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
 	}
 	own := p.Opens(s.Seat.Role) && (filedAs == "" || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
-	return s.Judges || !own
+	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role
 }
 
 // Recusal is who must stay out of one stage of one case. The zero value excludes nobody.

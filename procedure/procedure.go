@@ -252,6 +252,8 @@ type Stage struct {
 	Confirms string `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
+	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
+	Screens bool `json:"-"`
 }
 
 // Option is one answer open to the holder of a task.

@@ -10,26 +10,47 @@ import (
 // the post is his own. Such a stage can turn the application down, or agrees to it where no other post is ever asked.
 //
 // One exception is a first check that another post follows, by a post that files for others: a community's committees, whoever enters
-// what residents bring, or one of several posts that may file.
+// what residents bring, or one of several posts that may file. That check is still not for somebody who filed the case in
+// another post, as the director who is also the secretary.
 func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
-		if !p.Opens(s.Seat.Role) {
+		line := d.Line(s.Name)
+		if !p.Opens(s.Seat.Role) || line == nil || line.Ask == nil {
 			continue
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }
+		outside := func(o procedure.Stage) bool { return !p.Opens(o.Seat.Role) }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
-		_, agrees := s.Option(procedure.Agree)
-		s.Judges = d.rejects(s.Name) && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], other)) ||
-			agrees && !slices.ContainsFunc(p.Stages, other)
+		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.saysYes)
+		decides := d.rejects(line) || d.choosesEnd(line)
+		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], other)) || agrees && !slices.ContainsFunc(p.Stages, other)
+		s.Screens = decides && !slices.ContainsFunc(p.Stages[:i], outside)
 	}
 }
 
 // rejects tells whether an answer of a stage ends the case with the application turned down.
-func (d *Definition) rejects(stage string) bool {
-	line := d.Line(stage)
-	return line != nil && line.Ask != nil && slices.ContainsFunc(line.Ask.Answers, func(a Answer) bool {
+func (d *Definition) rejects(stage *Line) bool {
+	return slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
 		return a.Then != "" && to != nil && to.End != nil && (to.End.State == procedure.Rejected || to.End.State == procedure.Refused)
 	})
+}
+
+// choosesEnd tells whether a stage decides how the case ends, whatever state the ends have: an answer ends it otherwise than consent does,
+// or all answers end it, and not in the same way.
+func (d *Definition) choosesEnd(stage *Line) bool {
+	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers
+	ends := make([][]*Line, len(answers))
+	for i, a := range answers {
+		ends[i] = slices.DeleteFunc(g.reach(a, func(l *Line) bool { return l.Ask != nil }), func(l *Line) bool { return l.End == nil })
+	}
+	last := !slices.ContainsFunc(ends, func(reached []*Line) bool { return len(reached) == 0 })
+	for i, a := range answers {
+		differs := func(end *Line) bool { return !slices.Contains(ends[i], end) }
+		if (last || a.saysYes()) && slices.ContainsFunc(slices.Concat(ends...), differs) {
+			return true
+		}
+	}
+	return false
 }

@@ -21,6 +21,10 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 		"it can turn the application down":   {procedure.StreetOffice, approve, false, true},
 		"also before another post":           {procedure.StreetOffice, approve, true, true},
 		"it agrees and nobody else is asked": {procedure.StreetOffice, approve[:1], false, true},
+		"its refusal ends as completed":      {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "批准"}, {Answer: "a2", Label: "不批准", Then: "told"}}, true, true},
+		"it chooses between two ends":        {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "发放"}, {Answer: "a2", Label: "缓发", Then: "told"}}, false, true},
+		"it agrees under another code":       {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "批准"}}, false, true},
+		"work that may be given up":          {procedure.StreetOffice, []Answer{work[0], {Answer: "a2", Label: "不再办理", Then: "told"}}, true, false},
 		"it is work":                         {procedure.StreetOffice, work, false, false},
 		"a community has the last word":      {procedure.CommunityDirector, approve, false, true},
 		"a community checks first":           {procedure.CommunityDirector, approve, true, false},
@@ -30,7 +34,29 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 			d.Order = append(d.Order, Line{Name: "second", Ask: &Stage{Who: Who{Role: procedure.StreetHead, At: "streets"}, Answers: approve}})
 		}
 		d.Order = append(d.Order, Line{Name: "yes", End: &End{State: procedure.Completed}}, Line{Name: "no", End: &End{State: procedure.Rejected}})
+		d.Order = append(d.Order, Line{Name: "told", Copy: &Copy{Who: Who{Role: procedure.StreetHead, At: "streets"}}},
+			Line{Name: "closed", End: &End{State: procedure.Completed}})
 		p := d.Procedure()
 		require.Equal(t, row.judges, p.ExcludesApplicant(p.Stages[0], row.post), name)
+	}
+}
+
+func TestAFirstCheckExcludesWhoFiledInAnotherPost(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		template, stage string
+		filedAs         procedure.Role
+		excluded        bool
+	}{
+		{"deliberation", "screen", procedure.CommunityDirector, true},
+		{"deliberation", "study", procedure.CommunityDirector, true},
+		{"deliberation", "screen", procedure.PartySecretary, false},
+		{"deliberation", "prepare", procedure.PartySecretary, false},
+		{"deliberation", "defeated", procedure.PartySecretary, false},
+		{"fund", "shortlist", procedure.CommunityDirector, false},
+	} {
+		p := Template(row.template).Procedure()
+		s, _ := p.Stage(row.stage)
+		require.Equal(t, row.excluded, p.ExcludesApplicant(s, row.filedAs), row)
 	}
 }

@@ -103,7 +103,7 @@ func (d Docket) mayAnswer(t Turn, c Command) *Error {
 	if t.Stage.Sign == All || t.Stage.Sign == InTurn {
 		same := func(o Turn) bool { return o.Task != t.Task && o.Round == t.Round && o.Done && o.User == c.Actor.User }
 		if i := slices.IndexFunc(d.Turns, same); i >= 0 {
-			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。", d.Turns[i].Holder.UnitName)
+			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Turns[i].Holder.UnitName)
 		}
 	}
 	if c.Answer == Return {

@@ -64,21 +64,41 @@ const atOnce = 4
 
 // rehearseAll finds out what would happen to each case.
 func (s *Server) rehearseAll(ctx context.Context, order RemedyOrder, cases []ops.Affected) ([]ops.BatchItem, error) {
-	items := make([]ops.BatchItem, len(cases))
+	items, acts := make([]ops.BatchItem, len(cases)), make([]acting, len(cases))
 	now := s.now()
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(atOnce)
 	for i, a := range cases {
 		items[i] = ops.BatchItem{N: int64(i + 1), Number: a.Number, Title: a.Title, Task: a.Task, At: now}
-		g.Go(func() error { return s.rehearse(ctx, order, &items[i]) })
+		g.Go(func() (err error) {
+			acts[i], err = s.rehearse(ctx, order, &items[i])
+			return err
+		})
 	}
-	return items, g.Wait()
+	if err := g.Wait(); err != nil {
+		return nil, err
+	}
+	skipSecondSeats(items, acts)
+	return items, nil
+}
+
+// skipSecondSeats leaves one seat of each 会签 in a batch that gives all its tasks to the same holder.
+func skipSecondSeats(items []ops.BatchItem, acts []acting) {
+	given := map[string]bool{}
+	for i, a := range acts {
+		if items[i].State != ops.ItemPlanned || a.command.Action != procedure.ActTransfer {
+			continue
+		}
+		round := cosigned(*a.task)
+		if given[round] {
+			items[i].State, items[i].Plan, items[i].Place = ops.ItemSkipped, said(secondSeat(*a.command.Target, a.task.Title)), ""
+		}
+		given[round] = round != ""
+	}
 }
 
 // rehearse finds out what would happen to a case (预演), or why nothing would.
-func (s *Server) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) error {
-	var a acting
-	var err error
+func (s *Server) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a acting, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
 		a, err = s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
@@ -88,9 +108,9 @@ func (s *Server) rehearse(ctx context.Context, order RemedyOrder, item *ops.Batc
 	}
 	if why := said(err); why != "" {
 		item.State, item.Plan, item.Place = ops.ItemSkipped, why, ""
-		return nil
+		return a, nil
 	}
-	return err
+	return a, err
 }
 
 // plan says what would happen: «催办：「形式审查」，现由区委社会工作部准入办办理。»

@@ -149,6 +149,11 @@ func (s *Server) fitTarget(ctx context.Context, m matter, t record.Task, c proce
 	if c.Target == nil {
 		return nil
 	}
+	if c.Action == procedure.ActTransfer {
+		if err := s.fitCosigner(ctx, m, t, *c.Target); err != nil {
+			return err
+		}
+	}
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
 	for _, stage := range m.kind.Stages {
 		gets, postUnit := stage.Name == t.Stage, postOf(m.tasks, t).Unit

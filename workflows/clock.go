@@ -28,6 +28,7 @@ type clock struct {
 	reminds  activities.PlanRequest         // whom its alarms concern, for reckoning them again
 	missedBy *procedure.Holder              // who had the matter when it ran out
 	missed   map[procedure.Holder]time.Time // the deadline that each holder of a task has missed
+	missedIn map[string]procedure.Holder    // by user: the holder as whom he passed a late task on
 	version  int                            // grows whenever the dates change
 }
 

@@ -95,6 +95,10 @@ func (c Case) handOver(t *ticket, to procedure.Holder, cmd procedure.Command, re
 		_, late = k.missed[to]
 		delete(k.missed, to)
 	}
+	if late && cmd.Actor.User != "" && t.holder.Competent(cmd.Actor) {
+		t.round.clock.passedOn(cmd.Actor.User, t.holder)
+	}
+	t.round.clock.handedTo(to)
 	t.holder = to
 	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.otherPost(), Recused: recused, Deadline: c.takeOver(c.ctx, t)}
 	p.Late = late && p.Deadline != nil

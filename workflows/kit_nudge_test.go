@@ -188,3 +188,21 @@ func TestNoPostAnywhere_TheCaseWaits(t *testing.T) {
 	require.Equal(t, procedure.Terminated, o.State)
 	require.Equal(t, "没有任何单位设有审计岗位", one[procedure.Tasked](c, procedure.TaskUnmanned).Text)
 }
+
+func TestLate_AlsoAfterHandingTheTaskAwayAndBack(t *testing.T) {
+	for name, last := range map[string]procedure.Actor{"who let it run over": office, "a third person": clerk} {
+		t.Run(name, func(t *testing.T) {
+			c := trialCourt(t)
+			transfer := func(from, to procedure.Actor) procedure.Command {
+				return procedure.Command{Action: procedure.ActTransfer, Actor: from, Target: &procedure.Holder{Unit: to.Unit, User: to.User, UserName: to.Name}}
+			}
+			c.on("2026-09-16 10:00", "a", "", transfer(office, meeting), "")
+			c.on("2026-09-16 11:00", "a", "", transfer(meeting, last), "")
+			c.on("2026-09-16 12:00", "a", "", procedure.Command{Action: procedure.ActAnswer, Actor: last, Answer: procedure.Agree}, "")
+
+			c.trial(deciding(stageA))
+
+			require.Equal(t, last == office, one[procedure.Answered](c, procedure.TaskAnswered).Late)
+		})
+	}
+}

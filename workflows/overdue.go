@@ -48,6 +48,26 @@ func (f *file) release(ctx workflow.Context, t *ticket) bool {
 	return true
 }
 
+// passedOn notes who has passed on a task that was late in his post.
+func (k *clock) passedOn(user string, as procedure.Holder) {
+	if k.missedIn == nil {
+		k.missedIn = map[string]procedure.Holder{}
+	}
+	k.missedIn[user] = as
+}
+
+// handedTo keeps a person late who gets back by name what was late in his post.
+func (k *clock) handedTo(to procedure.Holder) {
+	if k == nil {
+		return
+	}
+	if as, passed := k.missedIn[to.User]; passed {
+		if due, late := k.missed[as]; late {
+			k.missed[to] = due
+		}
+	}
+}
+
 // takeOver notes that a holder can act on a task from now on. It returns the task's new deadline; nil: it has not changed.
 func (f *file) takeOver(ctx workflow.Context, t *ticket) *procedure.Redated {
 	now := f.now(ctx)

@@ -101,3 +101,15 @@ func TestAdmissionCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestAFarDateIsBlamedOnItsOwnField(t *testing.T) {
+	t.Parallel()
+	for field, start := range map[string]string{"end": "2026-10-26", "start": "2098-01-01"} {
+		f := sample()
+		f.Start, f.End = date(start), date("2099-12-31")
+		found := admission.Check(f, context())
+		if i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == "form.date_far" }); i < 0 || found[i].Field != field {
+			t.Errorf("start %s: %v, want form.date_far on %s", start, found, field)
+		}
+	}
+}

@@ -176,7 +176,7 @@ func (s *Server) admissible(ctx context.Context, intake procedure.Intake, form [
 
 // refused is the answer to a filing that the check blocks: each finding is an error of its field.
 func refused(c procedure.Check) error {
-	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "申请未通过校核，尚不能提交。请按提示修改；已填内容仍在草稿中。")
+	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !blocks(f) {
 			continue

@@ -30,6 +30,9 @@ func withRefused(check procedure.Check, err error, refused []procedure.Finding) 
 	if err != nil && len(refused) > 0 {
 		check, err = procedure.Check{}, nil
 	}
+	check.Findings = slices.DeleteFunc(check.Findings, func(f procedure.Finding) bool { // a field is told one range, not two
+		return f.Code == "form.range" && slices.ContainsFunc(refused, func(r procedure.Finding) bool { return r.Field == f.Field })
+	})
 	check.Findings = slices.Insert(check.Findings, 0, refused...)
 	return check, err
 }

@@ -104,8 +104,12 @@ func (k *checker) dates(f Form, c Context) {
 		k.block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
-	if f.Start.Year > c.Today.Year+5 || f.End.Year > c.Today.Year+10 {
-		k.block("form.date_far", "start", "日期太远，请核对年份")
+	if last := c.Today.Year + 5; f.Start.Year > last {
+		k.block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", last)
+		return
+	}
+	if last := c.Today.Year + 10; f.End.Year > last {
+		k.block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", last)
 		return
 	}
 	if f.Urgent {

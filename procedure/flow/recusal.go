@@ -9,7 +9,8 @@ import (
 // markJudging finds the stages at which the post that files a case would approve it: the applicant recuses himself from them, although
 // the post is his own. Such a stage can turn the application down, or agrees to it where no other post is ever asked.
 //
-// One exception is a first check that another post follows, by a post that files for others: a community's committees, whoever enters
+// One exception is a first check that a post follows which cannot file or is of another level, by a post that files for others:
+// a community's committees, whoever enters
 // what residents bring, or one of several posts that may file. That check is still not for somebody who filed the case in
 // another post, as the director who is also the secretary.
 func (d *Definition) markJudging(p *procedure.Procedure) {
@@ -21,11 +22,12 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }
 		outside := func(o procedure.Stage) bool { return !p.Opens(o.Seat.Role) }
+		independent := func(o procedure.Stage) bool { return outside(o) || o.Seat.Role.Level() != s.Seat.Role.Level() }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.saysYes)
 		decides := d.rejects(line) || d.choosesEnd(line)
-		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], other)) || agrees && !slices.ContainsFunc(p.Stages, other)
-		s.Screens = decides && !slices.ContainsFunc(p.Stages[:i], outside)
+		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
+		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
 }
 

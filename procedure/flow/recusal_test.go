@@ -60,3 +60,18 @@ func TestAFirstCheckExcludesWhoFiledInAnotherPost(t *testing.T) {
 		require.Equal(t, row.excluded, p.ExcludesApplicant(s, row.filedAs), row)
 	}
 }
+
+// One person may hold all the posts that can file a case, so a stage of one of them is no second opinion.
+func TestAnApprovalThatOnlyFilingPostsFollowExcludesTheApplicant(t *testing.T) {
+	t.Parallel()
+	approve := []Answer{{Answer: procedure.Agree, Label: "同意"}, {Answer: "a1", Label: "不同意", Then: "no"}}
+	d := Definition{Starts: []procedure.Role{procedure.CommunityDirector, procedure.PartySecretary}, Order: []Line{
+		{Name: "first", Ask: &Stage{Who: Who{Role: procedure.PartySecretary, At: "communities"}, Answers: approve}},
+		{Name: "work", Ask: &Stage{Who: Who{Role: procedure.CommunityDirector, At: "communities"}, Answers: []Answer{{Answer: "done", Label: "已办好"}}}},
+		{Name: "yes", End: &End{State: procedure.Completed}}, {Name: "no", End: &End{State: procedure.Rejected}}}}
+	p := d.Procedure()
+	for _, filedAs := range d.Starts {
+		require.True(t, p.ExcludesApplicant(p.Stages[0], filedAs), filedAs)
+		require.False(t, p.ExcludesApplicant(p.Stages[1], filedAs), filedAs)
+	}
+}

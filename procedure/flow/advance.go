@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -138,7 +139,8 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 }
 
 // dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also what a notice
-// says, and until when a wait lasts. The lines within a repetition are left out: each period evaluates them anew, and a period that is
+// says, what a linked case takes, and until when a wait lasts.
+// The lines within a repetition are left out: each period evaluates them anew, and a period that is
 // over cannot be repeated.
 func (d *Definition) dependsOn(l Line) (names []string) {
 	tests := slices.Clone(l.When)
@@ -154,6 +156,8 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 			names = append(names, at)
 		}
 		names = append(names, d.shapes(l.Name)...)
+	case l.Open != nil:
+		names = d.taken(l)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
 		names = slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })
 	}
@@ -178,6 +182,15 @@ func (d *Definition) shapes(stage string) (names []string) {
 			names = append(names, t.Of)
 		}
 	}
+	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
+}
+
+// taken names the filed fields that a line gives to the case it opens. Private ones never reach the workflow.
+func (d *Definition) taken(l Line) []string {
+	if l.Open == nil {
+		return nil
+	}
+	names := slices.Sorted(maps.Values(l.Open.Take))
 	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
 }
 

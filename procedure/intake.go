@@ -46,6 +46,8 @@ type Check struct {
 	Money    *Money     `json:"money,omitempty"`
 	// Proposed are values for fields that nobody has filled in, by path: the reason that was found, the words of a title.
 	Proposed map[string]any `json:"proposed,omitempty"`
+	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it.
+	Derived map[string]any `json:"-"`
 }
 
 // ListHit is an item of a list that a text touches, with the words that matched.

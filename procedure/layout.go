@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -85,10 +86,18 @@ func (p Procedure) Described() Procedure {
 	return p
 }
 
+// FieldLocker is an Intake whose stages write some fields in some cases only. Its check refuses a change of a locked field, and derives the
+// value when an answer leaves the field out.
+type FieldLocker interface {
+	// LockedFields are the fields that a stage may write in general but not in this case.
+	LockedFields(ctx context.Context, number, stage string) ([]string, error)
+}
+
 // Layout is how the application form is laid out at a stage; the empty stage is the filing. To the hints of the procedure it adds which
-// fields only later stages ask for, and which are settled here.
-func (p Procedure) Layout(stage string) (json.RawMessage, error) {
+// fields only later stages ask for, and which are settled here: in every case, and in this one (alsoSettled).
+func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage, error) {
 	a := p.access(p.schema(), stage)
+	a.settled = append(a.settled, alsoSettled...)
 	if len(a.later)+len(a.settled) == 0 {
 		return p.UI, nil
 	}

@@ -115,9 +115,30 @@ func (s *Server) corrected(ctx context.Context, m matter, t record.Task, sent js
 	if c.check.OK = !slices.ContainsFunc(c.check.Findings, blocks); unchanged || !c.check.OK {
 		return c, nil
 	}
+	if c.form, err = withDerived(c.form, check.Derived); err != nil {
+		return correction{}, err
+	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.now())
 	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.kase.Seq}
 	return c, err
+}
+
+// withDerived sets the fields of a form that its intake has computed.
+func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
+	if len(derived) == 0 {
+		return form, nil
+	}
+	var fields map[string]json.RawMessage
+	err := json.Unmarshal(form, &fields)
+	if err != nil {
+		return nil, err
+	}
+	for name, value := range derived {
+		if fields[name], err = json.Marshal(value); err != nil {
+			return nil, err
+		}
+	}
+	return json.Marshal(fields)
 }
 
 // applicant is in whose name an application is corrected: the unit that filed it, whoever holds the task.

@@ -83,8 +83,14 @@ func (s *Server) withForm(ctx context.Context, m matter, v TaskView) (TaskView, 
 	if !m.fills(v.Task) {
 		return v, nil
 	}
+	var locked []string
 	var err error
-	if v.UI, err = m.kind.Layout(v.Stage); err != nil {
+	if locker, ok := s.Intakes[m.kind.Kind].(procedure.FieldLocker); ok {
+		if locked, err = locker.LockedFields(ctx, m.kase.Number, v.Stage); err != nil {
+			return v, err
+		}
+	}
+	if v.UI, err = m.kind.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
 	v.Kept, err = s.keptAnswer(ctx, v.ID)

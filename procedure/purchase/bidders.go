@@ -84,6 +84,9 @@ func (k *checker) opening() {
 		if b.Price != 0 {
 			k.ruled("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
 		}
+		if f.Channel == rules.Tender && b.Passed && k.recorded(b).Price == 0 {
+			k.add(procedure.Warn, "purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
+		}
 		twice := slices.ContainsFunc(f.Bidders[:i], func(o Bidder) bool { return o.firm().Same(b.firm()) })
 		if strings.TrimSpace(b.Name) == "" || twice {
 			k.block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)

@@ -12,6 +12,7 @@ import (
 
 // evaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
 func (k *checker) evaluation() {
+	k.form, _ = completeReport(k.form, k.Context)
 	f := k.form
 	k.committee()
 	if len(f.Offers) == 0 {
@@ -45,8 +46,13 @@ func (k *checker) evaluation() {
 		return
 	}
 	k.ties(ranked)
+	for i := 1; i < len(ranked) && scored(f.Channel); i++ {
+		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
+			k.add(procedure.Fine, "purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
+		}
+	}
 	k.lateScoring()
-	if want := f.order(k.rule, ranked); f.Ranking != "" && f.Ranking != want {
+	if want := f.order(k.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != k.Stored.Ranking {
 		k.block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }
@@ -103,10 +109,30 @@ func (k *checker) offers() bool {
 	}
 	for i, b := range f.Bidders {
 		if b.Passed && !listed[i] {
-			k.add(procedure.Warn, "purchase.offer_left_out", "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", b.Name)
+			k.leftOut(b)
 		}
 	}
 	return !slices.ContainsFunc(k.findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+}
+
+// leftOut judges a qualified bidder without an offer. A supplier may leave a negotiation. A bid in a tender, and the lowest quote below
+// the limit, must be ranked or struck out with a reason, unless it exceeds the budget or nobody wins anyway.
+func (k *checker) leftOut(b Bidder) {
+	const code = "purchase.offer_left_out"
+	f, name := k.form, k.form.label(Offer{Name: b.Name, Code: b.Code})
+	price, basis := k.recorded(b).Price, lawTender+"第五十八条"
+	if f.Channel == rules.BelowLimit {
+		basis = "本平台设定"
+	}
+	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
+	switch {
+	case !priceIsFinal(f.Channel):
+		k.add(procedure.Warn, code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
+	case price > f.Budget, f.failed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
+		k.add(procedure.Warn, code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
+	default:
+		k.block(code, "offers", "%s通过了资格审查，须列出它的报价；响应无效的，勾选「响应无效」并写明理由（%s）", name, basis)
+	}
 }
 
 // offer checks one offer against what its bidder submitted.
@@ -176,25 +202,44 @@ func (k *checker) offerProposals() []map[string]any {
 
 // evaluationProposals are the offers to be judged, a blank sheet for each member and valid offer, and the ranking.
 func (k *checker) evaluationProposals() map[string]any {
-	f, proposed := k.form, map[string]any{}
-	if !f.statesScoring() {
-		proposed = k.scoringProposals(Evaluation.Name)
-	}
+	f, proposed := completeReport(k.form, k.Context)
 	if len(f.Offers) == 0 && len(f.Judges) == 0 { // with a committee, an empty list is an answer
+		delete(proposed, "ranking")
 		proposed["offers"] = k.offerProposals()
 		return proposed
 	}
-	if f.failed(k.rule, k.Pack) {
-		proposed["ranking"] = failedRanking
-		return proposed
-	}
-	if len(f.Criteria) > 0 && scored(f.Channel) && len(f.Judges) > 0 {
+	if len(f.Criteria) > 0 && scored(f.Channel) && len(f.Judges) > 0 && !f.failed(k.rule, k.Pack) {
 		proposed["sheets"] = BlankSheets(f.experts(), names(f.prices(func(o Offer) bool { return !o.Void })))
 	}
-	if ranked, err := f.Ranked(k.rule); err == nil {
-		proposed["ranking"] = f.order(k.rule, ranked)
-	}
 	return proposed
+}
+
+// completeReport fills in what a report need not state: the published scoring rules and the ranking. It returns the form with those
+// rules, and the values to store.
+func completeReport(f Form, c Context) (Form, map[string]any) {
+	rule, _ := rules.NewPurchaseRule(c.Pack.Values()) // Check says what is wrong with it
+	derived := map[string]any{}
+	if c.ScoringPublished && f.competes() {
+		published := c.Stored
+		if !published.statesScoring() {
+			published = f.withDefaultScoring(rule, c.Pack)
+		}
+		if f.Deduction == 0 && published.Deduction != 0 {
+			f.Deduction, derived["deduction"] = published.Deduction, published.Deduction
+		}
+		if scored(f.Channel) && f.Weight == 0 {
+			f.Weight, derived["weight"] = published.Weight, published.Weight
+		}
+		if scored(f.Channel) && len(f.Criteria) == 0 && len(published.Criteria) > 0 {
+			f.Criteria, derived["criteria"] = published.Criteria, published.Criteria
+		}
+	}
+	if f.failed(rule, c.Pack) {
+		derived["ranking"] = failedRanking
+	} else if ranked, err := f.Ranked(rule); err == nil {
+		derived["ranking"] = f.order(rule, ranked)
+	}
+	return f, derived
 }
 
 // failedRanking stands in place of the ranking when too few offers are valid.

@@ -104,6 +104,53 @@ func TestTooFewValidOffers(t *testing.T) {
 	r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙")
 }
 
+func TestQualifiedOfferLeftOut(t *testing.T) {
+	t.Parallel()
+	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit, rules.Talks} {
+		r := reported(t, channel)
+		r.Bidders[2].Code, r.Bidders[3] = codeB, Bidder{Name: "丙", Code: codeA, Price: 490_000_00, Passed: true}
+		r.Offers[2].Code = codeB
+		if channel == rules.Talks {
+			r.passes(Reported)
+			r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "自行退出")
+			continue
+		}
+		r.finds(Reported, procedure.Block, "purchase.offer_left_out", "丙（"+codeA+"）")
+		r.Bidders[3].Price = r.Budget + 1
+		r.passes(Reported)
+		r.Bidders[3].Price = 490_000_00
+		r.Offers = append(r.Offers, Offer{Name: "丙", Code: codeA, Price: 490_000_00, Void: true, Proof: "没有盖章"})
+		r.passes(Reported)
+	}
+}
+
+func TestReportIsCompleted(t *testing.T) {
+	t.Parallel()
+	r := dependsOnWeight(t)
+	r.Weight, r.Deduction, r.c.Stored.Weight = 0, 0, 10
+	r.passes(Reported)
+	_, derived := completeReport(r.Form, r.c)
+	require.Equal(t, map[string]any{"weight": int64(10), "deduction": int64(10), "ranking": "1. 乙 950,000.00 元，76.37 分\n2. 甲 700,000.00 元，75.00 分"}, derived)
+
+	r.c.Stored.Weight, r.c.Stored.Deduction = 0, 0 // the notice has published the default
+	r.Ranking, r.c.Stored.Ranking = "1. 丁", "1. 丁" // of the round before
+	r.passes(Reported)
+	_, derived = completeReport(r.Form, r.c)
+	require.Equal(t, map[string]any{"weight": int64(20), "deduction": int64(10), "ranking": "1. 甲 700,000.00 元，85.00 分\n2. 乙 950,000.00 元，83.74 分"}, derived)
+}
+
+func TestTenderHints(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Tender)
+	r.Offers[0].Price = r.Offers[1].Price + 1_00
+	r.finds(Reported, procedure.Fine, "purchase.close_scores", "乙和甲都显示为 90.00 分")
+	r.Bidders[0].Price, r.Bidders[1].Price = 1_00, 1_00
+	r.finds(Open, procedure.Warn, "purchase.price_unrecorded", "丙的报价")
+	r.Bidders[2].Price = 1_00
+	codes, text := r.found(Open, procedure.Warn)
+	require.Empty(t, codes, text)
+}
+
 func TestSubmittedPrice(t *testing.T) {
 	t.Parallel()
 	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit} {
@@ -177,7 +224,7 @@ func TestScoringEnteredWithTheReport(t *testing.T) {
 	}
 	r.Weight = 10
 	require.Contains(t, r.ranking(), "1. 乙")
-	r.finds(Reported, procedure.Block, "purchase.scoring_late", "1. 甲，2. 乙")
+	r.finds(Reported, procedure.Block, "purchase.scoring_late", "由满分 90 分折算为 80 分以后：1. 甲，2. 乙")
 
 	r.c.ScoringPublished = false // the notice is one of an earlier release
 	r.passes(Reported)

@@ -1,6 +1,8 @@
 package purchase
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -45,6 +47,10 @@ func (k *checker) signature() {
 		}
 		sum, last = sum+p.Price, p.Day
 	}
+	if len(f.Parts) > 0 && last.Before(f.Until) {
+		k.add(procedure.Warn, "purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：款项会在服务结束以前付清，此后的服务不再验收。合同不是这样约定的，请把最后一期改到服务结束的那一天",
+			last.Long(), f.Until.Long())
+	}
 	won, found := f.winner(k.rule, k.History)
 	switch {
 	case !found:
@@ -67,7 +73,8 @@ func (k *checker) signingDay() {
 	}
 	if day.Before(k.Today) {
 		if end := f.resultChallengeEnd(k.History, k.Calendar, k.Pack); !day.After(end) {
-			k.block("purchase.signed_on", "signed_on", "%s以前还可以对采购结果提出异议，不能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署", end.AddDays(1).Long(), Protests.Text)
+			k.block("purchase.signed_on", "signed_on", "对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
+				end.Long(), end.AddDays(1).Long(), Protests.Text)
 			return
 		}
 	}
@@ -89,6 +96,10 @@ func (k *checker) movedTerm() {
 	f, announced := k.form, k.Stored
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
 		return
+	}
+	if f.From.Year > max(announced.From.Year, cmp.Or(f.SignedOn, k.Today).Year) {
+		k.add(procedure.Warn, "purchase.term_late", "from", "公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
+			announced.From.Year, f.From.Year, lawBuy)
 	}
 	end := announced.termEndFrom(f.From)
 	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {

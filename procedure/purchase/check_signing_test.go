@@ -44,7 +44,7 @@ func TestSigningDay(t *testing.T) {
 		r.SignedOn = day(t, good)
 		r.passes(Signed)
 	}
-	for bad, words := range map[string]string{"2026-11-04": "11月5日", "2026-11-10": "第五十四条", "2026-11-21": "晚于今天"} {
+	for bad, words := range map[string]string{"2026-11-04": "期限到2026年11月4日（周三），2026年11月5日（周四）起", "2026-11-10": "第五十四条", "2026-11-21": "晚于今天"} {
 		r.SignedOn = day(t, bad)
 		r.finds(Signed, procedure.Block, "purchase.signed_on", words)
 	}
@@ -68,6 +68,20 @@ func TestTermMovesAtTheSigning(t *testing.T) {
 	r.Until = day(t, "2027-11-30")
 	r.passes(Signed)
 	r.finds(Signed, procedure.Warn, "purchase.term_shorter", "成交价不变")
+}
+
+func TestDoubtfulTermAtTheSigning(t *testing.T) {
+	t.Parallel()
+	r := atSigning(t, "2026-12-04")
+	r.From, r.Until = day(t, "2026-12-08"), day(t, "2027-12-07")
+	r.Parts = []Part{{r.Until, 912_000_00}}
+	codes, text := r.found(Signed, procedure.Warn)
+	require.Empty(t, codes, text)
+	r.Parts[0].Day = day(t, "2027-01-07")
+	r.passes(Signed)
+	r.finds(Signed, procedure.Warn, "purchase.last_part", "2027年12月7日")
+	r.From, r.Until, r.Parts[0].Day = day(t, "2030-01-01"), day(t, "2030-12-31"), day(t, "2030-12-31")
+	r.finds(Signed, procedure.Warn, "purchase.term_late", "2030 年")
 }
 
 // signingRecord answers the reads of a purchase that waits for its signing.

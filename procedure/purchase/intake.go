@@ -22,7 +22,10 @@ type reads interface {
 
 type intake struct{ reads }
 
-var _ procedure.AnswerGuard = intake{}
+var (
+	_ procedure.AnswerGuard = intake{}
+	_ procedure.FieldLocker = intake{}
+)
 
 // Intake makes the judge of purchases.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
@@ -80,6 +83,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, c)}
 	check.Proposed = proposals(form, who.Stage, c)
+	if who.Stage == Evaluation.Name {
+		_, check.Derived = completeReport(form, c)
+	}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
@@ -100,7 +106,7 @@ func proposals(f Form, stage string, c Context) map[string]any {
 	case stage == Again.Name:
 		return f.openNext(k.rule)
 	case stage == Invitation.Name:
-		proposed := k.scoringProposals(stage)
+		proposed := k.scoringProposals()
 		if p, ok := k.plan(nil); ok && f.Open.IsZero() {
 			s, _ := p.Step(Open)
 			proposed["open"] = s.Day

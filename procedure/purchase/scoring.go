@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"context"
 	"fmt"
 	"math/big"
 	"slices"
@@ -118,6 +119,30 @@ func (k *checker) scoringAsPublished() bool {
 	return false
 }
 
+// LockedFields implements procedure.FieldLocker: a report cannot change scoring rules that the notice has stated.
+func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
+	if stage != Evaluation.Name {
+		return nil, nil
+	}
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	events, err := i.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	h, err := HistoryOf(events)
+	if err != nil || !h.ScoringPublished {
+		return nil, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil || !f.statesScoring() {
+		return nil, err
+	}
+	return scoringFields, nil
+}
+
 // lateScoring checks rules that were entered after the prices were known.
 func (k *checker) lateScoring() {
 	f := k.form
@@ -142,8 +167,12 @@ func (k *checker) lateScoring() {
 		for _, r := range published {
 			order = append(order, fmt.Sprintf("%d. %s", r.Rank, r.Bidder))
 		}
+		ranking := strings.Join(order, "，")
+		if scored(f.Channel) && f.Weight != fallback.Weight {
+			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)
+		}
 		k.block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
-			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), strings.Join(order, "，"))
+			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), ranking)
 	}
 }
 
@@ -165,16 +194,12 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	return under.Rank(valid, marks)
 }
 
-// scoringProposals are the rules of the previous round for a new notice, and the published default for a report that has none.
-func (k *checker) scoringProposals(stage string) map[string]any {
-	source := k.Stored
-	switch {
-	case !k.form.competes():
-		return map[string]any{}
-	case stage == Evaluation.Name && k.ScoringPublished && !source.statesScoring():
-		source = k.form.withDefaultScoring(k.rule, k.Pack)
+// scoringProposals are the rules of the previous round for a new notice.
+func (k *checker) scoringProposals() map[string]any {
+	source, proposed := k.Stored, map[string]any{}
+	if !k.form.competes() {
+		return proposed
 	}
-	proposed := map[string]any{}
 	if source.Deduction > 0 && k.form.Reserve != KeptWhole && k.form.Reserve != KeptPart {
 		proposed["deduction"] = source.Deduction
 	}

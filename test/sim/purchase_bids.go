@@ -143,7 +143,11 @@ func (p *purchaseRun) evaluate(t *Turn) {
 		if twin := slices.IndexFunc(p.bids[:i], func(o *bid) bool { return o.price == b.price }); twin >= 0 {
 			b.points = p.bids[twin].points
 		}
-		if !b.qualified || w.Upset(5) { // the supplier has left
+		if !b.qualified {
+			continue
+		}
+		if w.Upset(5) { // the supplier has left, which only a negotiation allows
+			t.Doubtful = t.Doubtful || !p.form.negotiated()
 			continue
 		}
 		doubted := 5

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"encoding/json"
 	"maps"
 	"net/http"
 	"net/url"
@@ -125,6 +126,25 @@ func scriptedReport(change func(report Object, offers []Object)) Object {
 	return report
 }
 
+// settledAt are the fields that the clerk's form shows read-only at a stage.
+func (s *scriptedTender) settledAt(stage string) (settled []string) {
+	var detail struct {
+		Tasks []struct {
+			Stage string
+			UI    struct{ Settled []string }
+		}
+	}
+	s.task(s.c, stage)
+	require.NoError(s, json.Unmarshal(s.clerk().Get("/cases/"+s.c.Number).Must().Body, &detail))
+	for _, task := range detail.Tasks {
+		if task.Stage == stage {
+			settled = append(settled, task.UI.Settled...)
+		}
+	}
+	require.NotEmpty(s, settled)
+	return settled
+}
+
 func (s *scriptedTender) page(firm int) string {
 	return string(s.firms[firm].Get("//gys/cg/" + s.c.Number).Must().Body)
 }
@@ -145,9 +165,11 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		require.Contains(t, s.page(0), "价格 15 分")
+		require.Subset(t, s.settledAt("report"), []string{"weight", "deduction", "criteria"})
 		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[1]["price"] = 230_000_000 })), "purchase.price")
 		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r Object, _ []Object) { r["weight"] = 20 })), "purchase.scoring_fixed")
 		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
+		require.Contains(t, s.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元", "the report was sent without it")
 		s.answer(s.c, "decide", "agree", nil).Must()
 		s.answer(s.c, "result", "publish", nil).Must()
 
@@ -186,6 +208,7 @@ func TestTenderWithScoringSentLate(t *testing.T) {
 	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{})
+		require.NotContains(t, s.settledAt("report"), "weight")
 		require.Contains(t, s.page(0), "采购文件没有写明的：综合评分，满分 100 分，其中价格 20 分")
 		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r Object, o []Object) {
 			r["weight"], r["deduction"], o[1]["points"] = 10, 10, "383" // enough to win only while the price counts so little

@@ -315,6 +315,19 @@ func purchaseScripts() []script {
 				says("2027-02-23 10:00", "again", procedure.Abandon, office),
 			}}
 		}),
+		// A 质疑 is upheld before the signed contract is published: its duties end, and the head decides on the next candidate at once.
+		story("purchase-annulled", procedure.Rejected, homeCare(), func(b *buying) [][]scene {
+			return [][]scene{b.reviewed(), b.offered(3), {b.ranked("2026-10-14 10:00", "丙", "乙")}, awarded(), b.served()[:1], {
+				joins("2026-11-20 11:00", "XW-ZY-1", purchase.Challenge, true),
+				rulesOn("2026-11-20 12:00", "XW-ZY-1", purchase.Next, "质疑成立，由下一名候选供应商成交"),
+				says("2026-11-23 10:00", "decide", procedure.Agree, streetHead),
+				says("2026-11-23 11:00", "result", procedure.Publish, office),
+				says("2026-11-24 10:00", "bond_losers", procedure.Submit, office),
+				passes("2026-12-08 01:00"),
+				says("2026-12-08 10:00", "signed", purchase.Declined, office),
+				says("2026-12-09 10:00", "again", procedure.Abandon, office),
+			}}
+		}),
 		// Too few quotes come, and a ruling on that round arrives after it. The street changes to 竞争性磋商, which needs a published intention. The
 		// contract is recorded three days after the day on the paper, and a 投诉 cancels it.
 		story("purchase-changed", procedure.Rejected, func() purchase.Form {

@@ -55,6 +55,8 @@ type progress struct {
 	signing bool            // the result is known: a 质疑 can hold it from here on
 	serving bool            // the service has begun: whoever was wronged is paid, and nothing is undone
 	heard   map[string]bool // remedies whose result has been followed
+	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
+	depositHeld bool
 }
 
 // on is the branch's view of the same purchase.
@@ -197,7 +199,8 @@ func (c purchaseCase) award(place int) (signed bool) {
 	c.signing = true
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
 	lanes := []func(Case){func(k Case) { signed = c.on(k).sign(period) }}
-	if c.matter.Deposit && place == 1 {
+	if c.matter.Deposit && place == 1 || c.depositHeld {
+		c.depositHeld = false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
 	}
 	c.Together(lanes...)

@@ -20,10 +20,17 @@ func (c purchaseCase) awaitService() bool {
 	lanes := []func(Case){func(k Case) {
 		c.on(k).pass(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.terminated)
 	}}
+	var until []Option
+	if c.since("a ruling ends the duties of the signing") {
+		until = append(until, Until(func() bool { return c.asked() != nil }))
+	}
 	for _, s := range duties {
 		lanes = append(lanes, func(k Case) {
-			if k.Decide(s, c.on(k).afterSigning(s)...) == procedure.Publish {
+			switch answer := k.Decide(s, append(c.on(k).afterSigning(s), until...)...); {
+			case answer == procedure.Publish:
 				c.on(k).post(purchase.PaperContract)
+			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
+				c.depositHeld = true
 			}
 		})
 	}

@@ -81,6 +81,8 @@ func (s *Server) onTask(ctx context.Context, in *taskActionInput) (acting, error
 	}
 	if strings.TrimSpace(w.opinion) == "" {
 		a.words.opinion = a.offer.says
+	} else if a.offer.says != "" && a.offer.Answer == procedure.Publish { // a notice states the facts, whatever is added to them
+		a.words.opinion = a.offer.says + "\n" + w.opinion
 	}
 	if c.Target, err = s.target(ctx, a.offer, b.Target); err != nil {
 		return a, err

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/server/polls"
 	"gongzhi/server/rest"
 )
@@ -210,6 +211,11 @@ func (s *Server) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 		return nil, err
 	}
 	v := s.contractView(h, limits)
+	if b := h.book; !v.Terminable && b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
+		if v.Terminable, _, err = s.cancelledInCase(ctx, b); err != nil {
+			return nil, err
+		}
+	}
 	v.Said, err = s.heard(ctx, h)
 	return rest.Answer(v), err
 }

@@ -62,22 +62,11 @@ func (s *Server) inForce(ctx context.Context, b *contracts.Book, e ContractEntry
 	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
 		return nil
 	}
-	kase, err := s.Reader.Case(ctx, everybody, b.Case)
-	if procedure.AsError(err) != nil { // there is no such case
-		return nil
-	}
-	if err != nil {
+	cancelled, known, err := s.cancelledInCase(ctx, b)
+	if err != nil || !known {
 		return err
 	}
-	contractor, ok := s.Intakes[kase.Kind].(procedure.Contractor)
-	if !ok {
-		return nil
-	}
-	signed, err := contractor.SignedContract(ctx, b.Case)
-	if err != nil {
-		return err
-	}
-	cancelled, annuls := signed == nil || b.Signed.Before(signed.Earliest), e.Termination != nil && e.Termination.Ground == contracts.Annulled
+	annuls := e.Termination != nil && e.Termination.Ground == contracts.Annulled
 	switch {
 	case cancelled && !annuls:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "这份合同已在采购 %s 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除。", b.Case)
@@ -85,4 +74,21 @@ func (s *Server) inForce(ctx context.Context, b *contracts.Book, e ContractEntry
 		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
 	}
 	return nil
+}
+
+// cancelledInCase reports whether a remedy has cancelled a contract. known is false where no case can tell.
+func (s *Server) cancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
+	kase, err := s.Reader.Case(ctx, everybody, b.Case)
+	if procedure.AsError(err) != nil { // there is no such case
+		return false, false, nil
+	}
+	if err != nil {
+		return false, false, err
+	}
+	contractor, ok := s.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok {
+		return false, false, nil
+	}
+	signed, err := contractor.SignedContract(ctx, b.Case)
+	return signed == nil || b.Signed.Before(signed.Earliest), true, err
 }

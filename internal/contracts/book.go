@@ -121,6 +121,8 @@ func (b *Book) apply(e Entry) {
 		b.accept(e.Seq, *e.Acceptance)
 	case e.Payment != nil:
 		b.pay(e.Seq, *e.Payment, e.Payment.Fen)
+	case e.Undo != nil && b.Entries[e.Undo.Seq-1].Return != nil:
+		b.post(e.Seq, Granted, Paid, b.Entries[e.Undo.Seq-1].Return.Fen)
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		b.pay(e.Seq, *p, -p.Fen)
@@ -266,9 +268,9 @@ func (b *Book) Undone(seq int) bool {
 	return slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Undo != nil && e.Undo.Seq == seq })
 }
 
-// Undoable tells whether an entry is a payment that can be taken back. A settlement or a termination counts on those before it.
+// Undoable tells whether an entry is a payment or a return that can be taken back. A settlement or a termination counts on those before it.
 func (b *Book) Undoable(seq int) bool {
-	return b.Entries[seq-1].Payment != nil && !b.Undone(seq) && (b.closing == nil || seq > b.closing.seq)
+	return b.Entries[seq-1].movesMoney() && !b.Undone(seq) && (b.closing == nil || seq > b.closing.seq)
 }
 
 // Refund is how a deposit was given back; its day is zero while it is held.

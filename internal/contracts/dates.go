@@ -108,3 +108,27 @@ func (b *Book) judgeSettlementDay(day calendar.Date) error {
 	}
 	return nil
 }
+
+// judgeTerminationDay refuses a termination that is dated before accepted work can have begun. The acceptance itself may come later.
+func (b *Book) judgeTerminationDay(day calendar.Date) error {
+	for _, s := range b.Stages {
+		if s.Advance || s.Accepted == 0 {
+			continue
+		}
+		start := b.Term.From
+		for _, o := range b.Stages {
+			if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) {
+				start = max(start, o.Due.String())
+			}
+		}
+		for _, e := range b.Entries {
+			if e.Supplement != nil && e.Supplement.Number == s.Supplement {
+				start = max(start, e.Supplement.Signed.String())
+			}
+		}
+		if day.String() < start {
+			return invalid(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。", s.Name, start)
+		}
+	}
+	return nil
+}

@@ -86,7 +86,7 @@ type Payment struct {
 	Voucher   string        `json:"voucher" minLength:"1" maxLength:"60" doc:"支付凭证号"`
 }
 
-// Undo takes back a payment that was written by mistake (冲销). Both stay in the book.
+// Undo takes back a payment or a return that was written by mistake (冲销). Both stay in the book.
 type Undo struct {
 	Seq int    `json:"seq"`
 	Why string `json:"why" minLength:"1" maxLength:"500"`
@@ -152,5 +152,7 @@ func (e Entry) What() string {
 	}
 	return ""
 }
+
+func (e Entry) movesMoney() bool { return e.Payment != nil || e.Return != nil }
 
 func blank(text string) bool { return strings.TrimSpace(text) == "" }

@@ -141,14 +141,14 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 		return err
 	}
 	if left := b.FundsOf(p.Day.Year) - b.PaidIn(p.Day.Year); p.Fen > left {
-		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算剩余的 %s 元%s。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
+		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
 	}
 	return nil
 }
 
 func (b *Book) judgeUndo(u Undo) error {
-	if u.Seq < 1 || u.Seq > len(b.Entries) || b.Entries[u.Seq-1].Payment == nil || b.Undone(u.Seq) {
-		return invalid(CodeEntry, "第 %d 笔不是支付，或者已经冲销。", u.Seq)
+	if u.Seq < 1 || u.Seq > len(b.Entries) || !b.Entries[u.Seq-1].movesMoney() || b.Undone(u.Seq) {
+		return invalid(CodeEntry, "第 %d 笔不是支付或退回，或者已经冲销。", u.Seq)
 	}
 	if blank(u.Why) {
 		return invalid(CodeEntry, "请写明为什么冲销。")

@@ -67,7 +67,7 @@ func (b *Book) ForCase() *procedure.ContractBook {
 		if e.Payment != nil && !b.Undone(e.Seq) && !b.Undoable(e.Seq) {
 			told.PaidBefore += e.Payment.Fen
 		}
-		if e.Return != nil {
+		if e.Return != nil && !b.Undone(e.Seq) {
 			told.Returns = append(told.Returns, b.Line(e, nil))
 		}
 	}

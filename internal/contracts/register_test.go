@@ -75,6 +75,8 @@ func TestCheckWithoutCase(t *testing.T) {
 		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
 		"split":                       {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"another item":                {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
+		"split into phases":           {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务（二期）", 290_000_00, rules.BelowLimit }, "化整为零"},
+		"split under a year":          {func(t *Terms) { t.Item, t.Budget, t.Channel = "2026年助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"served before it is signed":  {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
 		"served from that day":        {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
 		"a grant of a year":           {func(t *Terms) { t.Channel = rules.Grant }, ""},

@@ -83,7 +83,7 @@ func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
 		return conflict(CodeEntry, "资助协议提前终止的，请登记结算。")
 	case b.Termination() != nil:
 		return conflict(CodeTwice, "合同已经解除。")
-	case !b.Terminable():
+	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
 		return conflict(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
 	case t.Ground.Title() == "" || blank(t.Why):
 		return invalid(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
@@ -92,7 +92,7 @@ func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
 	case t.Earned > 0 && accepted == 0:
 		return invalid(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
-	return b.since(t.Day, today)
+	return first(b.since(t.Day, today), b.judgeTerminationDay(t.Day))
 }
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.

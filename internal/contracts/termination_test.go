@@ -107,8 +107,42 @@ func TestTerminationRefused(t *testing.T) {
 	done.refused(CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Stopped, Why: "不做了"}))
 	done.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	done.refused(CodeEntry, terminated(t, 0))
+	done.book.Case = "XW-CG-2026-001"
+	done.does(spoilt(func(e *Termination) { e.Ground = Annulled }))
 
 	grant := started(t)
 	grant.book.Channel = rules.Grant
 	grant.refused(CodeEntry, terminated(t, 0))
+}
+
+func TestTerminationFollowsAcceptedWork(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 0)
+	dated := func(on string) Entry {
+		e := terminated(t, 0)
+		e.Termination.Day = day(t, on)
+		return e
+	}
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	p.refused(CodeDay, dated("2026-11-25")) // before the term
+	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Reduced, Fen: 50_000_00, Why: "只做了三周"}))
+	p.refused(CodeDay, dated("2027-02-20"))
+	p.does(dated("2027-03-21")) // before the acceptances, which settle what was done
+}
+
+func TestReturnIsUndone(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 100_000_00)
+	p.does(terminated(t, 0))
+	back := Entry{Return: &Return{Fen: 100_000_00, Day: p.today, Voucher: "T1"}}
+	p.does(back)
+	require.Zero(t, p.book.Back())
+	undo := Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}}
+	p.does(undo)
+	balanced(t, p.book)
+	require.Equal(t, int64(100_000_00), p.book.Back())
+	require.Empty(t, p.book.ForCase().Returns)
+	require.Equal(t, "冲销第 4 笔退回 100,000.00 元（凭证 T1）：金额写错", p.book.Line(p.book.Entries[4], nil))
+	p.refused(CodeEntry, undo)
+	p.does(back)
 }

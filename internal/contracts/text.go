@@ -23,6 +23,9 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher)
 	case e.Void != nil:
 		return "登记作废：" + e.Void.Why
+	case e.Undo != nil && b.Entries[e.Undo.Seq-1].Return != nil:
+		r := b.Entries[e.Undo.Seq-1].Return
+		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(r.Fen), r.Voucher, e.Undo.Why)
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -79,7 +80,15 @@ func SameItem(a, b string) bool { return itemStem(a) == itemStem(b) }
 // SimilarItem reports whether one purchase item contains the other, as 老年助浴 contains 助浴服务.
 func SimilarItem(a, b string) bool { return overlap(itemStem(a), itemStem(b)) }
 
-func itemStem(item string) string { return stem(item, []string{"项目", "采购", "服务", "类"}) }
+// yearOrLot matches what only numbers an item: 2026年, 二期, 第3包.
+var yearOrLot = regexp.MustCompile(`20\d\d(年度?)?|第?[一二三四五六七八九十\d]+(期|批|包|标段)`)
+
+func itemStem(item string) string {
+	if rest := yearOrLot.ReplaceAllString(FoldName(item), ""); utf8.RuneCountInString(rest) >= minStem {
+		item = rest
+	}
+	return stem(item, []string{"项目", "采购", "服务", "类"})
+}
 
 // minStem is the fewest characters that distinguish a name.
 const minStem = 2

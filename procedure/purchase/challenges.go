@@ -133,7 +133,14 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		if err := json.Unmarshal(c.Form, &form); err != nil {
 			return nil, err
 		}
-		if form.Purchase == filed.Number {
+		if form.Purchase != filed.Number {
+			continue
+		}
+		events, err := i.Events(ctx, c.Number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(events, entersDismissal) {
 			letters, wayOn = append(letters, procedure.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
 		}
 	}
@@ -147,4 +154,12 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		}
 	}
 	return nil, nil
+}
+
+// DismissalStage is the stage of a 质疑 that was outside its period when it came. A later step of the purchase does not make it timely.
+const DismissalStage = "dismissal"
+
+func entersDismissal(e procedure.Event) bool {
+	var p procedure.Entered
+	return e.Type == procedure.StageEntered && json.Unmarshal(e.Data, &p) == nil && p.Stage == DismissalStage
 }

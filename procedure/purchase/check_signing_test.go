@@ -91,6 +91,7 @@ type signingRecord struct {
 	form       Form
 	announced  string // of the winner
 	signed     bool
+	untimely   string // the challenge that waits for its dismissal
 	letters    []procedure.Letter
 	challenges []procedure.Filed
 }
@@ -104,7 +105,10 @@ func (w signingRecord) Filed(_ context.Context, number string) (*procedure.Filed
 	return &procedure.Filed{Number: number, Form: raw}, err
 }
 
-func (w signingRecord) Events(context.Context, string, int64, int) ([]procedure.Event, error) {
+func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {
+	if number == w.untimely {
+		return []procedure.Event{procedure.NewEvent(procedure.StageEntered, time.Time{}, procedure.SystemEngine, "", procedure.Entered{Stage: DismissalStage})}, nil
+	}
 	left := func(stage, on string) procedure.Event {
 		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
@@ -146,15 +150,16 @@ func TestSigningIsRefused(t *testing.T) {
 		change func(*signingRecord)
 		code   string
 	}{
-		"nothing stands against it":      {func(*signingRecord) {}, ""},
-		"a letter of the last day":       {letter(procedure.AboutOutcome, "2026-11-04"), "purchase.challenged"},
-		"a late letter":                  {letter(procedure.AboutOutcome, "2026-11-05"), ""},
-		"a question":                     {letter(procedure.AboutQuestion, "2026-09-25"), ""},
-		"an open challenge":              {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
-		"a late one":                     {open("XW-CG-1", "2026-11-05"), ""},
-		"one of another purchase":        {open("XW-CG-2", "2026-11-04"), ""},
-		"an invalid offer was announced": {func(w *signingRecord) { w.form.Offers[2].Void = true }, "purchase.award"},
-		"one valid offer was not enough": {func(w *signingRecord) { w.form.Offers = w.form.Offers[2:] }, rules.CodeSuppliers},
+		"nothing stands against it":               {func(*signingRecord) {}, ""},
+		"a letter of the last day":                {letter(procedure.AboutOutcome, "2026-11-04"), "purchase.challenged"},
+		"a late letter":                           {letter(procedure.AboutOutcome, "2026-11-05"), ""},
+		"a question":                              {letter(procedure.AboutQuestion, "2026-09-25"), ""},
+		"an open challenge":                       {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
+		"a late one":                              {open("XW-CG-1", "2026-11-05"), ""},
+		"one that was late for an earlier result": {func(w *signingRecord) { open("XW-CG-1", "2026-10-20")(w); w.untimely = "XW-ZY-1" }, ""},
+		"one of another purchase":                 {open("XW-CG-2", "2026-11-04"), ""},
+		"an invalid offer was announced":          {func(w *signingRecord) { w.form.Offers[2].Void = true }, "purchase.award"},
+		"one valid offer was not enough":          {func(w *signingRecord) { w.form.Offers = w.form.Offers[2:] }, rules.CodeSuppliers},
 	} {
 		w := signingRecord{t: t, form: homeCare(t), announced: "供应商：丙；成交价：912,000.00 元"}
 		c.change(&w)

@@ -143,6 +143,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 		return lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；"))
 	case stage == FinalAccount.Name:
 		return &procedure.Settlement{Says: "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。" + strings.Join(book.Returns, "")}, nil
+	case stage == TerminationNotice.Name && len(Judged(book.Milestones)) > 0: // the termination has ended the tasks that publish them
+		return &procedure.Settlement{Says: book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。"}, nil
 	case ending:
 		return &procedure.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:

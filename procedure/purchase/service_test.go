@@ -39,7 +39,8 @@ func TestSettlesTermination(t *testing.T) {
 	t.Parallel()
 	total := int64(200_000_00)
 	ended := procedure.ContractBook{Termination: "合同已解除。", Spent: &total, Milestones: []procedure.BookedMilestone{{Name: "第 1 期", Stopped: true}}}
-	owing, overpaid := ended, ended
+	owing, overpaid, served := ended, ended, ended
+	served.Milestones = []procedure.BookedMilestone{{Items: []procedure.AcceptedItem{{Name: "送餐", Passed: true}}}}
 	owing.Owed, overpaid.Back = 1, 1
 	for _, c := range []struct {
 		stage       procedure.Stage
@@ -49,6 +50,7 @@ func TestSettlesTermination(t *testing.T) {
 		{Termination, procedure.ContractBook{}, "purchase.unterminated", ""},
 		{Termination, ended, "", "合同已解除。"},
 		{TerminationNotice, ended, "", "合同已解除。"},
+		{TerminationNotice, served, "", "合同已解除。验收结果：送餐：合格。"},
 		{Acceptance, ended, "purchase.terminated", ""},
 		{Payment, ended, "purchase.terminated", ""},
 		{FinalAccount, owing, "purchase.unpaid", ""},

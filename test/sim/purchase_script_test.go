@@ -200,6 +200,18 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 
 		s.answer(s.c, "contract_notice", "publish", nil).Must()
 		require.Contains(t, s.page(1), "供应商：示例-安康养老（52110108MJ01234562）；成交价：2,390,000.00 元；签订日期："+answered.Long())
+
+		var awaited []struct{ Terms Object }
+		var book struct{ ID string }
+		s.clerk().Get("/contracts/awaited").Into(&awaited)
+		maps.Copy(awaited[0].Terms, Object{"number": "HT-1", "pay_within": 30})
+		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"}}).Must()
+		s.c.amend("termination")
+		s.answer(s.c, "termination", "submit", nil).Must()
+		s.answer(s.c, "contract_filing", "submit", nil).Must()
+		s.answer(s.c, "termination_notice", "publish", nil).Must()
+		require.Contains(t, s.page(1), "的合同 HT-1 于"+s.w.Today().Long()+"解除", "the clerk's opinion does not replace the facts")
 	})
 }
 

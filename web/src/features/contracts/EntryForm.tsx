@@ -44,7 +44,7 @@ const titles: Record<Doing["kind"], string> = {
   acceptance: "逐项验收",
   payment: "登记支付",
   change: "变更完成日期",
-  undo: "冲销支付",
+  undo: "冲销",
   void: "作废登记",
   refund: "登记退还",
   fund: "增加年度预算",

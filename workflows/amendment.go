@@ -52,7 +52,7 @@ func (f *file) observe(kind procedure.EventType, payload any) {
 	}
 }
 
-// openNames are the stages and waits that are open, in no order.
+// openNames are the stages and waits that are open.
 func (f *file) openNames() []string {
 	var names []string
 	for _, t := range f.open() {
@@ -63,8 +63,8 @@ func (f *file) openNames() []string {
 			names = append(names, s.Name)
 		}
 	}
-	for _, what := range f.waits {
-		names = append(names, what)
+	for _, id := range workflow.DeterministicKeys(f.waits) {
+		names = append(names, f.waits[id])
 	}
 	return names
 }
@@ -125,7 +125,8 @@ func (c Case) othersRest() bool {
 
 // waking tells whether one of some lanes is about to go on, because what it waits for has come.
 func (f *file) waking(some func(*lane) bool) bool {
-	for l, enough := range f.parked { // the order does not matter
+	//workflowcheck:ignore the conditions change nothing, so their order does not matter
+	for l, enough := range f.parked {
 		if some(l) && enough() {
 			return true
 		}

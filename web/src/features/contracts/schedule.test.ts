@@ -52,6 +52,7 @@ it("takes over what the purchase knows", () => {
     case: "XW-CG-2026-001",
     signed: "2026-09-01",
     milestones,
+    funds: [],
   };
   const sent = termsOf({ ...begun("2026-09-07", known as never), code: " 52510100mj0000018w " });
   expect(sent).toMatchObject({

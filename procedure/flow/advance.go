@@ -190,6 +190,7 @@ func (d *Definition) taken(l Line) []string {
 	if l.Open == nil {
 		return nil
 	}
+	//workflowcheck:ignore the values are sorted
 	names := slices.Sorted(maps.Values(l.Open.Take))
 	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
 }

@@ -186,7 +186,7 @@ func TestARehearsalAsksLittle(t *testing.T) {
 		"a task: those of the case, and the case":                   {map[string]any{"remedy": "urge"}, 2},
 		"a clock besides":                                           {map[string]any{"remedy": "extend", "days": 1}, 3},
 		"the case with its clocks, and what it has displayed":       {map[string]any{"remedy": "suspend"}, 3},
-		"a person besides, who must be there and in the right post": {map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")}, 5},
+		"a person besides, who must be in the post and be no party": {map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")}, 6},
 	} {
 		few, many := statements("少数", x.order), statements("多数", x.order)
 		each := 0

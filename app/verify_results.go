@@ -110,11 +110,7 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 			p = published.Procedure
 		}
 	}
-	kase := resultcheck.Case{Events: events, Judges: func(name string) bool {
-		stage, known := p.Stage(name)
-		canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
-		return known && canRefuse && p.ExcludesApplicant(stage, events[0].Actor.Role)
-	}}
+	kase := resultcheck.Case{Events: events, Judges: func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) }}
 	var unreadable error
 	switch {
 	case started.Filing.Kind != "purchase":
@@ -131,6 +127,14 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 	}
 	found, err := resultcheck.Check(kase)
 	return found, errors.Join(err, unreadable)
+}
+
+// decidesApplication tells whether a stage can turn down an application that was filed in a post. A refusal need not look like one: in a
+// definition it may end the case as completed.
+func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Role) bool {
+	stage, known := p.Stage(name)
+	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
+	return known && (canRefuse || stage.Judges) && p.ExcludesApplicant(stage, filedAs)
 }
 
 func (r *resultReader) challenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {

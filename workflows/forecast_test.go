@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -89,6 +90,20 @@ func TestForecast_Assumed(t *testing.T) {
 		procedure.Assumption{Step: "joint-review#1", Day: date("2026-09-18")})
 	require.Contains(t, late, "至 2026-10-20 评估会审（超期）")
 	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")
+}
+
+func TestForecast_OfADistantDay(t *testing.T) {
+	t.Parallel()
+	c, filing := newCourt(t, "2026-09-07 09:00"), e6()
+	var facts map[string]any
+	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+	facts["start"], facts["end"] = "2099-12-01", "2099-12-31"
+	var err error
+	filing.Facts, err = json.Marshal(facts)
+	require.NoError(t, err)
+	f, err := c.foresee(t.Context(), filing, 0, c.Now())
+	require.NoError(t, err)
+	require.Equal(t, "12 年内不会办结，只算到这里。", f.Sentence)
 }
 
 // TestForecast_NoGuess: who is asked has changed since, so that the record cannot be repeated.

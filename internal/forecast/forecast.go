@@ -60,6 +60,7 @@ type play struct {
 
 	supposed []string
 	hangs    string // on what the rest depends
+	distant  bool   // the rest lies beyond the years that are played
 }
 
 // Of plays a case from now on.
@@ -122,6 +123,8 @@ func (p *play) result() procedure.Forecast {
 	switch o := p.diary.outcome; {
 	case o == nil && p.hangs != "":
 		f.Sentence = "哪天办结，现在还算不出：要看「" + p.hangs + "」。"
+	case o == nil && p.distant:
+		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", mostYears)
 	case o == nil:
 		f.Sentence = "以后的步骤太多，只算到这里。"
 	case o.State != procedure.Lapsed: // how it is decided is supposed, and no news

@@ -41,7 +41,7 @@ func (p *play) future(ctx workflow.Context) error {
 			continue
 		}
 		if next == nil {
-			p.hangs = waits
+			p.hangs, p.distant = waits, waits == ""
 			return nil
 		}
 		n++

@@ -2,6 +2,7 @@ package activities
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/procedure"
 )
@@ -10,19 +11,31 @@ import (
 type ListRequest struct {
 	District string
 	Year     int
-	Key      string // case and step: the same key gets the same number again
+	Key      string   // case and step: the same key gets the same number again
+	Changed  []string // numbers of the items that the version changes
 }
 
 // ListNumber is a new version's number and the version it stands on.
 type ListNumber struct {
-	Version string `json:"version"`
-	Base    string `json:"base"`
+	Version string   `json:"version"`
+	Base    string   `json:"base"`
+	Gone    []string `json:"gone,omitempty"` // those of the changed items that have left the list
 }
 
 // NumberList gives out the number of a new list version.
 func (a *Activities) NumberList(ctx context.Context, r ListRequest) (ListNumber, error) {
 	v, base, err := a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
-	return ListNumber{Version: v, Base: base}, err
+	n := ListNumber{Version: v, Base: base}
+	if err != nil || len(r.Changed) == 0 {
+		return n, err
+	}
+	list, err := a.Lists.List(ctx, r.District, "")
+	for _, no := range r.Changed {
+		if !slices.ContainsFunc(list.Items, func(item procedure.ListItem) bool { return item.No == no }) {
+			n.Gone = append(n.Gone, no)
+		}
+	}
+	return n, err
 }
 
 // ItemRequest names one admitted item of the current list.

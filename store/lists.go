@@ -227,7 +227,8 @@ func (r *Reader) items(ctx context.Context, rows []listRow) ([]procedure.ListIte
 	return items, nil
 }
 
-// applyChange is forgiving: a change to an item that is gone adds it, so that no published item is ever lost.
+// applyChange shows what was published: a change to an item that is not on the list adds it. A case leaves such a change out when it
+// publishes.
 func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure.ListItem {
 	i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == c.Item.No })
 	switch {

@@ -2,12 +2,15 @@ package workflows
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"gongzhi/activities"
 	"gongzhi/procedure"
 )
 
-// PublishList publishes a new version of the district's list, with a notice.
+// PublishList publishes a new version of the district's list, with a notice. An item that has left the list since its change was
+// proposed stays off it, and the notice says so.
 func (c Case) PublishList(why string, changes []procedure.ListChange) {
 	if c.over() || len(changes) == 0 {
 		return
@@ -15,9 +18,18 @@ func (c Case) PublishList(why string, changes []procedure.ListChange) {
 	c.published++
 	var n activities.ListNumber
 	req := activities.ListRequest{District: c.filing.District, Year: c.day().Year, Key: fmt.Sprintf("%s#%d", c.filing.Case, c.published)}
+	for _, change := range changes {
+		if change.Op == "change" {
+			req.Changed = append(req.Changed, change.Item.No)
+		}
+	}
 	if err := effect(c.ctx, "清单编号", do.NumberList, &n, req); err != nil {
 		c.fail(err)
 		return
+	}
+	if len(n.Gone) > 0 {
+		changes = slices.DeleteFunc(slices.Clone(changes), func(change procedure.ListChange) bool { return slices.Contains(n.Gone, change.Item.No) })
+		why += "（第 " + strings.Join(n.Gone, "、") + " 项已经退出清单，不再修改）"
 	}
 	p := procedure.Published{District: c.filing.District, Version: n.Version, Base: n.Base, Why: why, Changes: changes}
 	c.emit(c.ctx, procedure.ListPublished, procedure.SystemEngine, "", p)

@@ -114,7 +114,8 @@ func checkRevisedList(c *Case, before []procedure.ListItem) {
 		return slices.ContainsFunc(list, func(i procedure.ListItem) bool { return (no == "" || i.No == no) && (title == "" || i.Title == title) })
 	}
 	for _, change := range form.Changes {
-		if listed := has(now, change.Item.No, change.Item.Title); change.Op == "remove" && has(now, change.Item.No, "") || change.Op != "remove" && !listed {
+		gone := change.Op == "remove" || change.Op == "change" && !has(before, change.Item.No, "")
+		if gone && has(now, change.Item.No, "") || !gone && !has(now, change.Item.No, change.Item.Title) {
 			c.Failf("revision.ignored", "the list does not show: %s %s", change.Op, change.Item.Title)
 		}
 	}

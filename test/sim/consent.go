@@ -19,7 +19,7 @@ func fileConsent(w *World) {
 	form := Object{"estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1), "question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。",
 		"proposer": "residents_committee", "counting": "owner", "revisable": w.Chance(50), "extension": Pick(w, []int{0, 0, 10})}
 	role := Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
-	switch form["rule"] = Pick(w, []string{"cc278.special", "cc278.ordinary", "seed75.of_all", "seed75.of_all", "lift.jinan2019"}); form["rule"] {
+	switch form["rule"] = Pick(w, []string{"cc278.special", "cc278.ordinary", "seed75.of_all", "seed75.of_all", "seed75.of_all", "seed75.of_all", "lift.jinan2019", "lift.jinan2019"}); form["rule"] {
 	case "seed75.of_all":
 		form["animal"], form["counting"], form["affects_all"], role = "RESIDENT_POLL", "household", w.Chance(50), procedure.CommunityDirector
 	case "lift.jinan2019":
@@ -44,6 +44,7 @@ type consentPoll struct {
 	choices    map[string]string
 	letters    []consentLetter
 	objections []string // without an answer
+	popular    bool     // nearly all are in favour, so that the case reaches the stages after the vote
 }
 
 type consentLetter struct {
@@ -52,7 +53,7 @@ type consentLetter struct {
 }
 
 func driveConsent(c *Case) Driver {
-	p := &consentPoll{Case: c, choices: map[string]string{}}
+	p := &consentPoll{Case: c, choices: map[string]string{}, popular: c.W.Chance(70)}
 	c.Decode(c.Filing.Form, &p.form)
 	return Driver{Judges: func(stage string) bool { return stage == "witness" }, Step: p.vote, Answer: p.answer, Check: p.check}
 }
@@ -97,7 +98,11 @@ func (p *consentPoll) answer(t *Turn) {
 		}
 	case "certify":
 		p.certify()
-	case "appraisal", "meeting", "conditions", "permit": // they come late, when most worlds are calm
+	case "appraisal":
+		if t.Answer = Pick(w, t.Offers).Answer; w.Chance(35) {
+			t.Answer = procedure.Dissatisfied
+		}
+	case "meeting", "conditions", "permit": // they come late, when most worlds are calm
 		if w.Chance(35) {
 			t.Answer = Pick(w, t.Offers).Answer
 		}
@@ -129,7 +134,7 @@ func (p *consentPoll) importRoll() {
 
 // anyChoice is mostly yes, so that votes end on both sides of their thresholds; empty: the voter stays away.
 func (p *consentPoll) anyChoice() string {
-	if p.W.Chance(78) {
+	if p.W.Chance(70) || p.popular && p.W.Chance(90) {
 		return "yes"
 	}
 	return Pick(p.W, []string{"no", "abstain", ""})

@@ -162,6 +162,11 @@ type definitionCase struct {
 	def    *flow.Definition
 	filler formFiller
 	given  map[string]int // how often each answer of each stage was given
+
+	graph         lineGraph
+	aim           string          // the stage that the case is steered to; empty: none
+	enteredBefore int             // tasks of that stage when it became the aim
+	aimed         map[string]bool // all aims so far
 }
 
 func driveDefinition(c *Case) Driver {
@@ -170,7 +175,8 @@ func driveDefinition(c *Case) Driver {
 		return Driver{}
 	}
 	def := versions[max(c.Case.Version, 1)-1]
-	d := &definitionCase{Case: c, def: def, filler: newFormFiller(c.W, def, c.Filing.Schema), given: map[string]int{}}
+	d := &definitionCase{Case: c, def: def, filler: newFormFiller(c.W, def, c.Filing.Schema), given: map[string]int{},
+		graph: newLineGraph(def), aimed: map[string]bool{}}
 	driver := Driver{Step: d.step, Answer: d.answer, Check: d.check, Judges: d.judges}
 	if def.Template == "" {
 		driver.Coverage = NoCoverage
@@ -218,24 +224,34 @@ func (d *definitionCase) answer(t *Turn) {
 	if s == nil || len(offers) == 0 {
 		return
 	}
+	d.takeAim(t.Task)
 	if s.Silence != "" && t.Task.Due != nil && w.Upset(15) {
 		t.Skip = true
 		w.Advance(t.Task.Due.Add(1))
 		return
 	}
-	if s.Due != "" && w.Now().Sub(t.Task.OpenedAt) < 24*time.Hour && w.Chance(15) { // the work takes a quarter, and what repeats beside it falls due
+	if s.Due != "" && w.Now().Sub(t.Task.OpenedAt) < 24*time.Hour && (d.graph.repeated[d.aim] || w.Chance(15)) {
+		// The work takes a quarter, and what repeats beside it falls due.
 		t.Skip = true
 		w.Advance(w.Now().AddDate(0, 3, 2))
 		return
 	}
-	offer := d.choose(s, stage, offers)
+	offer, aimed := d.aimedAnswer(s, stage, offers)
+	if !aimed {
+		offer = d.choose(s, stage, offers)
+	}
 	t.Answer = offer.Answer
 	d.given[stage+"/"+string(t.Answer)]++
 	if !offer.Needs.Form {
 		return
 	}
 	d.filler.borderline = t.Task.Round <= 2
-	if d.filler.fill(t.Form, stage); w.Upset(8) {
+	if d.aim != "" {
+		t.Form = d.aimedForm(t, s.Answer(t.Answer))
+	} else {
+		d.filler.fill(t.Form, stage)
+	}
+	if w.Upset(8) {
 		var mistake string
 		t.Form, mistake = d.filler.spoil(t.Form, stage)
 		t.Doubtful, t.Done = true, func(r *Response) {

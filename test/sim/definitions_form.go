@@ -20,6 +20,8 @@ type formFiller struct {
 	schema struct{ Properties map[string]fieldSchema }
 	// borderline: numbers at the limits of conditions come also in a calm world. Later rounds of a stage do without, so that cases end.
 	borderline bool
+	// usual: no number lies at a limit, also in an upset world.
+	usual bool
 }
 
 type fieldSchema struct {
@@ -120,7 +122,7 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form Object) int {
 			}
 		}
 	}
-	if len(limits) > 0 && (f.borderline || !w.Calm) && w.Chance(40) {
+	if len(limits) > 0 && !f.usual && (f.borderline || !w.Calm) && w.Chance(40) {
 		usual = Pick(w, limits)
 	}
 	return max(0, min(usual, most))

@@ -233,7 +233,7 @@ type Moved struct {
 	How      Action   `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
 	Holder   Holder   `json:"holder"`
 	Seat     *Holder  `json:"seat,omitempty"`     // the post whose task it is, where the holder is another
-	Recused  *Recused `json:"recused,omitempty"`  // of reseat; nil there: the vacant post was filled
+	Recused  *Recused `json:"recused,omitempty"`  // of reseat; nil there: somebody in the post can act now
 	Deadline *Redated `json:"deadline,omitempty"` // of the new holder, when that of the stage has passed
 	Late     bool     `json:"late,omitempty"`     // the former holder was
 }

@@ -248,8 +248,8 @@ type Stage struct {
 	Amends *Amendment `json:"-"`
 	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
 	Excludes []PartyKind `json:"-"`
-	// Confirms names the stage whose work this one confirms. Whoever answered that stage last recuses himself.
-	Confirms string `json:"-"`
+	// Confirms names the stages whose work this one confirms. Whoever answered one of them last recuses himself.
+	Confirms []string `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
 	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.

@@ -19,6 +19,7 @@ type Assignment struct {
 	Vacant   bool     `json:"vacant,omitempty"`
 	Recused  *Recused `json:"recused,omitempty"`
 	Newcomer bool     `json:"newcomer,omitempty"` // nobody who holds the post now held it on the last day of the task
+	Restored *Holder  `json:"restored,omitempty"` // the recused post in whose place Holder acts: somebody in it can act again
 }
 
 // Recused says that everybody who could act for a holder must recuse himself, and who acts instead.

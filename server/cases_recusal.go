@@ -39,7 +39,9 @@ func (m matter) recusal(name string) procedure.Recusal {
 		return procedure.Recusal{}
 	}
 	r := procedure.NewRecusal(m.kase.Filer(), m.kind.ExcludesApplicant(stage, m.kase.InitiatorRole), stage.Excludes, m.parties)
-	r.Parties = append(r.Parties, m.authors(stage.Confirms)...)
+	for _, confirmed := range stage.Confirms {
+		r.Parties = append(r.Parties, m.authors(confirmed)...)
+	}
 	return r
 }
 

@@ -81,10 +81,9 @@ func (s *Server) reseat(ctx context.Context) error {
 
 // confirming tells whether an open task confirms the work of another stage, and so depends on who answered that.
 func (s *Server) confirming(desk record.Desk) bool {
-	kind, _ := s.catalogued(desk.Case.Kind)
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
-		stage, _ := kind.Stage(t.Stage)
-		return stage.Confirms != "" && unfinished(t)
+		stage, _ := s.procedureAt(t).Stage(t.Stage)
+		return len(stage.Confirms) > 0 && unfinished(t)
 	})
 }
 
@@ -216,8 +215,31 @@ func (m matter) newcomer(ctx context.Context, seating procedure.Seating, t recor
 	return len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return p.Since <= t.Day }), err
 }
 
+// restored is the recused post whose task a substitute holds, once somebody in that post can act; otherwise nil. A task that the
+// substitute has handed on, or for which he awaits a signer, stays.
+func (m matter) restored(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+	if t.Recused == nil || t.State != record.TaskOpen || t.Added != "" || t.Owner != nil || !t.Holder.Same(t.Post()) {
+		return nil, nil
+	}
+	from := t.Recused.From
+	if stage, _ := m.kind.Stage(t.Stage); from.User != "" || from.Role != stage.Seat.Role || from.Role == t.Holder.Role {
+		return nil, nil // the party was a transferee, and the task is with its own post
+	}
+	vacant, why, err := seating.Check(ctx, from, from.Unit)
+	if err != nil || vacant || why != "" {
+		return nil, err
+	}
+	return &from, nil
+}
+
 // changedHolder says what has changed about the holder of an open task; nothing when its row is right.
 func (m matter) changedHolder(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+	switch restored, err := m.restored(ctx, seating, t); {
+	case err != nil:
+		return nil, err
+	case restored != nil:
+		return []procedure.Assignment{{Holder: t.Holder, Restored: restored}}, nil
+	}
 	post := postOf(m.tasks, t)
 	vacant, why, err := seating.Check(ctx, t.Holder, post.Unit)
 	if err != nil {

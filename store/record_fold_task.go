@@ -128,8 +128,11 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 		t.redate(e, *p.Deadline)
 	}
 	t.Unmanned, t.AllRecused = false, false
-	if p.How == procedure.ActReseat && p.Recused == nil { // the same post, with somebody in it
-		return nil
+	if p.How == procedure.ActReseat && p.Recused == nil {
+		if p.Holder.Same(t.Holder) { // the same post, with somebody in it
+			return nil
+		}
+		t.Recused = nil // back from the substitute
 	}
 	switch p.How {
 	case procedure.ActDelegate:

@@ -124,6 +124,9 @@ func (c Case) reseat(cmd procedure.Command) {
 		}
 		t.owner, t.recused = nil, s.Recused
 		c.handOver(t, to, cmd, s.Recused)
+	case s.Restored != nil:
+		t.post, t.recused = *s.Restored, nil
+		c.handOver(t, t.post, cmd, nil)
 	case s.Vacant || s.Recused != nil:
 		c.release(c.ctx, t)
 		c.unman(t, s.Recused, cmd.ID)

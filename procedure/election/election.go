@@ -107,7 +107,7 @@ var (
 		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Stands: procedure.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: atOnce,
-		Excludes: candidatesRecuse, Confirms: Count.Name,
+		Excludes: candidatesRecuse, Confirms: []string{Count.Name},
 		Basis: law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},

@@ -19,6 +19,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	}
 	d.describe(&p, nil, d.Order)
 	d.markJudging(&p)
+	markCallBacks(p.Stages)
 	return p
 }
 

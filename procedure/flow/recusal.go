@@ -31,6 +31,22 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 	}
 }
 
+// markCallBacks keeps a call back (回访), the stage that a resident may answer himself, from those whose work it asks about: the stages
+// of other posts that reply to the resident.
+func markCallBacks(stages []procedure.Stage) {
+	for i := range stages {
+		s := &stages[i]
+		if !slices.ContainsFunc(s.Options, func(o procedure.Option) bool { return o.Resident != "" }) {
+			continue
+		}
+		for _, work := range stages {
+			if work.Seat.Role != s.Seat.Role && slices.ContainsFunc(work.Options, func(o procedure.Option) bool { return o.Told }) {
+				s.Confirms = append(s.Confirms, work.Name)
+			}
+		}
+	}
+}
+
 // rejects tells whether an answer of a stage ends the case with the application turned down.
 func (d *Definition) rejects(stage *Line) bool {
 	return slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {

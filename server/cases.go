@@ -41,22 +41,28 @@ func (s *Server) matter(ctx context.Context, number string) (matter, error) {
 	return m, err
 }
 
-// deskMatter is a matter without its deadlines: what is offered on a task does not depend on them.
-func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) {
+// readMatter loads what decides which parts of a case the session may read. It is not enough to list actions.
+func (s *Server) readMatter(ctx context.Context, number string) (matter, error) {
 	who := whoIs(ctx)
 	desk, err := s.Reader.CaseDesk(ctx, who.Scope, number)
 	if err != nil {
 		return matter{}, err
 	}
 	m, err := s.matterOf(ctx, desk)
-	if err != nil {
-		return matter{}, err
-	}
 	m.who = who
+	return m, err
+}
+
+// deskMatter is a matter without its deadlines: what is offered on a task does not depend on them.
+func (s *Server) deskMatter(ctx context.Context, number string) (matter, error) {
+	m, err := s.readMatter(ctx, number)
+	if err != nil {
+		return m, err
+	}
 	if m, err = s.withWindows(ctx, m); err != nil {
 		return m, err
 	}
-	m.missing, err = s.lacks(ctx, m.kind, number, desk.Tasks)
+	m.missing, err = s.lacks(ctx, m.kind, number, m.tasks)
 	return m, err
 }
 
@@ -204,7 +210,7 @@ func (s *Server) head(ctx context.Context, kase record.Case) (Head, error) {
 }
 
 func (s *Server) caseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]EventView], error) {
-	m, err := s.deskMatter(ctx, in.Number)
+	m, err := s.readMatter(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -299,7 +305,7 @@ func (s *Server) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[r
 
 // verifyCase recomputes the chain of a case from its first event.
 func (s *Server) verifyCase(ctx context.Context, in *CasePath) (*rest.Reply[Verification], error) {
-	m, err := s.deskMatter(ctx, in.Number)
+	m, err := s.readMatter(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

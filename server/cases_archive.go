@@ -48,7 +48,7 @@ func casePage(number, query string) string { return "/cases/" + url.PathEscape(n
 // caseArchive is every paper of a case in one list, with those of the cases that were filed about it, the offers and the contract: what an
 // auditor asks for. It shows nobody more than the pages from which it is taken.
 func (s *Server) caseArchive(ctx context.Context, in *CasePath) (*rest.Reply[[]ArchivePart], error) {
-	m, err := s.deskMatter(ctx, in.Number)
+	m, err := s.readMatter(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (s *Server) kinPapers(ctx context.Context, m matter, list *caseFile) error 
 	for _, c := range family.Children {
 		title := c.KindName + " " + c.Number
 		list.add(title, ArchivePaper{Name: c.KindName, What: cmp.Or(c.Result, "正在办理"), At: c.StartedAt, Link: casePage(c.Number, "")})
-		of, err := s.deskMatter(ctx, c.Number)
+		of, err := s.readMatter(ctx, c.Number)
 		if err != nil {
 			return err
 		}

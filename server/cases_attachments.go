@@ -120,7 +120,7 @@ func (s *Server) seesFile(ctx context.Context, a record.Attachment) error {
 	if a.Ballot {
 		return s.polls.MaySeePapers(ctx, a.Case)
 	}
-	m, err := s.deskMatter(ctx, a.Case)
+	m, err := s.readMatter(ctx, a.Case)
 	if err != nil {
 		return err
 	}

@@ -47,7 +47,7 @@ func (s *Server) archiveKey(ctx context.Context, in *CasePath) (*rest.Reply[Arch
 
 // exportCase gives a case as one signed archive to somebody who may read all of it.
 func (s *Server) exportCase(ctx context.Context, in *exportInput) (*rest.Stream, error) {
-	m, err := s.deskMatter(ctx, in.Number)
+	m, err := s.readMatter(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

@@ -39,6 +39,9 @@ type ContractPart struct {
 	Advance bool // paid by then without an acceptance
 }
 
+// TerminationStage is the amendment in which a Contractor's case takes up that its contract was ended early.
+const TerminationStage = "termination"
+
 // Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
 type Purchaser interface {
 	// Purchases are those that the filer's unit has made in cases.
@@ -74,7 +77,8 @@ type ContractBook struct {
 	// Left is what is still to be done, in Chinese: to accept, to pay, to give back.
 	Left []string
 	// Termination says in Chinese when and why the contract was ended early; empty: it was not.
-	Termination string
+	Termination  string
+	TerminatedOn calendar.Date
 	// Spent is the final sum that a settlement or a termination has fixed; nil: there is none. PaidBefore is what was paid until then.
 	Spent      *int64
 	PaidBefore int64
@@ -102,4 +106,10 @@ type AcceptedItem struct {
 	Name   string
 	Passed bool // also one that was taken for less money
 	Note   string
+}
+
+// SubjectNamer is an Intake that can name whom a task is about. The workflow knows no names.
+type SubjectNamer interface {
+	// NameSubject names the subject of the open task of a stage; empty: there is nobody to name.
+	NameSubject(ctx context.Context, number, stage string) (string, error)
 }

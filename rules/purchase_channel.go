@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"gongzhi/internal/identity"
 )
@@ -108,6 +109,14 @@ func (c ChannelChoice) Check(wanted Channel) error {
 		return refuse(CodePurchaseSplit, "不能采用%s，不得化整为零：%s", wanted.Label(), c.Text)
 	}
 	return refuse(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
+}
+
+// CheckApproval refuses a text that cannot be the number of finance's approval, such as 无. An empty one claims no approval.
+func CheckApproval(number string) error {
+	if strings.TrimSpace(number) != "" && !strings.ContainsFunc(number, unicode.IsDigit) {
+		return refuse(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
+	}
+	return nil
 }
 
 func (p Purchase) check() error {

@@ -111,7 +111,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 		who := [2]string{sheet.Expert, sheet.Bidder}
 		switch {
 		case !slices.Contains(experts, sheet.Expert) || !slices.Contains(bidders, sheet.Bidder):
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%.60s给%.60s的评分表无效：不是本次的评委或者供应商", sheet.Expert, sheet.Bidder)
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%.60s给%.60s的评分表无效：不是本次的评委或者供应商。更换了评委的，请把这张表改为新评委的姓名和打分；多余的请移除", sheet.Expert, sheet.Bidder)
 			continue
 		case seen[who]:
 			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了两次分", sheet.Expert, sheet.Bidder)

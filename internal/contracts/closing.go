@@ -64,6 +64,9 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 	if back := b.Back(); r.Fen > back {
 		return conflict(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplus(), rules.Yuan(back))
 	}
+	if t := b.Termination(); t != nil && r.Day.Before(t.Day) { // the surplus of a grant may come back before it is settled
+		return invalid(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
+	}
 	var paid int64 // by that day
 	for _, e := range b.Entries {
 		if e.Payment != nil && !b.Undone(e.Seq) && !e.Payment.Day.After(r.Day) {

@@ -109,11 +109,16 @@ func (b *Book) judgeSettlementDay(day calendar.Date) error {
 	return nil
 }
 
-// judgeTerminationDay refuses a termination that is dated before accepted work can have begun. The acceptance itself may come later.
+// judgeTerminationDay refuses a termination that is dated before accepted work can have begun, or before work that was accepted in full was
+// done. The acceptance itself may come later.
 func (b *Book) judgeTerminationDay(day calendar.Date) error {
-	for _, s := range b.Stages {
+	for i, s := range b.Stages {
 		if s.Advance || s.Accepted == 0 {
 			continue
+		}
+		if day.Before(s.Due) && s.Accepted == s.Sum() && b.acceptedBy(i+1, day) < s.Accepted {
+			return invalid(CodeDay, "“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
+				"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。", s.Name, s.Due)
 		}
 		start := b.Term.From
 		for _, o := range b.Stages {

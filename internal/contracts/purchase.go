@@ -57,7 +57,7 @@ func (b *Book) ForCase() *procedure.ContractBook {
 		told.Milestones = append(told.Milestones, m)
 	}
 	if t := b.Termination(); t != nil {
-		told.Termination = b.terminated(*t)
+		told.Termination, told.TerminatedOn = b.terminated(*t), t.Day
 	}
 	if b.closing != nil {
 		told.Spent = &b.closing.total

@@ -90,12 +90,6 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	if from.Before(t.Signed) {
 		return invalid(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
 	}
-	if t.Channel == rules.Grant {
-		if last := from.AddMonths(l.GrantMonths).AddDays(-1); t.Term.Until > last.String() {
-			return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（本平台设定）。", l.GrantMonths, last.Long())
-		}
-		return nil
-	}
 	all, err := rules.PurchaseLimits()
 	if err != nil {
 		return err
@@ -104,11 +98,51 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	if err != nil {
 		return ruled(err)
 	}
-	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, Approved: !blank(t.Approval)}, earlier, limits)
-	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
+	if t.Channel == rules.Grant {
+		return t.checkGrant(from, l.GrantMonths, limits.Limit*100)
+	}
+	if err := first(rules.CheckApproval(t.Approval), t.checkChannel(earlier, limits)); err != nil || !blank(t.Distinct) {
 		return ruled(err)
 	}
-	return ruled(choice.Check(t.Channel))
+	similar := slices.Clone(earlier)
+	for i, b := range similar {
+		if identity.SimilarItem(b.Item, t.Item) {
+			similar[i].Item = t.Item
+		}
+	}
+	err = ruled(t.checkChannel(similar, limits))
+	if refusal := procedure.AsError(err); refusal != nil {
+		return invalid(rules.CodePurchaseSplit, "本年度有品目相近的采购，按同一品目计算，%s确实不是同一品目的，请填写「与相近品目的区别」。", refusal.Message)
+	}
+	return err
+}
+
+// checkGrant bounds a grant without a call. It stays below the purchase limit, so that its name is no way round a competition.
+func (t Terms) checkGrant(from calendar.Date, months int, limit int64) error {
+	switch last := from.AddMonths(months).AddDays(-1); {
+	case t.Term.Until > last.String():
+		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（本平台设定）。", months, last.Long())
+	case t.Price >= limit:
+		return invalid(CodeAbove, "没有征集办件的资助须低于采购限额 %s 元（本平台设定）。请先办理「公益创投」，再从项目办件里登记；实际是购买服务的，请选择采购方式。", rules.Yuan(limit))
+	}
+	return nil
+}
+
+// checkChannel refuses a method that the year's sum of the item closes.
+func (t Terms) checkChannel(earlier []rules.Bought, limits rules.Limits) error {
+	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, Approved: !blank(t.Approval)}, earlier, limits)
+	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
+		return err
+	}
+	return choice.Check(t.Channel)
+}
+
+// distinction puts on record why the item was not counted with a similar one.
+func (t Terms) distinction() string {
+	if blank(t.Distinct) {
+		return ""
+	}
+	return "与相近品目的区别：" + procedure.FullStop(t.Distinct)
 }
 
 // Purchases adds to the purchases that a unit has made in cases those that only its books know, for the rule against splitting (化整为零).

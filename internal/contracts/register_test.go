@@ -72,6 +72,7 @@ func TestCheckWithoutCase(t *testing.T) {
 		"no method above the limit":   {func(t *Terms) { t.Channel = rules.BelowLimit }, "达到采购限额"},
 		"talks in place of a tender":  {func(t *Terms) { t.Budget = 5_000_000_00 }, "须公开招标"},
 		"with approval":               {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "财采〔2026〕3号" }, ""},
+		"with none":                   {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "无" }, "不是批准文号"},
 		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
 		"split":                       {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"another item":                {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
@@ -79,8 +80,16 @@ func TestCheckWithoutCase(t *testing.T) {
 		"split under a year":          {func(t *Terms) { t.Item, t.Budget, t.Channel = "2026年助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"served before it is signed":  {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
 		"served from that day":        {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
-		"a grant of a year":           {func(t *Terms) { t.Channel = rules.Grant }, ""},
-		"a longer one":                {func(t *Terms) { t.Channel, t.Term.Until = rules.Grant, "2027-12-01" }, "最长 12 个月"},
+		"a similar item":              {func(t *Terms) { t.Item, t.Budget, t.Channel = "老年助浴", 290_000_00, rules.BelowLimit }, "品目相近"},
+		"that is another one": {func(t *Terms) {
+			t.Item, t.Budget, t.Channel, t.Distinct = "助浴椅维修", 290_000_00, rules.BelowLimit, "维修器材"
+		}, ""},
+		"the same item is never another": {func(t *Terms) {
+			t.Item, t.Budget, t.Channel, t.Distinct = "助浴", 290_000_00, rules.BelowLimit, "不同"
+		}, "化整为零"},
+		"a grant of a year":         {func(t *Terms) { t.Channel, t.Price = rules.Grant, 299_999_99 }, ""},
+		"one at the purchase limit": {func(t *Terms) { t.Channel, t.Price = rules.Grant, 300_000_00 }, "低于采购限额 300,000.00 元"},
+		"a longer one":              {func(t *Terms) { t.Channel, t.Term.Until = rules.Grant, "2027-12-01" }, "最长 12 个月"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

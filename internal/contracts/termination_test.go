@@ -125,6 +125,7 @@ func TestTerminationFollowsAcceptedWork(t *testing.T) {
 	}
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.refused(CodeDay, dated("2026-11-25")) // before the term
+	p.refused(CodeDay, dated("2027-02-27")) // inside the part that was accepted in full
 	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Reduced, Fen: 50_000_00, Why: "只做了三周"}))
 	p.refused(CodeDay, dated("2027-02-20"))
 	p.does(dated("2027-03-21")) // before the acceptances, which settle what was done
@@ -145,4 +146,14 @@ func TestReturnIsUndone(t *testing.T) {
 	require.Equal(t, "冲销第 4 笔退回 100,000.00 元（凭证 T1）：金额写错", p.book.Line(p.book.Entries[4], nil))
 	p.refused(CodeEntry, undo)
 	p.does(back)
+}
+
+func TestReturnFollowsTheTermination(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 100_000_00)
+	e := terminated(t, 0)
+	e.Termination.Day = p.today
+	p.does(e)
+	p.refused(CodeDay, Entry{Return: &Return{Fen: 100, Day: p.today.AddDays(-1), Voucher: "T1"}})
+	p.does(Entry{Return: &Return{Fen: 100, Day: p.today, Voucher: "T1"}})
 }

@@ -43,6 +43,7 @@ type Terms struct {
 	Case        string        `json:"case,omitempty" maxLength:"40" doc:"number of the purchase"`
 	Channel     rules.Channel `json:"channel" enum:"tender,talks,negotiation,sole_source,below_limit,grant"`
 	Approval    string        `json:"approval,omitempty" maxLength:"80" doc:"of a contract without a case: the paper by which finance has admitted another method than a tender"`
+	Distinct    string        `json:"distinct,omitempty" maxLength:"200" doc:"of a contract without a case: why its item is not that of a purchase with a similar name"`
 	Provider    Provider      `json:"provider"`
 	Price       int64         `json:"price" doc:"fen, as all money here"`
 	Budget      int64         `json:"budget" doc:"of the purchase"`

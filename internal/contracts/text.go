@@ -14,7 +14,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
 	case e.Agreed != nil:
-		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Name, yuan(e.Agreed.Price))
+		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Name, yuan(e.Agreed.Price)) + e.Agreed.distinction()
 	case e.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.heard()
 	case e.Acceptance != nil:

@@ -5009,6 +5009,8 @@ export interface components {
             channel: "tender" | "talks" | "negotiation" | "sole_source" | "below_limit" | "grant";
             /** @description unit codes of those that are served */
             communities: string[];
+            /** @description of a contract without a case: why its item is not that of a purchase with a similar name */
+            distinct?: string;
             funds: components["schemas"]["ContractFund"][];
             /** @description 品目 */
             item: string;

@@ -115,7 +115,7 @@ function What({ f, set, known }: Part) {
   const me = useMe();
   const all = useUnits().data ?? [];
   const district = all.find((u) => u.code === me.active.unit)?.district;
-  const units = all.filter((u) => u.level === "community" && u.district === district && !u.disabled);
+  const units = all.filter((u) => u.level === "community" && u.district === district && !u.disabled && (f.case || u.parent === me.active.unit));
   return (
     <section className="panel panel-pad stack" aria-labelledby="what-title">
       <h2 id="what-title">合同</h2>
@@ -142,7 +142,12 @@ function What({ f, set, known }: Part) {
           )}
         </Field>
         <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />
-{!f.case && ["talks", "negotiation", "sole_source"].includes(f.channel) && (<Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />)}
+        {!f.case && ["talks", "negotiation", "sole_source"].includes(f.channel) && (
+          <Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />
+        )}
+        {!f.case && !["tender", "grant"].includes(f.channel) && (
+          <Text label="与相近品目的区别（系统提示时填写）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
+        )}
       </div>
     </section>
   );

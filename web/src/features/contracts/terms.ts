@@ -12,6 +12,7 @@ export interface Filled {
   communities: string[];
   case: string;
   approval: string;
+  distinct: string;
   budget: number | undefined;
   signed: string;
   term: ContractTerms["term"];
@@ -38,6 +39,7 @@ export function begun(today: string, known?: ContractTerms): Filled {
     communities: known?.communities ?? [],
     case: known?.case ?? "",
     approval: "",
+    distinct: "",
     budget: known?.budget,
     signed: known?.signed || today,
     term: known?.term ?? { from: "", until: "", fixed: false, continuous: false, funded: false, stable: false },
@@ -73,6 +75,7 @@ export function termsOf(f: Filled): ContractTerms {
     ],
     milestones: milestonesOf(f.lines),
     ...(f.approval.trim() ? { approval: f.approval.trim() } : {}),
+    ...(f.distinct.trim() ? { distinct: f.distinct.trim() } : {}),
     ...(f.case.trim() ? { case: f.case.trim() } : {}),
   };
 }

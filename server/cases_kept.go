@@ -80,11 +80,11 @@ func (s *Server) keptAnswer(ctx context.Context, task string) (*KeptAnswer, erro
 
 // withForm adds to the view of a task with which form the session answers it, and what it has typed there before.
 func (s *Server) withForm(ctx context.Context, m matter, v TaskView) (TaskView, error) {
-	if !m.fills(v.Task) {
-		return v, nil
+	v, err := s.withSubject(ctx, v)
+	if err != nil || !m.fills(v.Task) {
+		return v, err
 	}
 	var locked []string
-	var err error
 	if locker, ok := s.Intakes[m.kind.Kind].(procedure.FieldLocker); ok {
 		if locked, err = locker.LockedFields(ctx, m.kase.Number, v.Stage); err != nil {
 			return v, err

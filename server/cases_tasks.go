@@ -59,7 +59,10 @@ func (s *Server) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[rec
 				return nil, err
 			}
 		}
-		row := TaskRow{Task: s.taskView(m, t, cal), Sentence: s.sayTask(t, clocks[t.Case], cal)}
+		row := TaskRow{Sentence: s.sayTask(t, clocks[t.Case], cal)}
+		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
+			return nil, err
+		}
 		if unfinished(t) {
 			for _, option := range t.Answers() {
 				if o := m.answer(t, option); option.Effect != procedure.Back {

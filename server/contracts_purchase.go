@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/url"
 	"slices"
 
@@ -132,6 +133,31 @@ func (s *Server) bookLacks(ctx context.Context, kind procedure.Procedure, number
 		}
 	}
 	return all, nil
+}
+
+// openTermination opens the task in which a case takes up a termination from the book. Where the case refuses that now, as under a remedy,
+// its own steps point to the amendment later. Any other error fails the request, whose repetition writes nothing twice.
+func (s *Server) openTermination(ctx context.Context, number string) error {
+	_, err := s.actOnCase(ctx, &caseActionInput{CasePath{Number: number}, CaseAction{Action: procedure.ActAmend, Stage: procedure.TerminationStage}})
+	var refused *rest.Problem
+	if procedure.AsError(err) != nil || errors.As(err, &refused) {
+		return nil
+	}
+	return err
+}
+
+// withSubject names, for its holder, whom an open task is about.
+func (s *Server) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
+	namer, ok := s.Intakes[v.Kind].(procedure.SubjectNamer)
+	if !ok || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {
+		return v, nil
+	}
+	name, err := namer.NameSubject(ctx, v.Case, v.Stage)
+	if name != "" && v.Subject != "" {
+		v.Subject += "："
+	}
+	v.Subject += name
+	return v, err
 }
 
 // toBook is where people write into the book of a purchase's contract, or begin it. label says what they do there, if anybody knows.

@@ -3,7 +3,9 @@ package server
 import (
 	"context"
 
+	"gongzhi/internal/bidding"
 	"gongzhi/internal/contracts"
+	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
@@ -54,6 +56,23 @@ func (s *Server) withoutCase(ctx context.Context, id string, terms contracts.Ter
 		return err
 	}
 	return terms.CheckWithoutCase(l, earlier)
+}
+
+// checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages.
+func (s *Server) checkProviderCode(ctx context.Context, p contracts.Provider) error {
+	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
+	if procedure.AsError(err) != nil { // nobody has registered it
+		return nil
+	}
+	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
+		return err
+	}
+	mandate, err := s.Bidding.Store.Mandate(ctx, owner.ID)
+	if trust := mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
+		return err
+	}
+	return rest.Invalid(contracts.CodeTerms, "%s 是%s在供应商网页注册的统一社会信用代码：请对照%s的登记证书填写。是那个账号有误的，请先在「供应商」里对它的授权委托书不予通过。",
+		p.Code, owner.Name, p.Name)
 }
 
 // inForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/bidding"
 	"gongzhi/internal/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -57,6 +58,7 @@ func TestContractFromPage(t *testing.T) {
 	refusedWith(t, w.as("street").do(http.MethodPost, "/contracts", contractBody(t, nil)), 409, contracts.CodeNumber)
 	refusedWith(t, w.as("director").do(http.MethodPost, "/contracts", contractBody(t, nil)), 403, "contract.forbidden")
 	refusedWith(t, w.as("street2").do(http.MethodPost, "/contracts", contractBody(t, map[string]any{"communities": []string{"XW-01"}})), 422, contracts.CodeTerms)
+	require.Contains(t, refusedWith(t, w.as("street2").do(http.MethodPost, "/contracts", contractBody(t, nil)), 422, contracts.CodeTerms).Detail, "槐荫社区不属于")
 	long := map[string]any{"number": "HT-2", "term": map[string]any{"from": "2026-08-01", "until": "2029-08-31", "fixed": true, "continuous": true, "funded": true, "stable": true}}
 	p := refusedWith(t, w.as("street").do(http.MethodPost, "/contracts", contractBody(t, long)), 422, "rules.term_too_long")
 	require.Contains(t, p.Detail, "第二十四条")
@@ -165,6 +167,26 @@ func TestContractWithoutCase(t *testing.T) {
 	require.Equal(t, int64(10_000_00), v.Freed)
 	require.False(t, v.Terminable)
 	require.NotEmpty(t, read[ContractView](t, register(newKey(), "HT-2", 290_000_00)).ID)
+}
+
+// A credit code that another supplier has proven is refused, until an official finds that account false.
+func TestContractUnderAnothersCode(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.stock()
+	ctx, accounts := t.Context(), w.s.Bidding.Store
+	const code = "91350100M000100Y43"
+	require.NoError(t, accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.now}, "hash"))
+	register := func(number, name string) *httptest.ResponseRecorder {
+		return w.as("street").do(http.MethodPost, "/contracts", contractBody(t, map[string]any{"number": number, "provider": contracts.Provider{Name: name, Code: code}}))
+	}
+	require.Equal(t, 200, register("HT-1", "示例-暖阳服务").Code, "anybody can open an account")
+	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.now}))
+	require.Contains(t, refusedWith(t, register("HT-2", "示例-暖阳服务"), 422, contracts.CodeTerms).Detail, "示例-邻里家政")
+	require.Equal(t, 200, register("HT-2", "示例-邻里家政").Code)
+	_, err := accounts.JudgeMandate(ctx, "other", "m", bidding.Verdict{Why: "冒用", At: w.now})
+	require.NoError(t, err)
+	require.Equal(t, 200, register("HT-3", "示例-暖阳服务").Code)
 }
 
 // stockContract puts the contract of the samples into the world.

@@ -93,6 +93,9 @@ func (s *Server) registerContract(ctx context.Context, in *rest.Body[contracts.T
 		if u := units[code]; u.Level != procedure.Community || u.District != districtOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
 			return nil, rest.Invalid(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
 		}
+		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
+			return nil, rest.Invalid(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+		}
 	}
 	call := rest.CallOf(ctx)
 	const length = 16 // of an id: short enough for an address
@@ -107,6 +110,9 @@ func (s *Server) registerContract(ctx context.Context, in *rest.Body[contracts.T
 		err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: districtOf(by.Unit, units)}, limits)
 	}
 	if err != nil {
+		return nil, err
+	}
+	if err := s.checkProviderCode(ctx, terms.Provider); err != nil {
 		return nil, err
 	}
 	terms.Bonds = slices.Clone(terms.Bonds)
@@ -159,8 +165,12 @@ func (s *Server) writeContract(ctx context.Context, in *contractEntryInput) (*re
 	if err := s.inForce(ctx, h.book, b); err != nil {
 		return nil, err
 	}
-	return s.write(ctx, in.ID, by, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
+	written, err := s.write(ctx, in.ID, by, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
 		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination})
+	if err == nil && b.Termination != nil && b.Termination.Ground != contracts.Annulled && h.book.Case != "" {
+		err = s.openTermination(ctx, h.book.Case)
+	}
+	return written, err
 }
 
 type scheduleInput struct {

@@ -20,7 +20,7 @@ func terminatedPurchase() script {
 			opensTermination("2027-08-02 10:00"),
 			says("2027-08-02 11:00", "termination", procedure.Abandon, office),
 			opensTermination("2027-08-09 10:00"),
-			says("2027-08-09 11:00", "termination", procedure.Submit, office),
+			b.fills("2027-08-09 11:00", "termination", procedure.Submit, func(f *purchase.Form) { f.TerminatedOn = date("2027-08-06") }),
 			says("2027-08-10 10:00", "termination_notice", procedure.Publish, office),
 			says("2027-08-11 10:00", "termination_filing", procedure.Submit, office),
 			says("2027-08-12 10:00", "final_account", procedure.Submit, office),

@@ -89,19 +89,22 @@ func (c purchaseCase) perform(s procedure.Stage, part Option) procedure.Answer {
 	return procedure.NoAnswer
 }
 
-// windUp has a termination published and reported, and its money settled.
+// windUp has a termination published and reported, and its money settled, within periods that count from its day.
 func (c purchaseCase) windUp() {
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
+	decide := func(k Case, s procedure.Stage) procedure.Answer {
+		return k.Decide(s, c.on(k).countedFrom(c.matter.TerminatedOn, s)...)
+	}
 	lanes := []func(Case){
 		func(k Case) {
-			if k.Decide(purchase.TerminationNotice) == procedure.Publish {
+			if decide(k, purchase.TerminationNotice) == procedure.Publish {
 				c.on(k).post(purchase.PaperTerminated)
 			}
 		},
-		func(k Case) { k.Decide(purchase.FinalAccount) },
+		func(k Case) { decide(k, purchase.FinalAccount) },
 	}
 	if purchase.Lawful(c.matter.Channel) {
-		lanes = append(lanes, func(k Case) { k.Decide(purchase.TerminationFiling) })
+		lanes = append(lanes, func(k Case) { decide(k, purchase.TerminationFiling) })
 	}
 	c.Together(lanes...)
 }

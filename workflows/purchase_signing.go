@@ -24,15 +24,23 @@ func (c purchaseCase) sign(period *clock) bool {
 	return c.awaitService()
 }
 
-// afterSigning makes a duty that follows the signing due by the day on the paper, and never before today.
+// afterSigning makes a duty that follows the signing due by the day on the paper.
 func (c purchaseCase) afterSigning(s procedure.Stage) []Option {
 	signed := c.matter.SignedOn
 	if signed.IsZero() || !signed.Before(c.day()) || !c.since("duties count from the day on the paper") {
 		return nil
 	}
+	return c.countedFrom(signed, s)
+}
+
+// countedFrom counts the period of a stage from an earlier day. It never ends before today.
+func (c purchaseCase) countedFrom(day calendar.Date, s procedure.Stage) []Option {
+	if day.IsZero() || !day.Before(c.day()) {
+		return nil
+	}
 	period, err := s.Within.Period(c.filing.Figures)
 	c.fail(err)
-	return []Option{DueOn(c.latest(c.daysFrom(signed.Start(), s.Title, period).Day))}
+	return []Option{DueOn(c.latest(c.daysFrom(day.Start(), s.Title, period).Day))}
 }
 
 // challengeEnds is the end of the last day on which a supplier can challenge the result: it is counted from the end of the notice.

@@ -36,6 +36,29 @@ func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerOf(ranked[place-1].Bidder), true
 }
 
+// NameSubject implements procedure.SubjectNamer: whoever confirms a candidate, or signs with one, is told who it is.
+func (i intake) NameSubject(ctx context.Context, number, stage string) (string, error) {
+	if stage != Award.Name && stage != Signature.Name {
+		return "", nil
+	}
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil {
+		return "", err
+	}
+	rule, _, err := currentRule()
+	if err != nil {
+		return "", err
+	}
+	o, found := r.Form.candidate(rule, r.History.Candidate)
+	if stage == Signature.Name {
+		o, found = r.Form.winner(rule, r.History)
+	}
+	if !found {
+		return "", nil
+	}
+	return fmt.Sprintf("%s，报价 %s 元", r.Form.label(o), rules.Yuan(o.Price)), nil
+}
+
 // winner is the offer that the last notice of the result names. The notice decides, so that a signed contract keeps its supplier when a later
 // release ranks differently.
 func (f Form) winner(rule rules.PurchaseRule, h History) (Offer, bool) {

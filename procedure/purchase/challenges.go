@@ -66,25 +66,13 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	if stage != Signature.Name {
 		return nil, nil
 	}
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil {
 		return nil, err
 	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
-	refusal, err := f.unlawfulAward(h)
+	refusal, err := r.Form.unlawfulAward(r.History)
 	if refusal == nil && err == nil {
-		refusal, err = i.unansweredChallenge(ctx, *filed, f, h, calendar.DateOf(now))
+		refusal, err = i.unansweredChallenge(ctx, r.Filed, r.Form, r.History, calendar.DateOf(now))
 	}
 	if refusal == nil {
 		return nil, err

@@ -25,6 +25,8 @@ type Context struct {
 	Stored Form
 	// Accepted are the items of the part that is accepted now, as the book of the contract has them.
 	Accepted []Checked
+	// TerminatedOn is the day on which the book has the contract ended early; zero: it has not.
+	TerminatedOn calendar.Date
 	// Offered is what suppliers have handed in online, once it is opened.
 	Offered []procedure.OpenedOffer
 }
@@ -68,7 +70,7 @@ func Check(f Form, stage string, c Context) []procedure.Finding {
 	k.ruled("", err)
 	at := map[string]func(){
 		"": k.filing, Need.Name: k.need, Invitation.Name: k.invitation, Change.Name: k.change, Opening.Name: k.opening,
-		Evaluation.Name: k.evaluation, Again.Name: k.again, Signature.Name: k.signature, Acceptance.Name: k.acceptance,
+		Evaluation.Name: k.evaluation, Again.Name: k.again, Signature.Name: k.signature, Acceptance.Name: k.acceptance, Termination.Name: k.termination,
 	}
 	if check := at[stage]; check != nil {
 		check()
@@ -146,6 +148,7 @@ func (k *checker) choice() (rules.ChannelChoice, error) {
 }
 
 func (k *checker) method() {
+	k.ruled("approval", rules.CheckApproval(k.form.Approval))
 	if k.form.Channel == "" {
 		k.block("form.required", "channel", "请选择采购方式")
 		return

@@ -48,8 +48,8 @@ func (k *checker) signature() {
 		sum, last = sum+p.Price, p.Day
 	}
 	if len(f.Parts) > 0 && last.Before(f.Until) {
-		k.add(procedure.Warn, "purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：款项会在服务结束以前付清，此后的服务不再验收。合同不是这样约定的，请把最后一期改到服务结束的那一天",
-			last.Long(), f.Until.Long())
+		k.block("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清（%s第四十五条）。请把最后一期改到服务结束的那一天；"+
+			"合同约定先付款的，登记合同时勾选「预付」", last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winner(k.rule, k.History)
 	switch {
@@ -86,7 +86,7 @@ func (k *checker) signingDay() {
 		}
 	}
 	if !f.From.IsZero() && f.From.Before(day) {
-		k.block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期",
+		k.block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
 			day.Long(), contractFirst, day.Long(), k.Stored.termEndFrom(day).Long())
 	}
 }
@@ -97,7 +97,16 @@ func (k *checker) movedTerm() {
 	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
 		return
 	}
-	if f.From.Year > max(announced.From.Year, cmp.Or(f.SignedOn, k.Today).Year) {
+	earliest := cmp.Or(f.SignedOn, k.Today)
+	if earliest.Before(announced.From) {
+		earliest = announced.From
+	}
+	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
+		k.block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
+			earliest.Long(), f.From.Long(), lawBuy)
+		return
+	}
+	if f.From.Year > earliest.Year {
 		k.add(procedure.Warn, "purchase.term_late", "from", "公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}

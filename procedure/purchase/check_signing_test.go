@@ -62,10 +62,12 @@ func TestTermMovesAtTheSigning(t *testing.T) {
 	r.SignedOn = day(t, "2026-12-01")
 	r.passes(Signed)
 	r.SignedOn, r.Steady, r.From, r.Until = calendar.Date{}, true, day(t, "2027-03-01"), day(t, "2028-02-29")
+	r.Parts[len(r.Parts)-1].Day = r.Until
 	r.passes(Signed)
 	r.Until = day(t, "2028-03-01")
 	r.finds(Signed, procedure.Block, "purchase.term_longer", "2028年2月29日")
 	r.Until = day(t, "2027-11-30")
+	r.Parts[len(r.Parts)-1].Day = r.Until
 	r.passes(Signed)
 	r.finds(Signed, procedure.Warn, "purchase.term_shorter", "成交价不变")
 }
@@ -78,10 +80,12 @@ func TestDoubtfulTermAtTheSigning(t *testing.T) {
 	codes, text := r.found(Signed, procedure.Warn)
 	require.Empty(t, codes, text)
 	r.Parts[0].Day = day(t, "2027-01-07")
+	r.finds(Signed, procedure.Block, "purchase.last_part", "2027年12月7日")
+	r.From, r.Until, r.Parts[0].Day = day(t, "2027-12-04"), day(t, "2028-12-03"), day(t, "2028-12-03")
+	r.finds(Signed, procedure.Block, "purchase.term_late", "第四十六条")
+	r.From, r.Until, r.Parts[0].Day = day(t, "2027-01-01"), day(t, "2027-12-31"), day(t, "2027-12-31")
 	r.passes(Signed)
-	r.finds(Signed, procedure.Warn, "purchase.last_part", "2027年12月7日")
-	r.From, r.Until, r.Parts[0].Day = day(t, "2030-01-01"), day(t, "2030-12-31"), day(t, "2030-12-31")
-	r.finds(Signed, procedure.Warn, "purchase.term_late", "2030 年")
+	r.finds(Signed, procedure.Warn, "purchase.term_late", "2027 年")
 }
 
 // signingRecord answers the reads of a purchase that waits for its signing.

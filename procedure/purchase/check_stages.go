@@ -133,3 +133,10 @@ func (k *checker) acceptance() {
 		k.add(procedure.Warn, "purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
 }
+
+// termination holds the day to the book of the contract, where it was entered.
+func (k *checker) termination() {
+	if day := k.form.TerminatedOn; !day.IsZero() && !k.TerminatedOn.IsZero() && day != k.TerminatedOn {
+		k.block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())
+	}
+}

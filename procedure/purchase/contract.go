@@ -11,25 +11,14 @@ import (
 
 // SignedContract implements procedure.Contractor: what the purchase knows of the contract that it has led to.
 func (i intake) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil {
 		return nil, err
 	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
+	filed, f, events, h := r.Filed, r.Form, r.Events, r.History
 	_, signed := h.Days[Signed]
 	earliest, err := signableFrom(events)
 	if !signed || earliest.IsZero() || err != nil {
-		return nil, err
-	}
-	f, err := Parse(filed.Form)
-	if err != nil {
 		return nil, err
 	}
 	firm, found, err := i.awardedFirm(ctx, number, filed.Form, events)

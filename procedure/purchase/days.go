@@ -81,6 +81,10 @@ type History struct {
 	Award int                      // which of the ranked suppliers was told that it has won, from 1
 	// AwardNotice is what the notice of that result says of the winner.
 	AwardNotice string
+	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted tells that a contract was
+	// signed on it.
+	Announced  calendar.Date
+	Contracted bool
 	// Candidate is the place in the ranking that the current round has come to; 0: nobody is ranked yet.
 	Candidate int
 	// ScoringPublished tells that a notice of the current round has published scoring rules.
@@ -134,6 +138,8 @@ func HistoryOf(events []procedure.Event) (h History, err error) {
 			if err = json.Unmarshal(e.Data, &p); err == nil && p.Answer != procedure.NoAnswer && p.Answer != Declined {
 				h.Days[p.Stage] = calendar.DateOf(e.At)
 				switch p.Stage {
+				case Signature.Name:
+					h.Contracted = true
 				case Acceptance.Name:
 					h.Checked = e.At
 				case Payment.Name:
@@ -158,8 +164,10 @@ func (h *History) notice(what string, e procedure.Event) {
 	switch {
 	case awardOf(what) > 0:
 		h.Award, h.AwardNotice = awardOf(what), e.Note
+		h.Announced, h.Contracted = calendar.DateOf(e.At), false
 	case what == PaperVoid:
 		h.Candidate, h.ScoringPublished = 0, false
+		h.Announced, h.Contracted = calendar.Date{}, false
 	case what == PaperStart || what == PaperChange:
 		h.ScoringPublished = h.ScoringPublished || strings.Contains(e.Note, scoringHeading)
 		h.Documents = calendar.DateOf(e.At)

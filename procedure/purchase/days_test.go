@@ -64,7 +64,7 @@ func TestHistory(t *testing.T) {
 		at("2027-06-01", procedure.StageLeft, procedure.Left{Stage: Payment.Name, Answer: procedure.Paid}),
 	})
 	require.NoError(t, err)
-	require.Equal(t, History{Days: days(t, Start, "2026-09-24", Payment.Name, "2027-06-01"), Award: 2, Paid: 1}, h)
+	require.Equal(t, History{Days: days(t, Start, "2026-09-24", Payment.Name, "2027-06-01"), Award: 2, Announced: day(t, "2026-12-17"), Paid: 1}, h)
 }
 
 // purchased is a purchase whose second supplier has signed, because the first did not.

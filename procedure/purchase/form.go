@@ -50,6 +50,8 @@ type Form struct {
 	SignedOn calendar.Date `json:"signed_on,omitzero"` // the day on the paper
 	Parts    []Part        `json:"parts,omitempty"`
 	Checked  []Checked     `json:"checked,omitempty"`
+
+	TerminatedOn calendar.Date `json:"terminated_on,omitzero"` // from the book of the contract
 }
 
 // Part is a part of the service that is accepted and paid by itself.
@@ -81,6 +83,8 @@ type Facts struct {
 	SignedOn    calendar.Date   `json:"signed_on,omitzero"`
 	Parts       []calendar.Date `json:"parts,omitempty"`
 	Refused     int             `json:"refused,omitempty"` // items of the last acceptance
+
+	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 }
 
 // Parse reads a form strictly.
@@ -89,7 +93,7 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 // Facts are what the workflow decides on.
 func (f Form) Facts(street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
-		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, Refused: f.refused()}
+		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: f.refused()}
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}

@@ -23,8 +23,9 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.AnswerGuard = intake{}
-	_ procedure.FieldLocker = intake{}
+	_ procedure.AnswerGuard  = intake{}
+	_ procedure.FieldLocker  = intake{}
+	_ procedure.SubjectNamer = intake{}
 )
 
 // Intake makes the judge of purchases.
@@ -50,22 +51,13 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	if who.Case != "" {
-		events, err := i.Events(ctx, who.Case, 0, 0)
-		if err != nil {
-			return procedure.Check{}, err
-		}
-		if c.History, err = HistoryOf(events); err != nil {
-			return procedure.Check{}, err
-		}
-		filed, err := i.Filed(ctx, who.Case)
-		if err != nil || filed == nil {
+		r, err := ReadRecord[Form](ctx, i, who.Case)
+		if err != nil || r == nil {
 			return procedure.Check{}, cmp.Or[error](err, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。"))
 		}
-		if c.Stored, err = Parse(filed.Form); err != nil {
-			return procedure.Check{}, err
-		}
+		c.History, c.Stored = r.History, r.Form
 		if who.Stage == Opening.Name || who.Stage == Evaluation.Name {
-			tender, err := i.Tender(filed.Form, events) // the typed form must not move the moment at which offers are opened
+			tender, err := i.Tender(r.Filed.Form, r.Events) // the typed form must not move the moment at which offers are opened
 			if err != nil {
 				return procedure.Check{}, err
 			}
@@ -73,18 +65,24 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 				return procedure.Check{}, err
 			}
 		}
-		if who.Stage == Acceptance.Name {
+		if who.Stage == Acceptance.Name || who.Stage == Termination.Name {
 			book, err := i.ContractBook(ctx, who.Case)
 			if err != nil {
 				return procedure.Check{}, err
 			}
 			c.Accepted = Judged(form.booked(book, c.Paid+1))
+			if book != nil {
+				c.TerminatedOn = book.TerminatedOn
+			}
 		}
 	}
 	check := procedure.Check{Findings: Check(form, who.Stage, c)}
 	check.Proposed = proposals(form, who.Stage, c)
 	if who.Stage == Evaluation.Name {
 		_, check.Derived = completeReport(form, c)
+	}
+	if who.Stage == Termination.Name {
+		check.Derived = check.Proposed
 	}
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
@@ -118,6 +116,8 @@ func proposals(f Form, stage string, c Context) map[string]any {
 		return k.evaluationProposals()
 	case stage == Acceptance.Name && len(f.Checked) == 0 && len(c.Accepted) > 0: // it stands in the book of the contract
 		return map[string]any{"checked": c.Accepted}
+	case stage == Termination.Name && !c.TerminatedOn.IsZero():
+		return map[string]any{"terminated_on": c.TerminatedOn}
 	case stage == Signature.Name:
 		if won, found := f.winner(k.rule, c.History); found {
 			return map[string]any{"signed_on": c.Today, "parts": []Part{{Day: f.Until, Price: won.Price}}}

@@ -68,9 +68,14 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		return "", err
 	}
 	if place := awardOf(n.What); place > 0 {
+		if void := h.voidedResult(); void != "" && place != h.Award {
+			return f.result(rule, place) + "。\n" + void, nil
+		}
 		return f.result(rule, place), nil
 	}
 	switch n.What {
+	case PaperVoid:
+		return f.voidReason(before) + h.voidedResult(), nil
 	case PaperNeed:
 		return "需求：" + f.Need, nil
 	case PaperStart:
@@ -90,6 +95,41 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		return said(f.Checked), nil
 	}
 	return "", nil
+}
+
+// voidReason says why a round has come to nothing (政府采购法第三十六条): by the last event that can end one.
+func (f Form) voidReason(before []procedure.Event) (reason string) {
+	for _, e := range before {
+		var left procedure.Left
+		var remedy procedure.Child
+		switch {
+		case e.Type == procedure.ChildEnded && json.Unmarshal(e.Data, &remedy) == nil:
+			if remedy.Outcome != nil && remedy.Outcome.Asks != procedure.NoAnswer {
+				reason = "理由：质疑或者投诉成立。"
+			}
+		case e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil || left.Answer == procedure.NoAnswer:
+		case left.Answer == Hold:
+			reason = "理由：对单一来源的异议成立。"
+		case left.Stage == Open:
+			reason = fmt.Sprintf("理由：合格的供应商不足，有 %d 家。", f.passed())
+		case left.Stage == Reported:
+			reason = fmt.Sprintf("理由：有效的响应不足，有 %d 家。", f.valid())
+		case left.Answer == Next || left.Answer == Declined:
+			reason = "理由：候选供应商都不能成交。"
+		}
+	}
+	return reason
+}
+
+// voidedResult declares the last published result void; empty: none stands.
+func (h History) voidedResult() string {
+	switch {
+	case h.Announced.IsZero():
+		return ""
+	case h.Contracted:
+		return h.Announced.Long() + "公告的采购结果作废，据此签订的合同已经撤销。"
+	}
+	return h.Announced.Long() + "公告的采购结果作废。"
 }
 
 // said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
@@ -115,8 +155,11 @@ func (f Form) result(rule rules.PurchaseRule, place int) string {
 		return "没有可以成交的供应商"
 	}
 	text := f.awardText(won)
+	if place > 1 {
+		text += fmt.Sprintf("；排在前面的不能成交，由第 %d 名候选供应商成交", place)
+	}
 	if slices.Contains(f.tied(rule), f.label(won)) && f.TieBy != "" {
-		text += "；与其他供应商并列，" + tieBreakTitles[f.TieBy] + "确定"
+		text += "；与其他供应商并列，" + tieBreakTitles[f.TieBy] + "确定名次"
 	}
 	if len(f.Judges) > 0 {
 		text += "；评审人员：" + strings.Join(f.experts(), "、")

@@ -124,20 +124,8 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 	if stage != Evaluation.Name {
 		return nil, nil
 	}
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
-		return nil, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := HistoryOf(events)
-	if err != nil || !h.ScoringPublished {
-		return nil, err
-	}
-	f, err := Parse(filed.Form)
-	if err != nil || !f.statesScoring() {
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil || !r.History.ScoringPublished || !r.Form.statesScoring() {
 		return nil, err
 	}
 	return scoringFields, nil

@@ -157,22 +157,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 
 // settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
 func (i intake) settlesPart(ctx context.Context, number, stage string, book *procedure.ContractBook) (*procedure.Settlement, error) {
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil {
 		return nil, err
 	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
+	f, h := r.Form, r.History
 	owed, s := int64(0), &procedure.Settlement{}
 	for _, m := range f.booked(book, h.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })

@@ -41,8 +41,9 @@ const (
 
 // The stages of a contract that ends early. Ground, day and sums are entered in its book, and read there.
 var (
-	Termination = procedure.Stage{Name: "termination", Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
+	Termination = procedure.Stage{Name: procedure.TerminationStage, Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T"), Undated: "解除的事由发生时办理", Corrects: true, Optional: true, Binding: true,
+		Asks: []string{"terminated_on"},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已解除，停止履行", Said: "已解除", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"termination_notice"}},
 			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},

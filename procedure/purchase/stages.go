@@ -54,7 +54,8 @@ var (
 		Corrects: true, Asks: []string{"signed_on", "parts"}, Anew: true, Writes: []string{"from", "until"},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Attachment: true, Then: []string{"contract_notice"}},
-			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided}},
+			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},
+				After: "街道负责人确定下一名候选供应商；没有下一名的，转入重新采购"},
 		}}
 	Contract = procedure.Stage{Name: "contract_notice", Title: "合同公告", Segment: "签约", Does: "公告合同", Seat: buyer, EscalateTo: head,
 		Basis: by(lawDetail+"第五十条", "T"), Within: span("contract_notice", calendar.Workday), RemindDays: 1, Options: publish("公告合同")}

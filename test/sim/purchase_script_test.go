@@ -170,6 +170,11 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r Object, _ []Object) { r["weight"] = 20 })), "purchase.scoring_fixed")
 		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
 		require.Contains(t, s.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元", "the report was sent without it")
+		head := s.w.Actor(s.street, procedure.StreetHead)
+		for _, path := range []string{"/tasks", "/tasks/" + s.task(s.c, "decide").ID, "/cases/" + s.c.Number} {
+			require.Contains(t, string(head.Get(path).Must().Body), "第 1 名候选供应商：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", path)
+		}
+		require.NotContains(t, string(s.w.Auditor.Get("/cases/"+s.c.Number).Must().Body), "第 1 名候选供应商：")
 		s.answer(s.c, "decide", "agree", nil).Must()
 		s.answer(s.c, "result", "publish", nil).Must()
 
@@ -190,6 +195,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		letter, late := s.challenge("还有一点。")
 		require.Len(t, letter.Notes, 1)
 		s.refused(s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, Object{}), "remedy.late")
+		require.Contains(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "signed").ID).Must().Body), "（52110108MJ01234562），报价 2,390,000.00 元")
 		signing := Object{"signed_on": answered.String(), "parts": []Object{{"day": s.c.Form()["until"], "price": 239_000_000}}}
 		s.refused(s.answer(s.c, "signed", "submit", signing), "purchase.term_early")
 		signing["from"] = answered.AddDays(20).String()
@@ -206,12 +212,15 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		s.clerk().Get("/contracts/awaited").Into(&awaited)
 		maps.Copy(awaited[0].Terms, Object{"number": "HT-1", "pay_within": 30})
 		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
-		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"}}).Must()
-		s.c.amend("termination")
-		s.answer(s.c, "termination", "submit", nil).Must()
+		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"}}).Must()
+		s.w.Observe()
+		require.True(t, s.c.At("termination"), "the entry in the book opens it")
+		s.refused(s.answer(s.c, "termination", "submit", Object{"terminated_on": s.w.Today().String()}), "purchase.terminated_on")
+		s.answer(s.c, "termination", "submit", Object{}).Must()
+		require.Equal(t, answered.String(), s.c.Form()["terminated_on"])
 		s.answer(s.c, "contract_filing", "submit", nil).Must()
 		s.answer(s.c, "termination_notice", "publish", nil).Must()
-		require.Contains(t, s.page(1), "的合同 HT-1 于"+s.w.Today().Long()+"解除", "the clerk's opinion does not replace the facts")
+		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除", "the clerk's opinion does not replace the facts")
 	})
 }
 

@@ -316,6 +316,10 @@ func (s *script) purchases() {
 		books(buyer, fields{"acceptance": fields{"milestone": 1, "day": "2027-01-06", "items": []fields{{"item": 1, "verdict": "passed"}}, "asked": 40, "satisfied": 38, "opinion": "准时"}}),
 		fills(buyer, "accepted", "submit", fields{"checked": []fields{{"item": "送餐", "passed": true}}}),
 		books(buyer, fields{"payment": fields{"milestone": 1, "fen": 100_000_00, "day": "2027-01-06", "voucher": "WTL-1"}}), says(buyer, "payment", "paid"))
+	s.on(story, civil("2027-01-11"), books(buyer, fields{"termination": fields{"ground": "refusal", "day": "2027-01-08", "why": "来函停业"}}),
+		fills(buyer, "termination", "submit", fields{}), says(buyer, "termination_notice", "publish"), publishes("已履行的部分结算 100,000.00 元"),
+		says(buyer, "termination_filing", "submit"), says(buyer, "final_account", "submit"), says(buyer, "performance", "submit"),
+		says(buyer, "archive", "submit"), endsWith(procedure.Revoked, "合同提前解除"))
 
 	story = "purchase under complaint"
 	s.invitation(story, "助急服务", civil("2026-12-28"), later)

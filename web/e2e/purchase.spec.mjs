@@ -246,7 +246,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("解除后释放的预算").waitFor();
         await shot(page, `contract-terminated-${size}`);
         await page.getByRole("link", { name: "采购办件" }).click();
-        await page.locator(".actions").getByRole("button", { name: "解除合同" }).click();
+        await page.locator(".actions").getByRole("button", { name: /^办理：确认合同已经解除/ }).click();
         await page.locator(".act textarea").last().fill("供应商停业。");
         await shot(page, `purchase-termination-${size}`);
         await page.locator(".act-buttons").getByRole("button", { name: "合同已解除，停止履行" }).click();

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -68,7 +69,9 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	case PaperChange:
 		return f.Change, nil
 	case PaperList:
-		return f.lines(), nil
+		return strings.TrimSpace(f.lines() + "\n" + voidedList(before)), nil
+	case PaperNobody:
+		return voidedList(before), nil
 	case PaperResult:
 		if strings.TrimSpace(f.Answers) == "" {
 			return f.lines(), nil
@@ -78,6 +81,17 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		return f.results(before)
 	}
 	return "", nil
+}
+
+// voidedList declares void a list against which an objection was upheld; empty: there is none.
+func voidedList(before []procedure.Event) string {
+	for _, e := range before {
+		var left procedure.Left
+		if e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == Objections.Name && left.Answer == purchase.Hold {
+			return "因异议成立，此前公示的拟资助名单作废。"
+		}
+	}
+	return ""
 }
 
 // results are what the projects have come to, by the record of the call.

@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -163,11 +164,13 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 		return err
 	}
 	article := pack.Figures["challenge"].Source.Article
-	switch {
+	switch signed := cmp.Or(of.SignedOn, h.Days[purchase.Signed]); {
 	case end.IsZero():
 		k.block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
 	case f.Received.After(end):
 		k.block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
+	case h.Contracted && !signed.Before(f.Received):
+		k.warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
 	}
 	return nil
 }

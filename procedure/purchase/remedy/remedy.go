@@ -53,16 +53,17 @@ func workdays(figure string) *procedure.Span {
 
 // rulings are what a 质疑 or a 投诉 can come to.
 func rulings(what, withdrawn string) []procedure.Option {
-	say := func(a procedure.Answer, label, said string, effect procedure.Effect, danger bool) procedure.Option {
-		return procedure.Option{Answer: a, Label: label, Said: said, Effect: effect, Opinion: true, Attachment: a != procedure.Abandon, Danger: danger}
+	say := func(a procedure.Answer, label, said, after string, effect procedure.Effect, danger bool) procedure.Option {
+		return procedure.Option{Answer: a, Label: label, Said: said, After: what + "办结，" + after, Effect: effect, Opinion: true, Attachment: a != procedure.Abandon, Danger: danger}
 	}
+	const goesOn = "采购照常进行"
 	return []procedure.Option{
-		say(procedure.Object, what+"不成立，驳回", "不成立", procedure.Forward, false),
-		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", procedure.Forward, false),
-		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名", procedure.Forward, true),
-		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", procedure.Forward, true),
-		say(Compensate, what+"成立，合同已经履行，造成损失的由责任人赔偿", "成立，合同已经履行", procedure.Forward, true),
-		say(procedure.Abandon, withdrawn, "已撤回", procedure.Stop, false),
+		say(procedure.Object, what+"不成立，驳回", "不成立", goesOn, procedure.Forward, false),
+		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", goesOn, procedure.Forward, false),
+		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名", "街道负责人确定下一名；已经签订的合同撤销", procedure.Forward, true),
+		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已经签订的合同撤销", procedure.Forward, true),
+		say(Compensate, what+"成立，合同已经履行，造成损失的由责任人赔偿", "成立，合同已经履行", "合同不撤销，赔偿另行办理", procedure.Forward, true),
+		say(procedure.Abandon, withdrawn, "已撤回", goesOn, procedure.Stop, false),
 	}
 }
 

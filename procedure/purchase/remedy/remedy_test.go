@@ -321,3 +321,21 @@ func TestRefusedRulings(t *testing.T) {
 		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
 }
+
+func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
+	t.Parallel()
+	raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: Outcome})
+	require.NoError(t, err)
+	at := day(t, "2026-11-06").Start()
+	codes := func(more ...procedure.Event) (all []string) {
+		check, err := ChallengeIntake(world{t: t, more: more}).Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}}, at)
+		require.NoError(t, err)
+		for _, f := range check.Findings {
+			all = append(all, f.Code)
+		}
+		return all
+	}
+	require.Empty(t, codes())
+	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{Stage: purchase.Signed, Answer: procedure.Submit})
+	require.Equal(t, []string{"remedy.signed_meanwhile"}, codes(signed))
+}

@@ -27,22 +27,11 @@ func (f Form) parts(firstDue calendar.Date) (all []procedure.ContractPart) {
 
 // SignedContract implements procedure.Contractor: the agreement on the grant.
 func (i intake) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
+	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil {
 		return nil, err
 	}
-	f, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-	events, err := i.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-	h, err := purchase.HistoryOf(events)
-	if err != nil {
-		return nil, err
-	}
+	f, events, h := r.Form, r.Events, r.History
 	day, signed := h.Days[Agreement.Name]
 	if !signed {
 		return nil, nil

@@ -92,7 +92,7 @@ function Ended({ of: c }: { of: Contract }) {
         c.terms.case &&
         t.ground !== "annulled" && (
           <>
-            公告、备案和归档在 <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link> 里，从「解除合同」开始办理。
+            公告、备案和归档在 <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link> 里办理，期限从解除日期起算。
           </>
         )
       }

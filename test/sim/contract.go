@@ -18,6 +18,7 @@ type ledger struct {
 	price, budget         int64
 	communities           []string
 	signed, from, until   calendar.Date
+	faulty                bool // the next item that is judged must be reworked
 
 	view                  contractView
 	acceptances, payments []movement
@@ -222,8 +223,8 @@ func (l *ledger) accept(due calendar.Date) {
 			}
 			v := Object{"item": j + 1, "verdict": "passed"}
 			switch {
-			case w.Upset(15):
-				v["verdict"], v["why"] = "rework", "次数不足"
+			case l.faulty || w.Upset(15):
+				v["verdict"], v["why"], l.faulty = "rework", "次数不足", false
 			case w.Upset(15):
 				v["verdict"], v["why"], v["fen"] = "reduced", "少做一半", item.Fen/2
 				fen += item.Fen / 2

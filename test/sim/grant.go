@@ -56,10 +56,16 @@ type grantRun struct {
 	expected, proposals      []*proposal
 	shown                    calendar.Date // the list of projects
 	projects                 []*projectRun
+
+	// What the call has drawn to happen, also in a calm world.
+	detours detours
+	scarce  bool // few answer the first notice
+	crowded bool // many ask for the ceiling, so that reserves remain, and those who get money tend to decline
 }
 
 func driveGrant(c *Case) Driver {
-	g := &grantRun{Case: c}
+	g := &grantRun{Case: c, detours: drawDetours(c.W, grantDetours), scarce: c.W.Chance(35)}
+	g.crowded = !g.scarce && c.W.Chance(50)
 	c.W.Memory[c.Number] = g
 	return Driver{Judges: func(stage string) bool { return stage == "approval" || stage == "decision" }, Step: g.handIn, Answer: g.answer, Check: g.check}
 }
@@ -67,12 +73,18 @@ func driveGrant(c *Case) Driver {
 // expectProposals decides who answers a notice. Proposals of an earlier round stay, and their authors may hand in another.
 func (g *grantRun) expectProposals() {
 	w, n := g.W, g.W.Between(2, 5)
-	if w.Upset(25) {
-		n = w.Between(0, 1)
+	switch {
+	case g.crowded:
+		n = 5
+	case g.scarce && g.rounds == 1 || w.Upset(10):
+		n = Pick(w, []int{0, 1, 1})
 	}
 	g.expected = nil
 	for _, s := range Shuffled(w, w.suppliers())[:n] {
 		p := &proposal{supplier: s, title: fmt.Sprintf("项目%d-%d", g.rounds, len(g.expected)+len(g.proposals)), asked: g.form.Ceiling / 100 * int64(w.Between(40, 100)), online: w.Chance(65)}
+		if g.crowded {
+			p.asked = g.form.Ceiling
+		}
 		switch known := slices.ContainsFunc(g.proposals, func(o *proposal) bool { return o.supplier == s }); {
 		case p.online:
 			g.expected = append(g.expected, p)
@@ -145,13 +157,14 @@ func (g *grantRun) answer(t *Turn) {
 		t.vary(w, 30)
 		t.Form["answers"] = "收到一件异议，已经核实。"
 	case "succession":
-		if by := g.publisher(); by != nil && w.Upset(40) { // projects are opened in his name
+		if by := g.publisher(); by != nil && w.Chance(70) { // projects are opened in his name
 			w.Dismiss(by)
 		}
 		fallthrough
 	case "opening":
-		t.vary(w, 40)
+		t.vary(w, 20)
 	}
+	g.detours.take(t)
 }
 
 // publisher is the clerk who has published the list; nil: he has left.

@@ -29,18 +29,24 @@ type projectRun struct {
 	heard       int     // at the last acceptance in the case
 	quit, ended bool    // the organisation has given up; the case has taken that up
 	seen        int
+	detours     detours
 }
 
 func driveProject(c *Case) Driver {
 	p := &projectRun{Case: c, call: c.W.Memory[c.Case.Parent].(*grantRun)}
+	p.detours = drawDetours(c.W, projectDetours)
+	if p.call.crowded && len(p.call.projects) == 0 {
+		p.detours["agreement"] = "declined"
+	}
 	p.call.projects = append(p.call.projects, p)
+	quits := c.W.Chance(15)
 	return Driver{
 		Step: func() {
 			if p.book == nil || p.ended {
 				return
 			}
 			p.book.step()
-			if p.quit = p.quit || c.W.Upset(2); p.quit && !p.At("termination") && !c.W.Upset(50) {
+			if p.quit = p.quit || quits && c.W.Chance(30) || c.W.Upset(1); p.quit && !p.At("termination") && !c.W.Upset(50) {
 				p.amend("termination")
 			}
 		},
@@ -85,11 +91,12 @@ func (p *projectRun) answer(t *Turn) {
 			t.Form["spent"], t.Doubtful = p.form.Fen, true
 		}
 	}
+	p.detours.take(t)
 }
 
 func (p *projectRun) agree(t *Turn) {
 	w := p.W
-	if w.Upset(25) {
+	if w.Upset(12) {
 		t.Answer = "declined"
 	}
 	t.takeProposed("communities", "from", "until", "mid", "first", "second", "rest")
@@ -144,7 +151,8 @@ func (p *projectRun) passed(stage string) {
 			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
 		}
 		p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: proposal.supplier, codeKnown: proposal.online, channel: "grant",
-			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until}
+			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until,
+			faulty: p.W.Chance(25)}
 	case "acceptance":
 		p.heard = p.book.heard
 	case "termination", "settlement":

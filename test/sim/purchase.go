@@ -134,10 +134,16 @@ type purchaseRun struct {
 	book      *ledger                  // nil: no contract is signed
 	paidParts int
 	cancelled []*ledger // by a remedy, and not closed yet
+
+	// What the case has drawn to happen once, also in a calm world.
+	detours       detours
+	plannedLetter letterPlan
+	quits         bool // the supplier, under the contract
 }
 
 func drivePurchase(c *Case) Driver {
 	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
+	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12)
 	c.W.Memory[c.Number] = p
 	return Driver{
 		Judges: func(stage string) bool {
@@ -192,6 +198,7 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "archive":
 		p.book.close()
 	}
+	p.detours.take(t)
 }
 
 func latest(a, b calendar.Date) calendar.Date {
@@ -287,8 +294,9 @@ func (p *purchaseRun) perform() {
 		return
 	}
 	p.book.step()
-	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && w.Upset(3) {
+	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && (p.quits && w.Chance(20) || w.Upset(2)) {
 		p.book.terminate(Pick(w, []string{"refusal", "refusal", "agreement", "breach", "force_majeure", "public_interest"}))
+		w.Observe()
 	}
 	if _, ended := p.passed["termination"]; !ended && p.book.terminated && !p.At("termination") && !w.Upset(70) {
 		p.amend("termination")

@@ -196,7 +196,8 @@ func (p *purchaseRun) checkSigning() {
 		p.Failf("purchase.served-before-signing", "signed on %s for a service from %s", day, p.form.From)
 	}
 	p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: p.winner.supplier, codeKnown: p.row(p.winner)["code"] != nil || p.winner.online,
-		channel: p.form.Channel, price: p.winner.typed, budget: p.form.Budget, communities: p.form.Communities, signed: day, from: p.form.From, until: p.form.Until}
+		channel: p.form.Channel, price: p.winner.typed, budget: p.form.Budget, communities: p.form.Communities, signed: day, from: p.form.From, until: p.form.Until,
+		faulty: p.W.Chance(15)}
 }
 
 // challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow (实施条例 art. 53).

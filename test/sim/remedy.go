@@ -27,13 +27,49 @@ type letter struct {
 	followed      bool   // the supplier has thought about a complaint
 }
 
+// letterPlan is a letter that a purchase is sure to get if it comes far enough.
+type letterPlan int
+
+const (
+	noLetter letterPlan = iota
+	plannedQuestion
+	timelyChallenge
+	untimelyChallenge
+	delayedChallenge // sent in time, and registered when the service has begun
+)
+
+func drawLetterPlan(w *World) letterPlan {
+	return Pick(w, []letterPlan{noLetter, noLetter, noLetter, noLetter, plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge, delayedChallenge})
+}
+
+// sendPlanned sends the planned letter when its time has come.
+func (p *purchaseRun) sendPlanned() {
+	today := p.W.Today()
+	switch plan := p.plannedLetter; {
+	case plan == plannedQuestion && p.rounds > 0:
+		p.write("question")
+	case p.winner == nil:
+		return
+	case plan == timelyChallenge && p.book == nil:
+		p.write("outcome")
+	case plan == untimelyChallenge && today.After(p.challengeEnd()):
+		p.send("outcome", today, false)
+	case plan == delayedChallenge && p.CaseDetail.Case.State == procedure.Executing:
+		p.send("outcome", p.challengeEnd(), true)
+	default:
+		return
+	}
+	p.plannedLetter = noLetter
+}
+
 // correspond lets suppliers write, the clerk register their letters, and a supplier go on to the finance department.
 func (p *purchaseRun) correspond() {
 	w := p.W
+	p.sendPlanned()
 	challengeable := p.winner != nil && p.book == nil
 	switch {
 	case p.rounds == 0 || len(p.letters) >= 4:
-	case challengeable && w.Upset(25):
+	case challengeable && w.Upset(10):
 		p.write("outcome")
 	case w.Upset(2):
 		p.write(Pick(w, []string{"question", "question", "documents", "steps", "outcome"}))
@@ -45,7 +81,7 @@ func (p *purchaseRun) correspond() {
 		case l.number == "" && !l.tried:
 			p.register(l)
 		case c != nil && !c.Open() && l.about != "question" && !l.followed:
-			if l.followed = true; w.Upset(50) {
+			if l.followed = true; w.Chance(65) {
 				received := w.Today()
 				if sent := workdaysAfter(l.received, 15); sent.Before(received) { // it has lain in the office
 					received = sent
@@ -60,16 +96,21 @@ func (p *purchaseRun) correspond() {
 // write sends a letter on /gys, or on paper to the clerk.
 func (p *purchaseRun) write(about string) {
 	w := p.W
-	l := &letter{by: Pick(w, w.suppliers()), about: about, points: fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1)}
-	if len(p.bids) > 0 {
-		l.by = Pick(w, p.bids).supplier
-	}
 	received := w.Today()
 	paper := w.Chance(30) || p.book != nil
 	if paper && p.book != nil && p.challengeEnd().Before(received) && w.Chance(70) {
 		received = p.challengeEnd()
 	}
-	l.received = received
+	p.send(about, received, paper)
+}
+
+// send delivers a letter that bears a day of receipt.
+func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
+	w := p.W
+	l := &letter{by: Pick(w, w.suppliers()), about: about, received: received, points: fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1)}
+	if len(p.bids) > 0 {
+		l.by = Pick(w, p.bids).supplier
+	}
 	l.timely = about == "outcome" && p.winner != nil && p.form.Channel != "below_limit" && !received.After(p.challengeEnd())
 	if !paper {
 		w.online(l.by).PostForm("//gys/cg/"+p.Number+"/letter", url.Values{"about": {about}, "points": {l.points}}).mustPage()
@@ -118,8 +159,14 @@ func (p *purchaseRun) register(l *letter) {
 func driveRemedy(c *Case) Driver {
 	w, seen := c.W, 0
 	p := w.Memory[c.Case.Parent].(*purchaseRun)
+	planned := drawDetours(w, remedyDetours)
 	return Driver{
-		Answer: func(t *Turn) { t.vary(w, 50) },
+		Answer: func(t *Turn) {
+			t.vary(w, 30)
+			if planned.take(t); t.allows("compensate") && w.Chance(45) {
+				t.Answer = "compensate"
+			}
+		},
 		Check: func() {
 			answers := EventsOf[procedure.Answered](c, procedure.TaskAnswered)
 			for _, e := range answers[seen:] {

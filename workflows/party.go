@@ -60,7 +60,7 @@ func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 		if matter.Confirm == 0 && !matter.Tied {
 			break
 		}
-		if c.Decide(party.Base) == procedure.Agree {
+		if stage, subject := matter.Ruling(); c.Decide(stage, About(subject)) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
 			if (matter.Tied || matter.Elected+matter.Confirm > matter.Seats) && c.since("party runoff") {
 				c.Decide(party.Runoff)

@@ -46,6 +46,7 @@ var names = []exception{
 	{"recall", "people.name", "a member of the sitting committee"},
 	{"departure", "name", "a member of the sitting committee"},
 	{"party", "people", "free text: the platform keeps no list of Party members"},
+	{"party", "votes.name again.name more.name", "a candidate, or a write-in: compared with those on the list"},
 	{"party", "secretary deputies", "somebody whom the case has elected"},
 	{"purchase", "asked", "free text: firms that were surveyed, and need not be registered"},
 	{"purchase", "bidders.name offers.name sheets.bidder", "a bidder, by name or credit code; a sealed offer where there is one"},

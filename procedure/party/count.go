@@ -54,16 +54,22 @@ type counter struct {
 	election rules.PartyElection
 	unused   []Vote // rows of Again that no tie has used yet
 	voters   int64  // the most who can have taken part in a vote among equals
+	returned int64  // ballots of the last such vote
 }
 
 // count judges the first vote, that for the seats it left open, and the votes among equals that either needs. voters is the most who can have
 // taken part in those: who was present, or at a later meeting everybody.
 func (f Form) count(figures map[string]int64, voters int64) tally {
+	return f.countReturned(figures, voters, voters)
+}
+
+// countReturned is count where it is known how many ballots came back in the last vote among equals.
+func (f Form) countReturned(figures map[string]int64, voters, returned int64) tally {
 	rule, err := rules.NewPartyRule(figures)
 	if err != nil {
 		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
 	}
-	c := counter{Form: f, election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}, unused: f.Again, voters: voters}
+	c := counter{Form: f, election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}, unused: f.Again, voters: voters, returned: returned}
 	if !c.vote("votes", f.Votes) {
 		return c.tally
 	}
@@ -147,6 +153,9 @@ func (c *counter) settle(e rules.PartyElection, sheet rules.CountSheet) (rules.P
 		n := min(len(r.Revote.Names), len(c.unused))
 		revote := c.sheet(c.unused[:n])
 		revote.SignedIn, revote.Issued, revote.Returned = c.voters, c.voters, c.voters
+		if n == len(c.unused) {
+			revote.Returned = c.returned
+		}
 		revotes, c.unused = append(revotes, revote), c.unused[n:]
 	}
 }

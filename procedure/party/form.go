@@ -63,6 +63,26 @@ type Facts struct {
 	Elected     int64    `json:"elected,omitempty"` // for certain
 	Confirm     int64    `json:"confirm,omitempty"` // by one reading of the regulation only
 	Tied        bool     `json:"tied,omitempty"`    // more people have equal votes by that reading than seats are left for them
+	Due         int64    `json:"due,omitempty"`     // members who should have come to the meeting
+	Present     int64    `json:"present,omitempty"`
+}
+
+// Ruling is the stage Base as it follows a meeting, and what the street is asked there.
+func (f Facts) Ruling() (stage procedure.Stage, subject string) {
+	stage = Base
+	if f.Due == 0 { // facts of an earlier release
+		return stage, ""
+	}
+	stage.Options = slices.Clone(stage.Options)
+	for i, o := range stage.Options {
+		switch {
+		case o.Answer == procedure.Agree && f.Tied:
+			stage.Options[i].Then = []string{Runoff.Name}
+		case o.Answer == procedure.Object && f.Elected == 0:
+			stage.Options[i].Then = []string{Assembly.Name}
+		}
+	}
+	return stage, fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
 }
 
 // Parse reads a form strictly.

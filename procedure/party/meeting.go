@@ -101,7 +101,7 @@ func (k *checker) runoff(today calendar.Date) {
 	if !k.counted() || !k.runoffMeeting(today) {
 		return
 	}
-	switch t := k.form.count(k.figures, k.form.Due); {
+	switch t := k.form.countReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
 	case t.fault != nil:
 		k.block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:

@@ -117,6 +117,8 @@ func TestARunoffIsAMeetingWithAQuorum(t *testing.T) {
 		"one fewer":                 {RunoffMeeting{today, 36, 36, 36}, "party.invalid"},
 		"more returned than issued": {RunoffMeeting{today, 38, 37, 38}, "party.invalid"},
 		"more votes than ballots":   {RunoffMeeting{today, 37, 37, 19}, "party.votes"},
+		"more marks than ballots":   {RunoffMeeting{today, 37, 37, 29}, "party.votes"},
+		"as many marks as ballots":  {RunoffMeeting{today, 37, 37, 30}, ""},
 		"more present than due":     {RunoffMeeting{today, 47, 37, 37}, "party.votes"},
 		"before the first meeting":  {RunoffMeeting{today.AddDays(-1), 37, 37, 37}, "party.held"},
 		"no attendance":             {RunoffMeeting{RunoffHeld: today}, "form.required"},
@@ -183,4 +185,22 @@ func TestCandidatesAreParties(t *testing.T) {
 		names = append(names, p.Name)
 	}
 	require.Equal(t, slices.Concat(six, []string{"庚"}), names)
+}
+
+func TestRulingSaysWhomItConcernsAndWhatFollows(t *testing.T) {
+	t.Parallel()
+	next := func(f Facts) []string {
+		stage, subject := f.Ruling()
+		require.Equal(t, "应到 46 人，实到 37 人：得票不少于 19 票、不足 24 票的人是否当选", subject)
+		return []string{stage.Options[0].Then[0], stage.Options[1].Then[0]}
+	}
+	require.Equal(t, []string{"runoff", "session"}, next(Facts{Due: 46, Present: 37, Elected: 4, Tied: true}))
+	require.Equal(t, []string{"session", "meeting"}, next(Facts{Due: 46, Present: 37, Confirm: 5}))
+	require.Equal(t, []string{"session", "session"}, next(Facts{Due: 46, Present: 37, Elected: 4, Confirm: 1}))
+}
+
+// The console shows the values of a form without resolving references in its schema.
+func TestSchemaHasNoReferences(t *testing.T) {
+	t.Parallel()
+	require.NotContains(t, string(Procedure().Schema), "$ref")
 }

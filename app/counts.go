@@ -11,7 +11,6 @@ import (
 
 // counter does what the workflows of elections ask for.
 func (a *App) counter(s *store.Store, k *clock) *count.Conductor {
-	intakes := a.kinds.intakes(nil)
 	voters := func(ctx context.Context, number string) (int64, error) {
 		roll, err := s.Electorate(ctx, number)
 		if !roll.Settled {
@@ -19,9 +18,9 @@ func (a *App) counter(s *store.Store, k *clock) *count.Conductor {
 		}
 		return int64(roll.Voters), err
 	}
-	judges := a.kinds.intakes(applying{Reader: s.Reader()})
+	intakes := a.kinds.intakes(applying{Reader: s.Reader()})
 	vacater := func(kind procedure.Kind) procedure.Vacater {
-		v, _ := judges[kind].(procedure.Vacater)
+		v, _ := intakes[kind].(procedure.Vacater)
 		return v
 	}
 	return &count.Conductor{Store: s, Vacater: vacater, Filed: applying{Reader: s.Reader()}.Filed, Now: k.Now, Voters: voters, Elector: func(kind procedure.Kind) (procedure.Elector, error) {

@@ -27,6 +27,8 @@ type DayStep struct {
 	Day   calendar.Date `json:"day"`
 	// Chosen tells that people chose the day, or that the step was taken on it; otherwise it is the proposed one, or the last one of a period.
 	Chosen bool `json:"chosen,omitempty"`
+	// Done says whether the step is taken, where its stage is answered more than once; nil: it is once the stage is finished.
+	Done *bool `json:"-"`
 	// Earliest and Latest are the first and the last day that the law and the other steps leave, as these stand now.
 	Earliest calendar.Date `json:"earliest,omitzero"`
 	Latest   calendar.Date `json:"latest,omitzero"`

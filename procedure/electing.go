@@ -53,6 +53,12 @@ type WriteInResolver interface {
 	ResolveWriteIns(ctx context.Context, number string, form []byte, names []string) (map[string]string, error)
 }
 
+// RollChecker is an Elector that compares those who are elected with the voters' roll.
+type RollChecker interface {
+	// Unlisted returns those of the names whose right to be elected the roll puts in doubt.
+	Unlisted(ctx context.Context, number string, form []byte, elected []string) ([]string, error)
+}
+
 // Profiler is an Elector whose applications say of those who stand what is reported of a committee (统计).
 type Profiler interface {
 	// Profiles are those of the people who stand, by name.

@@ -250,6 +250,8 @@ type Stage struct {
 	Excludes []PartyKind `json:"-"`
 	// Confirms names the stages whose work this one confirms. Whoever answered one of them last recuses himself.
 	Confirms []string `json:"-"`
+	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
+	OptionalDuring string `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
 	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.

@@ -333,7 +333,9 @@ func (s *Server) sayCase(ctx context.Context, m matter, waits []record.Wait) (pr
 	sit := procedure.Situation{Now: now, State: m.kase.State, Ending: m.kind.Ending(m.kase.State), Result: m.kase.Result, Closed: m.kase.ClosedAt, Still: m.kase.Suspended,
 		AtOnce: m.kind.AtOnce}
 	for _, t := range m.tasks {
-		if stage, _ := m.kind.Stage(t.Stage); !unfinished(t) || stage.Optional {
+		stage, _ := m.kind.Stage(t.Stage)
+		during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
+		if !unfinished(t) || stage.Optional || slices.ContainsFunc(waits, during) {
 			continue
 		}
 		p := s.pending(t, cal)

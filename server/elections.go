@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -194,9 +195,12 @@ func marks(plan procedure.DayPlan, done map[string]calendar.Date, today calendar
 	for i, s := range steps {
 		_, finished := done[s.Stage]
 		finished = finished && s.Stage != ""
+		if s.Done != nil {
+			finished = *s.Done
+		}
 		m := DayMark{DayStep: s, State: "coming"}
 		switch {
-		case finished || i < last && s.Stage == "" || s.Stage == "" && s.Day.Before(today):
+		case finished || i < last && s.Stage == "" && s.Done == nil || s.Stage == "" && s.Day.Before(today):
 			m.State = "done"
 		case s.Day.Before(today):
 			m.State = "late"
@@ -330,6 +334,9 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 
 func countedView(r count.Result) *CountedView {
 	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Signed: r.Signed, At: r.At}
+	if len(r.Unlisted) > 0 {
+		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
+	}
 	for _, seat := range r.Result.Seated {
 		if !seat.Sitting {
 			v.Seated = append(v.Seated, SeatView{seat.Name, seat.Office.Label()})

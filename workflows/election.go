@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"go.temporal.io/sdk/workflow"
@@ -79,11 +80,15 @@ type pollState struct {
 	arranged bool // place and proxies are published
 	pending  int  // further nominations, and consequences of a moved day, that the poll waits for
 	unmet    bool // nobody has recorded the candidates' meeting
+	unlisted int  // how many of the elected are not on the voters' roll
 }
 
 func electing(k Case, matter *election.Facts) electionCase {
 	c := electionCase{onPaper{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
-	c.tell = func(result string) { c.hangResult(election.Witnessing.Name, procedure.Agree, result) }
+	c.tell = func(j count.Judged) {
+		c.poll.unlisted = j.Unlisted
+		c.hangResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
+	}
 	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
 	return c
 }
@@ -140,11 +145,22 @@ func (c electionCase) nominate() {
 	for fit, step := false, election.Nomination.Name; !fit && !c.over(); step = election.Vetting.Name { // a replacement has as long as the vetting
 		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(c.partyFirst()))
 		c.awaitNominations()
-		fit = c.by(election.Vetting) == procedure.Agree
+		for c.matter.Incomplete && !c.over() {
+			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"))
+		}
+		fit = c.by(election.Vetting, c.aboutNominees()) == procedure.Agree
 	}
 	c.hang(election.Vetting.Name, procedure.Agree)
 	c.hang(election.Nominees.Name, c.by(election.Nominees))
 	c.preselect()
+}
+
+// aboutNominees tells whoever vets the nominees of those who are not on the roll.
+func (c electionCase) aboutNominees() Option {
+	if c.matter.Unlisted == 0 {
+		return About("")
+	}
+	return About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
 }
 
 // awaitNominations keeps the nominations open until the last day that their notice has announced.
@@ -159,9 +175,11 @@ func (c electionCase) awaitNominations() {
 			closed = true
 		},
 		func(k Case) {
+			stage := election.Nomination
+			stage.Does = "登记又收到的提名（没有的，不用办理）"
 			about := About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
 			for more := true; more && !closed; {
-				more = k.Decide(election.Nomination, about, Until(func() bool { return closed })) == procedure.Submit
+				more = k.Decide(stage, about, Until(func() bool { return closed })) == procedure.Submit
 			}
 		})
 }
@@ -185,7 +203,7 @@ func (c electionCase) finalList() {
 func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
-		again = c.Decide(election.Revetting) == election.Replace
+		again = c.Decide(election.Revetting, c.aboutNominees()) == election.Replace
 	}
 	c.hang(election.Revetting.Name, procedure.Agree)
 }
@@ -248,16 +266,24 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 	return procedure.Counted{}, n
 }
 
-// review asks the street to file the result, and tells it of a meeting that is not on record.
+// review asks the street to file the result, and tells it what to look into. Who is not on the roll is certified only with a reason.
 func (c electionCase) review() procedure.Answer {
-	if c.poll.unmet {
-		return c.Decide(election.Review, About("候选人见面会没有登记，请核实是否召开"))
+	stage, doubts := election.Review, []string{}
+	if n := c.poll.unlisted; n > 0 {
+		stage = election.WithReason(stage, procedure.Agree, "经核实有被选举权，写明理由，予以备案")
+		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
 	}
-	return c.Decide(election.Review)
+	if c.poll.unmet {
+		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
+	}
+	return c.Decide(stage, About(strings.Join(doubts, "；")))
 }
 
 // arrangeAgain publishes the day of another ballot. Where it has too few candidates, people can be nominated first.
 func (c electionCase) arrangeAgain(last calendar.Date, short bool) {
+	if last != c.matter.Day && c.since("another ballot is due from the election day") {
+		last = c.matter.Day
+	}
 	stage := election.Arrange
 	if !short {
 		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })

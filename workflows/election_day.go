@@ -82,12 +82,27 @@ func (c electionCase) arrange() {
 	for again := true; again && !c.over(); {
 		c.hang(election.Place.Name, c.by(election.Place))
 		moved := c.movedSince()
-		if c.matter.Mode != rules.ResidentReps && c.by(election.Proxies, Until(moved)) == procedure.Submit { // representatives vote themselves (art. 19)
+		if c.matter.Mode != rules.ResidentReps && c.listProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
 			c.hang(election.Proxies.Name, procedure.Submit)
 		}
 		again = moved()
 	}
 	c.poll.arranged = true
+}
+
+// listProxies asks for the list of proxies. Where nobody has one, the task ends unanswered when the election day begins.
+func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
+	if !c.since("proxies end at the poll") {
+		return c.by(election.Proxies, Until(moved))
+	}
+	poll, begun, ended := c.matter.Day.Start(), false, false
+	c.Together(
+		func(k Case) {
+			answer = c.on(k).by(election.Proxies, Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
+			ended = true
+		},
+		func(k Case) { begun = !k.park(&poll, "投票日", func() bool { return ended }) })
+	return answer
 }
 
 // awaitPoll waits for the election day, wherever it is moved, and for what must be done before people vote. It returns false when that

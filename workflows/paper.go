@@ -15,7 +15,7 @@ var tally *count.Conductor
 type onPaper struct {
 	Case
 	counting, witnesses procedure.Stage
-	tell                func(result string) // publishes what a ballot came to. Whom the notice names is added by the recorder
+	tell                func(count.Judged) // publishes what a ballot came to. Whom the notice names is added by the recorder
 }
 
 // until waits for the end of a day of the plan, or for its beginning.
@@ -66,7 +66,7 @@ func (c onPaper) count(n int, kind count.Kind, day calendar.Date) procedure.Coun
 func (c onPaper) announce(j count.Judged) procedure.Counted {
 	if !c.over() {
 		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)
-		c.tell(j.Text() + "。")
+		c.tell(j)
 	}
 	return j.Counted
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/count"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/recall"
 	"gongzhi/rules"
@@ -22,7 +23,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	street := false // it called the vote
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
 	k := openCase(ctx, recall.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
-	result := func(text string) { k.Post(paper(procedure.PaperResult, text)) }
+	result := func(j count.Judged) { k.Post(paper(procedure.PaperResult, j.Text()+"。")) }
 	c := recallCase{onPaper{k, recall.Count, recall.Witnesses, result}, &matter}
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended recall.Facts
@@ -31,7 +32,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
-	if c.Decide(recall.Check) == procedure.Refuse {
+	if c.check() == procedure.Refuse {
 		return c.Close(procedure.Refused, "罢免要求不符合法定条件")
 	}
 	c.Decide(recall.Defence)
@@ -49,6 +50,15 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 type recallCase struct {
 	onPaper
 	matter *recall.Facts
+}
+
+// check has the street verify the petition. A base that no roll confirms is accepted only with a reason.
+func (c recallCase) check() procedure.Answer {
+	if c.matter.Unconfirmed == 0 {
+		return c.Decide(recall.Check)
+	}
+	return c.Decide(election.WithReason(recall.Check, procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
+		About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
 // call has the vote called by the committee, or by the street when the committee lets the time pass or its own chair is concerned.

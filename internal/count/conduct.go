@@ -43,6 +43,8 @@ type Judged struct {
 	Why string `json:"why,omitempty"` // what people have to mend before it can be counted
 	// Excess is how many stations returned more ballots than they issued.
 	Excess int `json:"excess,omitempty"`
+	// Unlisted is how many of the elected are not on the voters' roll.
+	Unlisted int `json:"unlisted,omitempty"`
 }
 
 // ForWitness is what the witness is asked to confirm.
@@ -89,19 +91,41 @@ func (c *Conductor) OpenBallot(ctx context.Context, o Opening) error {
 	return c.Store.OpenBallot(ctx, o.Number, b)
 }
 
-func (c *Conductor) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+// electorOf returns the Elector of a case, and its form.
+func (c *Conductor) electorOf(ctx context.Context, number string) (procedure.Elector, []byte, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {
-		return rules.Election{}, nil, err
+		return nil, nil, err
 	}
 	if filed == nil {
-		return rules.Election{}, nil, fmt.Errorf("there is no case %s", number)
+		return nil, nil, fmt.Errorf("there is no case %s", number)
 	}
 	elector, err := c.Elector(filed.Kind)
+	return elector, filed.Form, err
+}
+
+// unlisted compares those whom a case has elected so far with its voters' roll.
+func (c *Conductor) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
+	elector, form, err := c.electorOf(ctx, number)
+	checker, checks := elector.(procedure.RollChecker)
+	if err != nil || !checks {
+		return nil, err
+	}
+	var elected []string
+	for _, s := range seated {
+		if !s.Sitting {
+			elected = append(elected, s.Name)
+		}
+	}
+	return checker.Unlisted(ctx, number, form, elected)
+}
+
+func (c *Conductor) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+	elector, form, err := c.electorOf(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
 	}
-	e, stations, err := elector.Elect(filed.Form, figures)
+	e, stations, err := elector.Elect(form, figures)
 	if err != nil {
 		return e, stations, err
 	}
@@ -165,7 +189,10 @@ func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err e
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
-	j.Counted, j.Excess = r.summary(ballots[at]), len(r.Excess)
+	if r.Unlisted, err = c.unlisted(ctx, o.Number, r.Result.Seated); err != nil {
+		return j, err
+	}
+	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 

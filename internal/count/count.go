@@ -73,8 +73,10 @@ type Result struct {
 	Open   []rules.Contest `json:"open,omitempty"`
 	Women  []string        `json:"women,omitempty"`
 	Barred []string        `json:"barred,omitempty"`
-	Signed []string        `json:"signed"` // who entered the sheets
-	At     time.Time       `json:"at"`
+	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
+	Unlisted []string  `json:"unlisted,omitempty"`
+	Signed   []string  `json:"signed"` // who entered the sheets
+	At       time.Time `json:"at"`
 }
 
 // Held is how far the voting of a case has come: its last ballot with its sheets, and the last result, which may be of an earlier one.

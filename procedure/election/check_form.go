@@ -17,6 +17,8 @@ type checker struct {
 	figures  map[string]int64
 	today    calendar.Date
 	findings []procedure.Finding
+	// nominating tells that the announced window for nominations is still open.
+	nominating bool
 }
 
 func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
@@ -176,7 +178,11 @@ func (k *checker) faults(allowed margin) {
 	for _, f := range e.Faults() {
 		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
-		if !twice && (!tooFew || allowed != anyFewer) {
+		switch {
+		case twice, tooFew && allowed == anyFewer:
+		case tooFew && k.nominating && len(k.form.People) > 0:
+			k.add(procedure.Warn, f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
+		default:
 			k.block(f.Code, "people", "%s", f.Text)
 		}
 	}

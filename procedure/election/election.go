@@ -4,6 +4,7 @@ package election
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -42,6 +43,17 @@ func publish(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Publish, Label: label, Effect: procedure.Forward}}
 }
 
+// WithReason returns a stage in which one answer has another label and needs an opinion.
+func WithReason(s procedure.Stage, answer procedure.Answer, label string) procedure.Stage {
+	s.Options = slices.Clone(s.Options)
+	for i, o := range s.Options {
+		if o.Answer == answer {
+			s.Options[i].Label, s.Options[i].Opinion = label, true
+		}
+	}
+	return s
+}
+
 func law(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
 
 // The stages, in the order in which people go through them.
@@ -71,8 +83,8 @@ var (
 		}}
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: planned,
-		Excludes: candidatesRecuse,
-		Basis:    law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
+		Excludes: candidatesRecuse, OptionalDuring: WaitNominations,
+		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
 		Options: submit("提交资格审查")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
 		Excludes: candidatesRecuse,

@@ -77,7 +77,7 @@ func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who p
 			if err != nil {
 				return nil, err
 			}
-			mentions = k.withoutStruck(who.Stage, mentions, procedure.IndexRoll(lines), procedure.IndexRoll(struck))
+			mentions = k.withoutStruck(who.Stage, h, mentions, procedure.IndexRoll(lines), procedure.IndexRoll(struck))
 		}
 	}
 	if strangers := k.identify(mentions, procedure.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {

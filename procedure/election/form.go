@@ -253,6 +253,11 @@ type Facts struct {
 	Next    calendar.Date            `json:"next,omitzero"`
 	Replace int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
 	Short   bool                     `json:"short,omitempty"`   // an office has too few candidates
+	Proxies int                      `json:"proxies,omitempty"` // on the list in force
+	// Incomplete: nobody is vetted yet, and too few are nominated for an office.
+	Incomplete bool `json:"incomplete,omitempty"`
+	// Unlisted is how many nominees are missing from an imported roll of all voters.
+	Unlisted int `json:"unlisted,omitempty"`
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
 	Timed bool `json:"timed,omitempty"`
 

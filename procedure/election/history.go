@@ -20,6 +20,7 @@ type history struct {
 	roll Form
 	// corrected tells that the objections to that roll were answered with a correction and its reason.
 	corrected bool
+	heard     bool // the objections to it are answered
 
 	vetted    []Person // everybody whom the street has found eligible
 	standing  []Person // the list in force; a further nomination counts once it is vetted
@@ -159,7 +160,7 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 	}
 	form.Drop()
 	if a.Stage == Roll.Name || a.Stage == SchemeStage {
-		h.roll, h.corrected = form, false
+		h.roll, h.corrected, h.heard = form, false, false
 	}
 	h.barred = form.Barred
 	h.withdrawn = slices.Concat(h.withdrawn, form.Withdrawn)
@@ -184,7 +185,7 @@ func (h *history) left(e procedure.Event, form Form) error {
 		earlier := slices.DeleteFunc(h.vetted, func(p Person) bool { return indexOf(form.People, p) >= 0 })
 		h.vetted, h.standing = slices.Concat(form.People, earlier), form.People
 	case left.Stage == Objections.Name:
-		h.corrected = left.Answer == procedure.Publish
+		h.corrected, h.heard = left.Answer == procedure.Publish, true
 	case left.Stage == NewDay.Name:
 		h.voting = false
 	}

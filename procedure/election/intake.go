@@ -203,7 +203,7 @@ func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, er
 		Day: f.Day, Days: daysOf(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.crowded(pack.Values()), Next: f.Next, Replace: len(f.stepping()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.with(WriterFor)), Staff: len(f.Staff) - len(f.with(WriterFor)),
-		Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
+		Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {

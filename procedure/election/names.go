@@ -59,11 +59,12 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperNominees, PaperPreselected, PaperFinal:
 		return f.listed(), nil
 	case PaperNewDay:
-		return reason(before), nil
+		return f.withOpenSeats(reason(before), before)
 	case PaperRenominated, PaperAgain:
 		return f.nextBallot(n.What, before)
 	case PaperStoodDown:
-		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + f.listed(), nil
+		list, err := f.nextBallot(n.What, before)
+		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + list, err
 	case PaperPlace:
 		return Places(f.Hours, f.Stations), nil
 	case PaperStaff:
@@ -105,11 +106,21 @@ func listed(contests []rules.Contest) string {
 // nextBallot lists the seats and the candidates of the coming ballot.
 func (f Form) nextBallot(what string, before []procedure.Event) (string, error) {
 	last, err := lastCount(before)
-	if err != nil || what == PaperRenominated && (last == nil || len(last.Result.Seated) == 0) {
+	if err != nil || what != PaperAgain && (last == nil || len(last.Result.Seated) == 0) {
 		return f.listed(), err
 	}
 	list, _ := f.Election(nil) // the rule plays no part
 	return listed(last.next(list)), nil
+}
+
+// withOpenSeats adds to the text of a notice what is still voted on, where some are elected already.
+func (f Form) withOpenSeats(text string, before []procedure.Event) (string, error) {
+	last, err := lastCount(before)
+	if err != nil || len(last.elected()) == 0 {
+		return text, err
+	}
+	list, err := f.nextBallot(PaperAgain, before)
+	return strings.TrimSpace(text + "\n已经当选的不受影响，这次只选缺额。\n" + list), err
 }
 
 // newlyBarred are those whose election the latest ruling voids.

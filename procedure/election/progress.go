@@ -116,20 +116,44 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 			last = i
 		}
 	}
+	omitted := func(s Step) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
+		return !f.has(s.Key, h.figures) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })
 		s := plan.Steps[at]
 		switch {
-		case !f.has(s.Key, h.figures), h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
+		case omitted(s), h.voting && !s.Day.After(f.Day): // once people have voted, nothing moves the days before
+			return true
+		case s.Key == Meeting.Name && !today.Before(f.Day): // its task has ended with the poll
 			return true
 		case s.Chosen: // nobody changes the day of what is done; an election day that comes too soon after it is said
 			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
 		}
 		return at <= last && s.Key != RollAgain || stageOf(s.Key) == "" && s.Day.Before(today)
 	})
-	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return !f.has(s.Key, h.figures) })
+	plan.Steps = slices.DeleteFunc(plan.Steps, omitted)
 	for i, s := range plan.Steps {
-		plan.Steps[i].Stage = stageOf(s.Key)
+		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.repeated(s, h.heard)
+		if s.Key == RollAgain {
+			plan.Steps[i].Stage = Roll.Name
+		}
 	}
 	return plan, err
+}
+
+// repeated tells whether a step that another election day makes people take again is done; nil for every other step. heard tells that the
+// objections to the roll that was published last are answered.
+func (p progress) repeated(s Step, heard bool) *bool {
+	_, republished := p.draft.Chosen[RollAgain]
+	switch {
+	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == rollStep:
+		return &s.Chosen
+	case !p.draft.Renewed:
+	case s.Key == RollAgain:
+		return &republished
+	case s.Key == "objection", s.Key == Objections.Name:
+		return new(republished && heard)
+	}
+	return nil
 }

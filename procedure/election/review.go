@@ -21,10 +21,11 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Check{}, err
 	}
+	if who.Stage == Nomination.Name {
+		k.windowOpen(h)
+	}
 	k.stage(who.Stage)
 	switch who.Stage {
-	case Nomination.Name:
-		k.windowOpen(h)
 	case Preselection.Name, Final.Name:
 		k.selection(h)
 	case StandDown.Name:
@@ -70,6 +71,7 @@ func (k *checker) ahead(h history, stage string) error {
 // windowOpen says that a list which is submitted early does not end the nominations.
 func (k *checker) windowOpen(h history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
+		k.nominating = true
 		k.add(procedure.Warn, "election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
 	}
 }
@@ -93,10 +95,16 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 		return facts, err
 	}
 	facts.Days, facts.Shifted = daysOf(plan), p.shifted
+	facts.Incomplete = facts.Short && len(h.vetted) == 0
 	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
 		return facts, err
+	}
+	if facts.OnRoll > 0 {
+		if facts.Unlisted, err = f.unlistedNominees(ctx, r, who.Case); err != nil {
+			return facts, err
+		}
 	}
 	if facts.OnRoll == 0 && h.resized(f) {
 		facts.OnRoll, facts.Republished = f.Voters, []string{PaperCorrected}

@@ -47,7 +47,7 @@ func (f Form) resizedWhy(before []procedure.Event) string {
 
 // withoutStruck reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote, such a person is
 // no voter of the community any more, and no list of candidates is published with him.
-func (k *checker) withoutStruck(stage string, mentions []mention, roll, struck procedure.RollIndex) []mention {
+func (k *checker) withoutStruck(stage string, h history, mentions []mention, roll, struck procedure.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
@@ -58,6 +58,8 @@ func (k *checker) withoutStruck(stage string, mentions []mention, roll, struck p
 			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && stage == StandDown.Name:
 			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
+		case k.form.Mode == rules.AllVoters && stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
+			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
 		default:
 			k.add(procedure.Warn, code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}

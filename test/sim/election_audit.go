@@ -180,6 +180,9 @@ func (a *electionAudit) posted(e procedure.Event) {
 		names = []string{fmt.Sprintf("共%d人", a.electorate())}
 	case "nominees", "final", "stood_down":
 		names, a.listed = nomineeNames(a.form.standing()), text
+		if len(a.elected()) > 0 { // only the open seats are listed
+			names = a.form.Withdrawn
+		}
 	case "renominated":
 		names, a.listed = a.run.added, a.listed+text
 	case "barred":

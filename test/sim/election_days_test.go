@@ -44,9 +44,11 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilRoll()
 		e.submit("roll", Object{"voters": 1000})
+		require.Contains(t, e.Sentence.Text, "登记被提名人")
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-01")
 		require.Equal(t, []string{"nomination"}, e.openStages())
+		require.NotContains(t, e.Sentence.Text, "登记", "the case does not wait for further nominations")
 		e.submit("nomination", Object{"people": append(scriptedPeople(scriptedNames...), Object{"name": "委己", "office": "member", "sex": "male", "by": "voters", "signed": 10})})
 		e.to("2026-11-02")
 		require.Equal(t, []string{"vetting"}, e.openStages())
@@ -89,6 +91,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.move("2026-12-23").Must() // while people can still object to the first roll
 		require.Equal(t, "2026-11-27", e.open("roll").Day)
+		require.Equal(t, []string{"done", "coming", "coming", "coming"}, e.states("roll", "roll_again", "objection", "decision"))
 		e.to("2026-11-27")
 		require.ElementsMatch(t, []string{"roll", "vetting"}, e.openStages())
 		e.do(e.street, "vetting", "agree", nil)
@@ -96,6 +99,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 		e.submit("roll", Object{"voters": 1010})
 		require.Contains(t, e.lastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
 		require.Len(t, e.notices("提名候选人公告"), 1)
+		require.Equal(t, []string{"done", "done", "coming", "coming"}, e.states("roll", "roll_again", "objection", "decision"))
 		require.Equal(t, []string{"2026-10-28", "2026-11-27"}, e.days("roll", "roll_again"))
 		e.refused(e.move("2026-12-16"), "election.late", "重新核实并公布选民名单是2026年11月27日")
 		e.do(e.street, "move_day", "abandon", nil)
@@ -124,6 +128,7 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 		e.to("2026-11-29") // nobody has recorded the candidates' meeting
 		require.Equal(t, []string{"count"}, e.openStages())
 		require.Equal(t, "2026-11-29", e.board().Ballots[0].Day)
+		require.Empty(t, e.board().Findings)
 		e.refused(e.Act(e.street, Object{"action": "amend", "stage": "move_day"}), "amend.closed", "另定选举日")
 		e.vote(850, scriptedWinners)
 		require.Contains(t, e.open("review").Subject, "候选人见面会没有登记")
@@ -166,9 +171,13 @@ func TestElection_PollIsHeldWhenNobodyHasAProxy(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("candidates_meeting", nil)
+		e.to("2026-11-21")
+		require.True(e.t, e.At("proxies"))
 		e.to("2026-11-22")
-		e.refused(e.try(e.organiser, "proxies", "submit", Object{"proxies": []Object{{"voter": "赵一", "agent": "李明"}}}), "election.passed", "请提交空的名单")
-		e.submit("proxies", Object{})
+		require.Equal(t, []string{"count"}, e.openStages())
+		require.Empty(t, e.board().Findings)
+		require.Zero(t, e.board().Late)
 		e.vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
 		require.Len(t, e.seated(), 5)
 	})
@@ -195,6 +204,36 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 		e.submit("arrange", Object{"next": "2026-11-26"})
 		e.to("2026-11-26")
 		e.vote(10, nil)
+		require.Equal(t, "2026-12-02", e.open("arrange").Day, "ten days after the election day")
 		require.EqualValues(t, 1, e.board().Ballots[2].Result.Offices[0].Seats)
+	})
+}
+
+func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("proxies", Object{"proxies": []Object{{"voter": "赵一", "agent": "李明"}}})
+		e.move("2026-11-29").Must()
+		e.submit("place", Object{})
+		e.to("2026-11-29")
+		require.False(t, e.At("count"))
+		e.refused(e.try(e.organiser, "proxies", "submit", Object{}), "election.passed", "请提交空的名单")
+		e.submit("proxies", Object{"proxies": []Object{}})
+		require.True(t, e.At("count"))
+	})
+}
+
+func TestElection_NomineesAreRegisteredAsTheyComeIn(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		require.False(t, e.try(e.organiser, "nomination", "submit", Object{}).OK(), "an empty list")
+		e.submit("nomination", Object{"people": scriptedPeople("主甲")})
+		e.to("2026-11-02")
+		require.Equal(t, []string{"nomination"}, e.openStages())
+		require.Contains(t, e.try(e.organiser, "nomination", "submit", Object{}).String(), "候选人须多于应选名额")
+		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
+		require.Equal(t, []string{"vetting"}, e.openStages())
 	})
 }

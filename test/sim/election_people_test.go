@@ -85,6 +85,10 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		e.do(e.street, "new_day", "submit", Object{"day": "2026-12-06"})
 		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}})
 		require.False(t, e.At("renomination"), "the chair is elected")
+		for _, title := range []string{"选举日变更公告", "候选人变动"} {
+			require.Contains(t, e.lastNotice(title), "委员（应选 1 人）：")
+			require.NotContains(t, e.lastNotice(title), "主任（")
+		}
 		e.place("一站")
 		e.to("2026-12-06")
 		contests := e.board().Ballots[3].Contests

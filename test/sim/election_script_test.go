@@ -29,7 +29,7 @@ func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 	t.Helper()
 	t.Parallel()
 	finished := false
-	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election"}, Rounds: 1, File: func(w *World) {
+	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall"}, Rounds: 1, File: func(w *World) {
 		w.Calm = true
 		e := &scriptedElection{t: t, Case: &Case{W: w}}
 		e.to("2026-09-23")
@@ -132,12 +132,21 @@ func (e *scriptedElection) board() (b server.ElectionBoard) {
 }
 
 // days are the days that the board shows for some steps.
-func (e *scriptedElection) days(keys ...string) (days []string) {
+func (e *scriptedElection) days(keys ...string) []string {
+	return e.marks(keys, func(m server.DayMark) string { return m.Day.String() })
+}
+
+// states are the states that the board shows for some steps.
+func (e *scriptedElection) states(keys ...string) []string {
+	return e.marks(keys, func(m server.DayMark) string { return m.State })
+}
+
+func (e *scriptedElection) marks(keys []string, read func(server.DayMark) string) (values []string) {
 	line := e.board().Line
 	for _, key := range keys {
-		days = append(days, line[slices.IndexFunc(line, func(m server.DayMark) bool { return m.Key == key })].Day.String())
+		values = append(values, read(line[slices.IndexFunc(line, func(m server.DayMark) bool { return m.Key == key })]))
 	}
-	return days
+	return values
 }
 
 // scriptedPeople are nominees. The first character of a name gives the office, and 委戊 is the only woman.

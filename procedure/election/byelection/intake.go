@@ -189,6 +189,15 @@ func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, 
 	return f.ResolveWriteIns(ctx, i, number, names)
 }
 
+// Unlisted implements procedure.RollChecker.
+func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return f.Unlisted(ctx, i, number, elected)
+}
+
 // PlanFrom implements procedure.RecordPlanner. Before the scheme there is no day to plan from.
 func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)

@@ -120,6 +120,8 @@ type Facts struct {
 	Voters    int64              `json:"voters,omitempty"`
 	Day       calendar.Date      `json:"day,omitzero"`
 	Next      calendar.Date      `json:"next,omitzero"`
+	// Unconfirmed is the base of the petition where the community has rolls here and none has that size; 0 otherwise.
+	Unconfirmed int64 `json:"unconfirmed,omitempty"`
 }
 
 // Facts are what the workflow decides on.

@@ -185,6 +185,13 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if c.Known() { // others may have left since it was filed
 		facts.Serving = c.Without(form.names()...) + int64(len(form.People))
 	}
+	rolls, err := committee.RollsOf(ctx, i, i, form.Community)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if len(rolls) > 0 && rolls[form.By].Voters != form.All {
+		facts.Unconfirmed = form.All
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

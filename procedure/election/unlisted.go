@@ -1,0 +1,67 @@
+package election
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+var _ procedure.RollChecker = intake{}
+
+// Unlisted implements procedure.RollChecker.
+func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return f.Unlisted(ctx, i, number, elected)
+}
+
+// Unlisted returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
+// candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
+func (f Form) Unlisted(ctx context.Context, rolls procedure.Electorates, number string, elected []string) (unlisted []string, err error) {
+	voters, err := rolls.VotersOn(ctx, number)
+	if err != nil || voters == 0 {
+		return nil, err
+	}
+	listed, err := rolls.Namesakes(ctx, number, elected)
+	if err != nil {
+		return nil, err
+	}
+	struck, err := rolls.StruckOff(ctx, number, elected)
+	if err != nil {
+		return nil, err
+	}
+	roll, former := procedure.IndexRoll(listed), procedure.IndexRoll(struck)
+	for _, name := range elected {
+		p, at := Person{Name: name}, slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name })
+		if at >= 0 {
+			p = f.People[at]
+		}
+		if len(roll.Find(p.written(), p.No)) == 0 && (len(former.Find(p.written(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
+			unlisted = append(unlisted, name)
+		}
+	}
+	return unlisted, nil
+}
+
+// unlistedNominees counts the nominees who are missing from an imported roll of all voters.
+func (f Form) unlistedNominees(ctx context.Context, rolls procedure.Electorates, number string) (n int, err error) {
+	if f.Mode != rules.AllVoters {
+		return 0, nil
+	}
+	names := make([]string, len(f.People))
+	for i, p := range f.People {
+		names[i] = p.written()
+	}
+	lines, err := rolls.Namesakes(ctx, number, names)
+	roll := procedure.IndexRoll(lines)
+	for _, p := range f.People {
+		if len(roll.Find(p.written(), p.No)) == 0 {
+			n++
+		}
+	}
+	return n, err
+}

@@ -1,0 +1,113 @@
+package sim
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// withoutOpinion answers a stage as the street, and gives no reason.
+func (e *scriptedElection) withoutOpinion(stage, answer string) *Response {
+	r := e.street.Post("/tasks/"+e.open(stage).ID+"/actions", Object{"action": "answer", "answer": answer})
+	e.W.Observe()
+	return r
+}
+
+// untilPlaceOnRoll publishes the candidates of an election with an imported roll of ten, on which 主甲 is line 3.
+func (e *scriptedElection) untilPlaceOnRoll() {
+	e.untilRoll()
+	e.importRoll(slices.Concat([]string{"李明", "王芳"}, scriptedNames)...)
+	e.submit("roll", Object{"voters": 10})
+	e.untilFinal(scriptedPeople(scriptedNames...))
+	e.submit("final", Object{})
+}
+
+// electOnRoll holds the poll of that election until the street is asked to file it.
+func (e *scriptedElection) electOnRoll() {
+	e.vote(8, map[string]int{"主甲": 8, "副甲": 8, "委甲": 8, "委乙": 8, "委戊": 8})
+}
+
+func TestElection_StruckCandidateIsCertifiedOnlyWithAReason(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceOnRoll()
+		e.move("2026-12-27").Must()
+		e.to("2026-12-01")
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{"00003"}, "why": "迁出"}).Must()
+		e.submit("roll", Object{"voters": 9})
+		e.to("2026-12-09")
+		e.submit("decision", nil)
+		e.place("一站")
+		e.to("2026-12-27")
+		e.electOnRoll()
+
+		require.Contains(t, e.open("review").Subject, "有 1 人不在选民名单上")
+		require.Contains(t, e.board().Ballots[0].Result.Text, "主甲不在选民名单上")
+		require.False(t, e.withoutOpinion("review", "agree").OK())
+		e.do(e.street, "review", "agree", nil)
+		require.True(t, e.At("handover"))
+	})
+}
+
+func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
+	for name, voter := range map[string]bool{"李明": true, "赵外": false} {
+		t.Run(name, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				e.untilPlaceOnRoll()
+				e.place("一站")
+				e.to("2026-11-22")
+				line := func(name string, votes int) Object { return Object{"name": name, "for": votes} }
+				offices := []Object{
+					{"office": "chair", "votes": []Object{line("主甲", 0), line("主乙", 0), line(name, 8)}},
+					{"office": "vice_chair", "votes": []Object{line("副甲", 8), line("副乙", 0)}},
+					{"office": "member", "votes": []Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)}},
+				}
+				for _, by := range []*Actor{e.organiser, e.witness} {
+					by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 8, "returned": 8, "offices": offices}}).Must()
+				}
+				e.submit("count", nil)
+				e.do(e.witness, "witness", "agree", nil)
+				require.Equal(t, voter, e.withoutOpinion("review", "agree").OK())
+			})
+		})
+	}
+}
+
+func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceOnRoll()
+		e.place("一站")
+		e.to("2026-11-22")
+		e.electOnRoll()
+		e.withoutOpinion("review", "agree").Must()
+		petition := func(name, by string, all int) {
+			e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "by": by, "signed": 1, "all": all, "serving": 5,
+				"people": []Object{{"name": name, "office": "member"}}, "reasons": "账目没有公开。"})
+		}
+		petition("委甲", "all_voters", 10)
+		e.withoutOpinion("check", "accept").Must()
+
+		petition("委乙", "resident_reps", 3)
+		require.Contains(t, e.open("check").Subject, "全体人数 3 人")
+		require.False(t, e.withoutOpinion("check", "accept").OK())
+		e.do(e.street, "check", "accept", nil)
+	})
+}
+
+func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.importRoll(append([]string{"主丙"}, scriptedNames...)...)
+		e.submit("roll", Object{"voters": 9})
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{"00001"}, "why": "迁出"}).Must()
+		e.untilFinal(scriptedPeople(scriptedNames...))
+		e.submit("final", Object{})
+		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}})
+		with := func(name string) Object {
+			return Object{"people": scriptedPeople(append([]string{name}, scriptedNames...)...)}
+		}
+		e.refused(e.try(e.organiser, "renomination", "submit", with("主丙")), "election.struck", "请提名别的人")
+		e.submit("renomination", with("主丁"))
+		require.Contains(t, e.open("revetting").Subject, "有 1 位被提名人不在选民名单上")
+	})
+}

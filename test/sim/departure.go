@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -65,10 +64,9 @@ func driveDeparture(c *Case) Driver {
 	w := c.W
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
 	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
+	rare := drawScenario(w, 12, "adopt/abandon", "verify/object") // the member changes his mind, or the papers prove nothing
 	answer := func(t *Turn) {
-		if w.Upset(10) { // the member changes his mind, or the papers prove nothing
-			t.Answer = cmp.Or(map[string]procedure.Answer{"adopt": procedure.Abandon, "verify": procedure.Object}[t.Task.Stage], t.Answer)
-		}
+		rare.steer(t)
 		if t.Task.Stage != "adopt" {
 			return
 		}

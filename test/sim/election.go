@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// maxElectionSteps is more than twice the answers that an election takes.
-const maxElectionSteps = 80
+// maxElectionSteps is more than twice the answers that an election with a few rare events takes.
+const maxElectionSteps = 120
 
 // electionModel drives 居民委员会换届选举.
 func electionModel() Model {
@@ -47,6 +47,7 @@ type electionRun struct {
 	community *electionCommunity
 	poll      *paperPoll
 	audit     electionAudit
+	scenario  scenario
 
 	roll       []*elector          // nil: none was imported
 	numbers    map[*elector]string // on the roll
@@ -56,6 +57,7 @@ type electionRun struct {
 	nominating string              // the stage that a further nomination follows
 	added      []string            // by that nomination
 	replace    bool                // the street has objected to a nominee
+	incomplete bool                // only the first nominee is registered
 	late       bool                // a step was refused because its day has passed
 	badDays    int                 // new election days that were refused in a row
 }
@@ -65,6 +67,9 @@ func driveElection(c *Case) Driver {
 	e.community = electionCommunityOf(c.W, e.form().Community)
 	e.poll = newPaperPoll(c, e.community)
 	e.audit = newElectionAudit(e)
+	e.scenario = drawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
+	e.scenario.draw(c.W, 30, "review/object")
+	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate")
 	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check}
 }
 
@@ -97,6 +102,7 @@ func (e *electionRun) answer(t *Turn) {
 		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
 		"arrange": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
 	}[t.Task.Stage]
+	e.scenario.steer(t)
 	if fill != nil {
 		fill(t)
 	}
@@ -210,7 +216,7 @@ func (e *electionRun) review(t *Turn) {
 // bar names somebody whose election is void.
 func (e *electionRun) bar(t *Turn) {
 	w, elected := e.W, e.audit.elected()
-	if len(elected) == 0 {
+	if len(elected) == 0 || t.Answer == procedure.Abandon {
 		t.Answer = procedure.Abandon
 		return
 	}

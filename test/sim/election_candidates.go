@@ -82,7 +82,11 @@ func (e *electionRun) nominate(t *Turn) {
 	w, f := e.W, e.form()
 	people := f.People
 	switch {
-	case len(people) == 0:
+	case len(people) == 0 && e.scenario.take("first nominee"):
+		t.Form["people"], t.Doubtful = e.firstNominees(f)[:1], true // the window may have closed
+		t.Done = func(r *Response) { e.incomplete = r.OK() }
+		return
+	case len(people) == 0, e.incomplete && t.Task.Due != nil:
 		people = e.firstNominees(f)
 	case e.replace:
 		i := w.Rand.IntN(len(people))
@@ -93,7 +97,7 @@ func (e *electionRun) nominate(t *Turn) {
 				people[i].Relative = ""
 			}
 		}
-	case t.Task.Due == nil && !w.Upset(10): // the list is in, and the window is still open
+	case t.Task.Due == nil && (e.incomplete || !w.Upset(10)): // the list is in, and the window is still open
 		t.Skip = true
 		return
 	default:
@@ -113,7 +117,7 @@ func (e *electionRun) nominate(t *Turn) {
 		}
 	}
 	t.Form["people"] = people
-	t.Done = func(r *Response) { e.replace = e.replace && !r.OK() }
+	t.Done = func(r *Response) { e.replace, e.incomplete = e.replace && !r.OK(), e.incomplete && !r.OK() }
 }
 
 func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
@@ -125,7 +129,7 @@ func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
 			continue
 		}
 		n := seats + w.Between(1, candidateMargin(office))
-		if w.Chance(12) {
+		if w.Chance(8) || e.scenario.take("crowded") {
 			n = seats + candidateMargin(office) + 1
 		}
 		for range n {
@@ -172,7 +176,7 @@ func (e *electionRun) shortlist(t *Turn) {
 // standDown lets a candidate withdraw. Somebody who lost the pre-selection steps in where there is one.
 func (e *electionRun) standDown(t *Turn) {
 	w, f := e.W, e.form()
-	if t.Skip {
+	if t.Skip = t.Skip && !e.scenario.take("withdrawal"); t.Skip {
 		return
 	}
 	gone := Pick(w, f.standing())

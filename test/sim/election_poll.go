@@ -57,6 +57,7 @@ type pollVotes struct {
 type paperPoll struct {
 	*Case
 	community *electionCommunity
+	scenario  scenario
 	apathy    int                          // how often in 100 a ballot has a thin turnout
 	boxes     map[int][]pollSheet          // what is in the boxes, by ballot and station
 	entered   map[int]map[string]pollSheet // what two people have agreed on
@@ -68,7 +69,8 @@ type paperPoll struct {
 }
 
 func newPaperPoll(c *Case, community *electionCommunity) *paperPoll {
-	return &paperPoll{Case: c, community: community, apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
+	return &paperPoll{Case: c, community: community, scenario: drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object"),
+		apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
 		entered: map[int]map[string]pollSheet{}, writtenIn: map[string]bool{}}
 }
 
@@ -180,12 +182,14 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	w := p.W
 	came := b.Voters * w.Between(75, 100) / 100
 	switch {
+	case p.scenario.take("thin turnout"):
+		came = b.Voters * w.Between(30, 50) / 100
 	case w.Upset(p.apathy + 15*min(b.N-1, 2)): // fewer come each time
 		came = b.Voters * w.Between(30, 55) / 100
 	case w.Upset(10): // at the threshold
 		came = Pick(w, []int{b.Voters / 2, b.Voters * 2 / 3}) + w.Between(0, 1)
 	}
-	sheets := make([]pollSheet, len(b.Sheets))
+	sheets, stuffed := make([]pollSheet, len(b.Sheets)), p.scenario.take("stuffed box")
 	for i := len(sheets) - 1; i >= 0; i-- {
 		n := came / (i + 1)
 		if mobile := b.Sheets[i].Mobile; mobile > 0 {
@@ -196,9 +200,9 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 		came -= n
 		sheets[i] = pollSheet{Issued: n, Returned: n}
 		switch {
-		case w.Upset(15):
+		case !stuffed && w.Upset(15):
 			sheets[i].Returned = max(n-w.Between(1, 2), 0)
-		case w.Upset(4): // somebody has stuffed the box
+		case stuffed && i == 0, w.Upset(4): // somebody has stuffed the box
 			sheets[i].Returned += w.Between(1, 3)
 		}
 	}
@@ -318,6 +322,7 @@ func (p *paperPoll) witness(t *Turn) {
 	if p.W.Upset(8) {
 		t.Answer = procedure.Object
 	}
+	p.scenario.steer(t)
 }
 
 // pollTally is a ballot added up by the model: votes by office and plain name.

@@ -134,6 +134,10 @@ func (e *electionRun) place(t *Turn) {
 func (e *electionRun) proxies(t *Turn) {
 	const maxProxies = 3
 	w := e.W
+	if e.scenario["no proxies"] { // nobody looks at the task
+		t.Skip = true
+		return
+	}
 	people := e.others(e.voters(), 1+Pick(w, []int{0, 0, 1, 2, 3, 3}))
 	agent, away := people[0], people[1:]
 	switch {

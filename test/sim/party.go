@@ -46,11 +46,12 @@ type partyRun struct {
 	*Case
 	officials map[string]string // the account of a candidate who holds a post in the community, by his name
 	audit     partyAudit
+	scenario  scenario
 }
 
 func driveParty(c *Case) Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
-	p.audit.run = p
+	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object")
 	return Driver{Answer: p.answer, Check: p.audit.check}
 }
 
@@ -61,6 +62,7 @@ func (p *partyRun) form() (f partyForm) {
 
 func (p *partyRun) answer(t *Turn) {
 	w := p.W
+	p.scenario.steer(t)
 	switch t.Task.Stage {
 	case "request":
 		t.Form["day"], t.Form["seats"] = w.Today().AddDays(w.Between(20, 40)), Pick(w, []int{3, 5, 7})

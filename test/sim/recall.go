@@ -88,7 +88,7 @@ func (r *recallRun) answer(t *Turn) {
 	w, m := r.W, r.community
 	switch t.Task.Stage {
 	case "check":
-		if w.Upset(8) {
+		if w.Chance(8) {
 			t.Answer = procedure.Refuse
 		}
 	case "defence":

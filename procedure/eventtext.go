@@ -242,7 +242,7 @@ var tellings = map[EventType]telling{
 	}),
 	ChildEnded: told("link", func(_ Event, p Child) string {
 		text := "子办件" + p.Title() + "结束"
-		if p.Outcome != nil {
+		if p.Outcome != nil && p.Outcome.Result != "" {
 			text += "：" + p.Outcome.Result
 		}
 		return FullStop(text)

@@ -173,7 +173,7 @@ func (m matter) answer(t record.Task, option procedure.Option) offer {
 func (m matter) next(option procedure.Option, t record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
-		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里。"
+		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
 	case t.Added != "" || t.Owner != nil:
 		return "下一步：交回原办理人决定。"
 	case option.After != "":
@@ -204,13 +204,17 @@ func (m matter) next(option procedure.Option, t record.Task) string {
 			within = m.within(*stage.Within)
 		}
 	}
+	again := ""
+	if stage, _ := m.kind.Stage(t.Stage); m.kind.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+		again = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
+	}
 	if option.Last {
-		return "下一步：办件办结。"
+		return "下一步：办件办结。" + again
 	}
 	if len(who) == 0 {
-		return "下一步：" + when + "转入后续环节。"
+		return "下一步：" + when + "转入后续环节。" + again
 	}
-	return "下一步：" + when + strings.Join(who, "、") + within + "。"
+	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
 }
 
 // post is who sits on a seat of this case. Where several posts may start a procedure, whoever has started it goes on with it.

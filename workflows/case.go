@@ -139,7 +139,9 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	}
 	w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
 	c.Expect(w)
-	c.park(w.Until, w.For, enough)
+	if c.park(w.Until, w.For, enough); c.over() && w.What == procedure.WaitChild && !enough() {
+		w.For = "不再等待" + w.For
+	}
 	c.emit(c.ctx, procedure.WaitClosed, procedure.SystemEngine, "", w)
 }
 

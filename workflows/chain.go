@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"fmt"
 	"slices"
 
 	"gongzhi/procedure"
@@ -40,6 +41,7 @@ func Side(stages ...procedure.Stage) Step {
 
 // Chain runs steps one after the other. An answer may return the matter to an earlier step, from which it runs every step again
 // (重走) or comes straight back to the returner (直达); a decision may be taken back while the next body has not acted (撤回).
+// A form that was changed after a return goes through every step, since the answers between were given on another form.
 // Each entry is a new round. It returns the answer that ended it: that of the last step, or the first that stops.
 func (c Case) Chain(steps ...Step) procedure.Answer {
 	chain, led := c.lane.chain, c.lane.led // of a chain around this one
@@ -48,6 +50,7 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 	previous := make([]*round, len(steps)) // the latest round of each step
 	came := make([]int, len(steps))        // the step that led to each; -1 for the beginning
 	came[0] = -1
+	returned := c.amends // the version of the form at the last return
 	for i, straight := 0, -1; i < len(steps) && !c.over(); {
 		c.lane.chain = stageNames(steps[:i+1])
 		var again []Option
@@ -79,9 +82,11 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		switch {
 		case last.answer == procedure.Return:
 			next = slices.IndexFunc(steps, func(s Step) bool { return s.has(last.back.returnTo) })
-			if straight = -1; last.back.mode == procedure.Straight {
+			if straight, returned = -1, c.amends; last.back.mode == procedure.Straight {
 				straight = i
 			}
+		case straight > next && c.amends != returned && c.since(fmt.Sprint("rerun-corrected-", c.amends)):
+			straight = -1
 		case straight > i:
 			next, straight = straight, -1
 		}

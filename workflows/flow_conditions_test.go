@@ -254,3 +254,13 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 		})
 	}
 }
+
+func TestFlow_AChildEndsWithItsWithdrawnParent(t *testing.T) {
+	t.Parallel()
+	d := flow.Template("simple")
+	d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "vote", Open: &flow.Open{Kind: "consent", Take: map[string]string{"title": "matter"}}})
+	s := script{start: monday, filing: flowFiling(d, director("0101"), yuan(0)), state: procedure.Withdrawn, street: "XW-01",
+		scenes: []scene{does("2026-09-08 10:00", "", withdrawing(director("0101")))}}
+	require.Contains(t, perform(t, s).kin.told, "case:XW-vote-1")
+	require.Empty(t, performBefore(t, s, func(c *court) { c.recordedBefore("flow-child-ends-1") }).kin.told)
+}

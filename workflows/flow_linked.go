@@ -13,7 +13,8 @@ func (c flowCase) linked(name string, o flow.Open) procedure.CaseState {
 	var by procedure.Actor
 	for {
 		c.rounds[name]++
-		child := c.Launch(Subcase{Key: flow.ChildKey(name, c.rounds[name]), Kind: o.Kind, By: by, Form: o.Set, Take: o.Take})
+		child := c.Launch(Subcase{Key: flow.ChildKey(name, c.rounds[name]), Kind: o.Kind, By: by, Form: o.Set, Take: o.Take,
+			Ends: c.fromNow("flow-child-ends")})
 		if child == nil {
 			return procedure.Rejected // this case is over
 		}

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -49,10 +50,20 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Earlier, err = i.earlier(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: Check(form, c), Hits: procedure.Hits(c.Items, form.Text()),
+	check := procedure.Check{Findings: withMissingFunds(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
 		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}
 	check.Plan, err = i.plan(ctx, form, who, c, now)
 	return check, err
+}
+
+// withMissingFunds refuses a form that leaves the funds out. Form reads that as 0, which is a lawful entry.
+func withMissingFunds(found []procedure.Finding, raw []byte) []procedure.Finding {
+	var given struct{ Fen *int64 }
+	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
+		return found
+	}
+	found = slices.DeleteFunc(found, func(f procedure.Finding) bool { return f.Field == "fen" })
+	return append(found, procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "fen", Message: "请填写每社区经费；没有经费的填 0"})
 }
 
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {

@@ -138,7 +138,7 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 	return inputs
 }
 
-// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also what a notice
+// dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also the sums that it approves, what a notice
 // says, what a linked case takes, and until when a wait lasts.
 // The lines within a repetition are left out: each period evaluates them anew, and a period that is
 // over cannot be repeated.
@@ -155,7 +155,7 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 		case d.Field(at) != nil:
 			names = append(names, at)
 		}
-		names = append(names, d.shapes(l.Name)...)
+		names = slices.Concat(names, d.shapes(l.Name), d.approved(l))
 	case l.Open != nil:
 		names = d.taken(l)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
@@ -183,6 +183,19 @@ func (d *Definition) shapes(stage string) (names []string) {
 		}
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return !d.filed(name) || len(d.Field(name).Only) > 0 })
+}
+
+// approved names the filed sums of money to which a stage can agree. Private ones never reach the workflow.
+func (d *Definition) approved(l Line) (names []string) {
+	if l.Ask == nil || l.Ask.Corrects || l.Ask.Answer(procedure.Agree) == nil && !slices.ContainsFunc(l.Ask.Answers, Answer.saysYes) {
+		return nil
+	}
+	for _, f := range d.Form {
+		if f.Type == procedure.FieldMoney && f.At == "" && len(f.Only) == 0 {
+			names = append(names, f.Name)
+		}
+	}
+	return names
 }
 
 // taken names the filed fields that a line gives to the case it opens. Private ones never reach the workflow.

@@ -187,7 +187,11 @@ func (r *reading) number(f Field, text string) {
 	case n < 0 || n > f.most():
 		r.block("form.range", f, "「%s」应在 0 至 %s 之间", f.Title, most)
 	case none == nil && n > bound:
-		r.block("form.within", f, "「%s」不能多于「%s」", f.Title, r.Definition.Field(f.Within).Title)
+		limit, figure := r.Definition.Field(f.Within), ""
+		if len(limit.Only) == 0 { // the form of a stage may not show it
+			figure = "（" + r.values.Get(f.Within).Text + "）"
+		}
+		r.block("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
 

@@ -102,7 +102,7 @@ func (d *Definition) reads(l Line) []string {
 func (d *Definition) used() (names []string) {
 	for _, l := range d.Lines() {
 		if names = append(names, d.reads(*l)...); d.correctable() {
-			names = slices.Concat(names, d.shapes(l.Name), d.taken(*l))
+			names = slices.Concat(names, d.shapes(l.Name), d.taken(*l), d.approved(*l))
 		}
 	}
 	return names

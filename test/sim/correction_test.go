@@ -1,0 +1,43 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func correct(by *Actor, c *Case, change func(form Object)) *Response {
+	form := c.Form()
+	change(form)
+	return act(by, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "opinion": "已补正。", "form": form})
+}
+
+func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
+	story(t, hasMembers, func(w *World) {
+		clerk := only(w, statistics, procedure.DepartmentClerk)
+		c := apply(w, clerk)
+		for !c.At("decision") {
+			require.True(t, w.answerOne([]*Case{c}) || c.remedy())
+			w.Observe()
+		}
+		office := only(w, social, procedure.AdmissionOffice)
+		review := func(a procedure.Answer) { say(office, c.OpenTasks()[0].ID, a).Must() }
+		sendBack := func() {
+			task := c.OpenTasks()[0]
+			act(only(w, task.Holder.Unit, task.Holder.Role), task.ID, Object{"action": procedure.ActAnswer, "answer": procedure.Return,
+				"return_to": "formal-review", "mode": procedure.Straight, "opinion": "请再核对。"}).Must()
+		}
+		sendBack()
+		review(procedure.Accept)
+		require.True(t, c.At("decision"), "the form is unchanged")
+
+		sendBack()
+		review(procedure.Supplement)
+		require.Contains(t, correct(clerk, c, func(form Object) { delete(form, "fen") }).String(), "没有经费的填 0")
+		correct(clerk, c, func(form Object) { form["fen"] = 0 }).Must()
+		review(procedure.Accept)
+		require.True(t, c.At("street-hearing"))
+	})
+}

@@ -1,6 +1,7 @@
 import { DatePicker } from "antd";
 import dayjs from "dayjs";
 import { useToday } from "../app/now";
+import { dayFormats } from "../lib/dates";
 import { useDayCells } from "./useDayCells";
 
 interface Props {
@@ -27,7 +28,7 @@ export function DayInput({ id, label, value, min, disabled = false, onChange }: 
       defaultPickerValue={dayjs(value || min || today)}
       minDate={min ? dayjs(min) : undefined}
       cellRender={cells}
-      format={["YYYY-MM-DD", "YYYYMMDD", "YYYY.M.D"]}
+      format={[...dayFormats.slice(1), "YYYY.M.D"]}
       placeholder="年-月-日"
       showNow={false}
       onChange={(d) => onChange?.(d ? d.format("YYYY-MM-DD") : "")}

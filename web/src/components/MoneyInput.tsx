@@ -6,11 +6,13 @@ interface Props extends Omit<InputProps, "value" | "onChange"> {
   value?: number;
   /** undefined while what is typed is no amount. */
   onChange?: (fen: number | undefined) => void;
+  /** What was typed earlier and is no amount. */
+  unread?: string;
 }
 
 /** Yuan with two decimals on screen, whole fen outside. */
-export function MoneyInput({ value, onChange, onBlur, ...rest }: Props) {
-  const [text, setText] = useState(value === undefined ? "" : formatYuan(value));
+export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Props) {
+  const [text, setText] = useState(value === undefined ? unread : formatYuan(value));
   const parsed = text ? parseYuan(text) : undefined;
   useEffect(() => {
     // Another value from outside (a draft) is shown; one's own typing is left alone.

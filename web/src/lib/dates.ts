@@ -7,8 +7,25 @@ const weekdays = ["周日", "周一", "周二", "周三", "周四", "周五", "�
 /** A civil day: 2026-09-28. */
 export type Day = string;
 
-/** How a date field shows a day, and how a day may be typed. */
-export const dayFormats = ["YYYY-MM-DD ddd", "YYYY-MM-DD", "YYYYMMDD"];
+/** How a date field shows a day, and how a day may be typed. None ends in a single digit: the picker rewrites its text once one fits. */
+export const dayFormats = [
+  "YYYY-MM-DD ddd",
+  "YYYY-MM-DD",
+  "YYYYMMDD",
+  "YYYY.MM.DD",
+  "YYYY/MM/DD",
+  "YYYY年M月D日",
+  "YYYY年MM月DD日",
+];
+
+/** Reads a typed day, with or without its weekday; undefined when the text names no day of the calendar. */
+export function readDay(text: string): Day | undefined {
+  const bare = text.normalize("NFKC").replace(/\s|\(?(周|星期).\)?/g, "");
+  const [, year, month = "", date = ""] =
+    /^(\d{4})(\d{2})(\d{2})$/.exec(bare) ?? /^(\d{4})[-./年](\d{1,2})[-./月](\d{1,2})日?$/.exec(bare) ?? [];
+  const day = `${year}-${month.padStart(2, "0")}-${date.padStart(2, "0")}`;
+  return !Number.isNaN(Date.parse(`${day}T00:00:00Z`)) && addDays(day, 0) === day ? day : undefined;
+}
 
 /** The civil day of an instant in Asia/Shanghai. */
 export function dayOf(at: string | number | Date): Day {

@@ -31,6 +31,9 @@ export default function CorrectionForm({ detail, disputed, ui, form, onChange, f
   ];
   return (
     <div className="correction">
+      <p className="muted">
+        {detail.case.number} {detail.case.title}
+      </p>
       <FormFields
         procedure={{ ...detail.procedure, schema: filing.schema, ui } as Procedure}
         form={form}

@@ -1,13 +1,14 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
 import { Checkbox, DatePicker, Input, InputNumber, Radio, Select } from "antd";
 import dayjs from "dayjs";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import type { FormData } from "../../api/types";
 import { useToday } from "../../app/now";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useDayCells } from "../../components/useDayCells";
 import { unitTitle, useUnits } from "../../components/useUnits";
-import { shortDay } from "../../lib/dates";
+import { dayFormats, readDay, shortDay } from "../../lib/dates";
+import { parseYuan } from "../../lib/money";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 
@@ -122,31 +123,58 @@ function UpDownWidget(props: Props) {
   );
 }
 
-/** Civil days, shown with their weekday. The first possible one is offered; an earlier one can only be typed, and is told why not. */
+/**
+ * Civil days, shown with their weekday. The first possible one is offered; an earlier one can only be typed, and is told why not.
+ * Text that is no day replaces the value, so that the server refuses the form and the former day is not sent.
+ */
 function DateWidget(props: Props) {
   const { id, value, onChange, onBlur, registry } = props;
   const today = useToday();
   const cells = useDayCells();
   const [typing, setTyping] = useState(false);
-  const day = typeof value === "string" ? dayjs(value) : null;
+  const typed = useRef("");
+  const day = typeof value === "string" && readDay(value) ? dayjs(value) : null;
+  const commit = (picked: unknown) => {
+    const next = typed.current ? (readDay(typed.current) ?? typed.current) : picked;
+    if (next !== value) {
+      onChange(next);
+    }
+  };
   const earliest = (registry.formContext as FormFieldsContext).earliest[id];
   return (
-    <div className="row">
+    <div
+      className="row"
+      onInputCapture={(e) => {
+        typed.current = e.target instanceof HTMLInputElement ? e.target.value.trim() : "";
+      }}
+      onFocusCapture={() => {
+        typed.current = "";
+      }}
+      onMouseDownCapture={(e) => {
+        if (!(e.target instanceof HTMLInputElement)) {
+          typed.current = ""; // a day is picked, or the field cleared
+        }
+      }}
+    >
       <DatePicker
         {...common(props)}
-        value={day?.isValid() ? day : null}
-        defaultPickerValue={day?.isValid() ? day : dayjs(earliest ?? today)}
+        value={day}
+        defaultPickerValue={day ?? dayjs(earliest ?? today)}
         disabledDate={(d) => !typing && earliest !== undefined && d.isBefore(earliest, "day")}
         cellRender={cells}
-        format={["YYYY-MM-DD ddd", "YYYY-MM-DD", "YYYYMMDD", "YYYY.M.D"]}
+        format={dayFormats}
         placeholder="年-月-日"
         showNow={false}
         onKeyDown={() => setTyping(true)}
         onMouseDown={() => setTyping(false)}
-        onChange={(d) => onChange(d ? d.format("YYYY-MM-DD") : undefined)}
-        onBlur={() => onBlur(id, value)}
+        onChange={(d) => commit(d ? d.format("YYYY-MM-DD") : undefined)}
+        onBlur={() => {
+          commit(value);
+          onBlur(id, value);
+        }}
         style={{ width: 200 }}
       />
+      {value && !day && <p className="field-errors">「{String(value)}」不是日期，请写成 2026-10-26 的样子</p>}
       {earliest && earliest !== value && (
         <button type="button" className="link-button" onClick={() => onChange(earliest)}>
           最早 {shortDay(earliest)}
@@ -156,14 +184,21 @@ function DateWidget(props: Props) {
   );
 }
 
+/** Text that is no amount becomes the value, so that the server refuses the form. Its unit keeps rjsf from reading it as a number. */
 function MoneyWidget(props: Props) {
   const { id, value, onChange, onBlur } = props;
   return (
     <MoneyInput
       {...common(props)}
       value={typeof value === "number" ? value : undefined}
+      unread={typeof value === "string" ? value.replace(/元$/, "") : undefined}
       onChange={onChange}
-      onBlur={() => onBlur(id, value)}
+      onBlur={({ target }) => {
+        if (target.value.trim() && !parseYuan(target.value).ok) {
+          onChange(`${target.value}元`);
+        }
+        onBlur(id, value);
+      }}
     />
   );
 }

@@ -110,6 +110,6 @@ type AcceptedItem struct {
 
 // SubjectNamer is an Intake that can name whom a task is about. The workflow knows no names.
 type SubjectNamer interface {
-	// NameSubject names the subject of the open task of a stage; empty: there is nobody to name.
-	NameSubject(ctx context.Context, number, stage string) (string, error)
+	// NameSubject is what an open task's own subject leaves unsaid; empty: nothing.
+	NameSubject(ctx context.Context, number, stage, subject string) (string, error)
 }

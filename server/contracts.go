@@ -211,9 +211,13 @@ func (s *Server) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 		return nil, err
 	}
 	v := s.contractView(h, limits)
-	if b := h.book; !v.Terminable && b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
-		if v.Terminable, _, err = s.cancelledInCase(ctx, b); err != nil {
+	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
+		cancelled, _, err := s.cancelledInCase(ctx, b)
+		if err != nil {
 			return nil, err
+		}
+		if cancelled { // nothing else is due under it
+			v.Terminable, v.Dues = true, []contracts.Due{{Day: calendar.DateOf(s.now()).String(), What: cancelledText(b)}}
 		}
 	}
 	v.Said, err = s.heard(ctx, h)

@@ -42,14 +42,15 @@ func (s *Server) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Repl
 			return nil, err
 		}
 		for _, c := range cases.Items {
-			if c.Unit != by.Unit || slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Of(c.Number) }) {
+			if c.Unit != by.Unit {
 				continue
 			}
 			signed, err := contractor.SignedContract(ctx, c.Number)
 			if err != nil {
 				return nil, err
 			}
-			if signed != nil {
+			// A book from before the signing was possible is that of a cancelled contract.
+			if signed != nil && !slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Of(c.Number) && !o.Signed.Before(signed.Earliest) }) {
 				list = append(list, ContractAwaited{c.Number, contracts.FromPurchase(c.Number, *signed)})
 			}
 		}
@@ -152,7 +153,7 @@ func (s *Server) withSubject(ctx context.Context, v TaskView) (TaskView, error) 
 	if !ok || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {
 		return v, nil
 	}
-	name, err := namer.NameSubject(ctx, v.Case, v.Stage)
+	name, err := namer.NameSubject(ctx, v.Case, v.Stage, v.Subject)
 	if name != "" && v.Subject != "" {
 		v.Subject += "："
 	}

@@ -88,11 +88,16 @@ func (s *Server) inForce(ctx context.Context, b *contracts.Book, e ContractEntry
 	annuls := e.Termination != nil && e.Termination.Ground == contracts.Annulled
 	switch {
 	case cancelled && !annuls:
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "这份合同已在采购 %s 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除。", b.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
 	case annuls && !cancelled:
 		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
 	}
 	return nil
+}
+
+// cancelledText says what to do about a contract that a remedy has cancelled.
+func cancelledText(b *contracts.Book) string {
+	return "这份合同已在采购 " + b.Case + " 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除"
 }
 
 // cancelledInCase reports whether a remedy has cancelled a contract. known is false where no case can tell.

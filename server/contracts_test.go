@@ -110,6 +110,15 @@ func (buying) SignedContract(context.Context, string) (*procedure.SignedContract
 		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []procedure.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
 }
 
+// signedAnew is buying after a remedy has cancelled the first contract, and another was signed.
+type signedAnew struct{ buying }
+
+func (b signedAnew) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
+	c, err := b.buying.SignedContract(ctx, number)
+	c.Earliest, c.Signed = c.Earliest.AddDays(30), c.Signed.AddDays(30)
+	return c, err
+}
+
 // A street finds the contracts that its purchases have led to, until they are registered.
 func TestAwaitedContracts(t *testing.T) {
 	t.Parallel()
@@ -146,6 +155,11 @@ func TestAwaitedContracts(t *testing.T) {
 	require.Equal(t, &CaseContract{ID: made.ID}, of("auditor"))
 	annul := `{"termination":{"ground":"annulled","day":"2026-09-20","why":"投诉成立"}}`
 	refusedWith(t, w.as("street").do(http.MethodPost, "/contracts/"+made.ID+"/entries", annul), 422, contracts.CodePurchase)
+
+	require.NotContains(t, made.Dues[0].What, "被撤销")
+	w.s.Intakes["admission"] = signedAnew{}
+	require.Contains(t, read[ContractView](t, w.as("street").do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What, "被撤销：请作废登记")
+	require.Len(t, awaited("street"), 1, "the contract with the next candidate")
 }
 
 // A contract without a case obeys the purchase limit, together with the others of its item. One that ended early counts with its final sum.

@@ -178,7 +178,7 @@ func (c grantCase) launch(place int, fen int64, by procedure.Actor) *procedure.C
 // could not be opened is tried again when somebody has removed the cause.
 func (c grantCase) fund(place int, fen int64, child *procedure.Child) {
 	for {
-		by, which := c.clerk, About(fmt.Sprintf("第 %d 名", place))
+		by, which := c.clerk, About(fmt.Sprintf(grant.PlaceSubject, place))
 		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, AnsweredBy(&by)) == procedure.Submit {
 			child = c.launch(place, fen, by)
 		}
@@ -198,7 +198,7 @@ func (c grantCase) fund(place int, fen int64, child *procedure.Child) {
 		}
 		fen = c.matter.Ranking[place-1].Asked
 		c.take(place, fen) // also while it is decided: nobody else follows in his place
-		if c.Decide(grant.Succession, About(fmt.Sprintf("第 %d 名", place))) != procedure.Agree {
+		if c.Decide(grant.Succession, About(fmt.Sprintf(grant.PlaceSubject, place))) != procedure.Agree {
 			c.left += fen
 			return
 		}

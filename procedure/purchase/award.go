@@ -37,7 +37,7 @@ func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 }
 
 // NameSubject implements procedure.SubjectNamer: whoever confirms a candidate, or signs with one, is told who it is.
-func (i intake) NameSubject(ctx context.Context, number, stage string) (string, error) {
+func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Award.Name && stage != Signature.Name {
 		return "", nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/server"
 )
 
 // grantModel drives 公益创投. Its projects are cases of their own.
@@ -157,6 +158,7 @@ func (g *grantRun) answer(t *Turn) {
 		t.vary(w, 30)
 		t.Form["answers"] = "收到一件异议，已经核实。"
 	case "succession":
+		g.checkSuccessor(t)
 		if by := g.publisher(); by != nil && w.Chance(70) { // projects are opened in his name
 			w.Dismiss(by)
 		}
@@ -165,6 +167,16 @@ func (g *grantRun) answer(t *Turn) {
 		t.vary(w, 20)
 	}
 	g.detours.take(t)
+}
+
+// checkSuccessor: whoever decides on a successor sees which project it is.
+func (g *grantRun) checkSuccessor(t *Turn) {
+	var page server.TaskDetail
+	var place int
+	t.By.Get("/tasks/" + t.Task.ID).Into(&page)
+	if n, _ := fmt.Sscanf(t.Task.Subject, "第 %d 名", &place); n == 0 || !strings.Contains(page.Task.Subject, g.at(place).title) {
+		g.Failf("grant.successor-unnamed", "the task is about %q", page.Task.Subject)
+	}
 }
 
 // publisher is the clerk who has published the list; nil: he has left.

@@ -2,10 +2,12 @@ package grant
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // reads is what a call is judged by.
@@ -21,6 +23,28 @@ type intake struct{ reads }
 
 // Intake makes the judge of calls.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+
+var _ procedure.SubjectNamer = intake{}
+
+// PlaceSubject is the subject of a task about one place of the ranking.
+const PlaceSubject = "第 %d 名"
+
+// NameSubject implements procedure.SubjectNamer: whoever decides on a successor is told who it is, and what it costs.
+func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
+	var place int
+	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {
+		return "", nil
+	}
+	f, err := Read(ctx, i, number)
+	if err != nil || f == nil {
+		return "", err
+	}
+	p, found := f.At(place)
+	if !found {
+		return "", nil
+	}
+	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
+}
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

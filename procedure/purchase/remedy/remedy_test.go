@@ -339,3 +339,23 @@ func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{Stage: purchase.Signed, Answer: procedure.Submit})
 	require.Equal(t, []string{"remedy.signed_meanwhile"}, codes(signed))
 }
+
+// outsider is a world whose 质疑 came from a supplier that did not bid.
+type outsider struct{ world }
+
+func (w outsider) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
+	f, err := w.world.Filed(ctx, number)
+	if number == "XW-ZY-1" {
+		f.Form = []byte(`{"purchase":"XW-CG-1","by":"戊","received":"2026-11-02","about":"outcome"}`)
+	}
+	return f, err
+}
+
+func TestTasksPointOutAnOutsider(t *testing.T) {
+	t.Parallel()
+	for stage, want := range map[string]string{Receipt.Name: "开标时登记的供应商里没有戊", Answer.Name: "开标时登记的供应商里没有戊", Dismissal.Name: ""} {
+		said, err := intake{outsider{world{t: t}}, Challenges}.NameSubject(t.Context(), "XW-ZY-1", stage, "")
+		require.NoError(t, err)
+		require.Equal(t, want, said)
+	}
+}

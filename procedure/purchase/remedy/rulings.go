@@ -2,28 +2,61 @@ package remedy
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
 
-var _ procedure.AnswerGuard = intake{}
+var (
+	_ procedure.AnswerGuard  = intake{}
+	_ procedure.SubjectNamer = intake{}
+)
+
+// NameSubject implements procedure.SubjectNamer. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
+// online has shown them to nobody.
+func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
+	if stage != Receipt.Name && stage != Answer.Name {
+		return "", nil
+	}
+	form, bought, err := i.letter(ctx, number)
+	if err != nil || bought == nil {
+		return "", err
+	}
+	k := checker{form: form, today: form.Received}
+	if err := i.inTime(ctx, &k, bought); err != nil {
+		return "", err
+	}
+	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
+	var said []string
+	for _, f := range k.findings {
+		if hint := hints[f.Code]; hint != "" {
+			said = append(said, hint)
+		}
+	}
+	return strings.Join(said, "；"), nil
+}
+
+// letter reads the form of a remedy and finds its purchase; nil: there is no such case.
+func (i intake) letter(ctx context.Context, number string) (form Form, bought *procedure.Filed, err error) {
+	own, err := i.Filed(ctx, number)
+	if err != nil || own == nil {
+		return form, nil, err
+	}
+	if form, err = Parse(own.Form); err != nil {
+		return form, nil, err
+	}
+	bought, err = i.Filed(ctx, form.Purchase)
+	return form, bought, err
+}
 
 // RefusedAnswers implements procedure.AnswerGuard: a ruling may only order what the purchase can still do.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
 	}
-	own, err := i.Filed(ctx, number)
-	if err != nil || own == nil {
-		return nil, err
-	}
-	form, err := Parse(own.Form)
-	if err != nil {
-		return nil, err
-	}
-	bought, err := i.Filed(ctx, form.Purchase)
+	_, bought, err := i.letter(ctx, number)
 	if err != nil || bought == nil {
 		return nil, err
 	}

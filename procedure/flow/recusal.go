@@ -25,7 +25,7 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 		independent := func(o procedure.Stage) bool { return outside(o) || o.Seat.Role.Level() != s.Seat.Role.Level() }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.Answer(procedure.Agree) != nil || slices.ContainsFunc(line.Ask.Answers, Answer.saysYes)
-		decides := d.rejects(line) || d.choosesEnd(line)
+		decides := (d.rejects(line) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
 		s.Judges = decides && !(forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)) || agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
@@ -45,6 +45,15 @@ func markCallBacks(stages []procedure.Stage) {
 			}
 		}
 	}
+}
+
+// resubmits tells whether a stage corrects the application and sends it back to an earlier stage (补正). To give the application up there is
+// no decision on it.
+func (d *Definition) resubmits(stage *Line) bool {
+	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
+		to := d.Line(a.Then)
+		return a.Then == Back || to != nil && to.Ask != nil && d.later(stage.Name, a.Then)
+	})
 }
 
 // rejects tells whether an answer of a stage ends the case with the application turned down.

@@ -75,3 +75,17 @@ func TestAnApprovalThatOnlyFilingPostsFollowExcludesTheApplicant(t *testing.T) {
 		require.False(t, p.ExcludesApplicant(p.Stages[1], filedAs), filedAs)
 	}
 }
+
+func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
+	t.Parallel()
+	for corrects, excluded := range map[bool]bool{true: false, false: true} {
+		d := Definition{Starts: []procedure.Role{procedure.CommunityDirector}, Order: []Line{
+			{Name: "review", Ask: &Stage{Who: Who{Role: procedure.StreetOffice, At: "streets"},
+				Answers: []Answer{{Answer: procedure.Agree, Label: "同意", Then: "yes"}, {Answer: "a1", Label: "要求补正"}}}},
+			{Name: "fix", Ask: &Stage{Who: Who{Role: procedure.CommunityDirector, At: "initiator"}, Corrects: corrects,
+				Answers: []Answer{{Answer: "a1", Label: "提交", Then: "review"}, {Answer: "a2", Label: "放弃申请", Then: "no"}}}},
+			{Name: "yes", End: &End{State: procedure.Completed}}, {Name: "no", End: &End{State: procedure.Rejected}}}}
+		p := d.Procedure()
+		require.Equal(t, excluded, p.ExcludesApplicant(p.Stages[1], procedure.CommunityDirector))
+	}
+}

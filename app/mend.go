@@ -116,7 +116,7 @@ func (m repairer) close(ctx context.Context, number string, by record.Hand) erro
 		}
 	}
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
-	if cleanup.Run(c, why+"："+desk.Case.Title); c.err != nil {
+	if cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title); c.err != nil {
 		return c.err
 	}
 	c.add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})

@@ -58,11 +58,18 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 
 	c.Approve()
 	c.Decide(admission.Publication)
+	if c.expired("expired-unpublished") {
+		return c.Close(procedure.Lapsed, "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请")
+	}
 	c.publish(decision)
 	regularised()
 
 	// The money comes first: no community takes the matter on before it has arrived.
 	c.Decide(admission.Funding, DueOn(c.matter.Start))
+	if c.expired("expired-unfunded") {
+		c.cleanUp(leaveList, "到期自动退出")
+		return c.Close(procedure.Lapsed, "拨付经费时已经过了事项的结束日期，没有交给社区执行")
+	}
 	c.Each(c.matter.Communities, func(k Case, unit string) { admissionCase{k, c.matter}.handOver(unit) })
 	c.Phase(procedure.Executing, "经费到位，社区已接收，进入执行")
 	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: ptr(c.matter.Start.Start()),
@@ -74,6 +81,11 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 type admissionCase struct {
 	Case
 	matter admission.Facts
+}
+
+// expired tells whether the matter's last day has passed. Histories from before a change go on regardless.
+func (c admissionCase) expired(change string) bool {
+	return !c.matter.End.IsZero() && c.day().After(c.matter.End) && c.since(change)
 }
 
 // accept is the formal review: the office accepts, refuses, or has the application completed while the clock stands still.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/server"
 )
 
 // admissionModel drives 社区工作准入.
@@ -46,6 +47,13 @@ func driveAdmission(c *Case) Driver {
 			}
 		},
 		Answer: func(t *Turn) {
+			barred := func(o server.ActionOffer) bool { return o.Answer == t.Answer && !o.Allowed }
+			if t.Task.Stage == "decision" && (slices.ContainsFunc(t.Offers, barred) || w.Chance(8)) { // barred: its last day has passed
+				t.Answer = procedure.Object
+			}
+			if t.Task.Stage == "formal-review" && t.Task.Round == 1 && w.Chance(20) {
+				t.Answer = procedure.Supplement
+			}
 			if t.Task.Stage != "correction" {
 				return
 			}
@@ -53,7 +61,7 @@ func driveAdmission(c *Case) Driver {
 			if w.Upset(15) {
 				t.Form["end"] = Pick(w, []string{"9999-12-31", "0001-01-01", "2926-01-01"})
 			}
-			if w.Calm && w.Chance(20) {
+			if w.Chance(20) {
 				t.Answer = procedure.Abandon
 			}
 		},
@@ -69,8 +77,9 @@ func checkAdmission(c *Case) {
 		var p procedure.Left
 		switch e.Type {
 		case procedure.StageLeft:
-			c.Decode(e.Data, &p)
-			last[p.Stage] = p.Answer
+			if c.Decode(e.Data, &p); p.Answer != "" { // a round that a take-back has ended leaves the earlier answer in force
+				last[p.Stage] = p.Answer
+			}
 		case procedure.StageEntered:
 			c.Decode(e.Data, &p)
 			admitted := last["decision"] == procedure.Agree || last["decision"] == procedure.AgreeIf

@@ -75,6 +75,10 @@ func (p *consentPoll) poll() ballot.Poll {
 func (p *consentPoll) answer(t *Turn) {
 	w := p.W
 	switch t.Task.Stage {
+	case "advice":
+		if w.Chance(6) {
+			t.Answer = procedure.Object
+		}
 	case "roll":
 		if p.areas == nil {
 			p.importRoll()
@@ -91,6 +95,9 @@ func (p *consentPoll) answer(t *Turn) {
 		for ; len(p.objections) > 0 && !w.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
+		if t.Task.Stage == "settle" && t.Task.Round == 1 && w.Chance(12) {
+			t.Answer = "recount"
+		}
 		t.Done = func(r *Response) {
 			if r.OK() && t.Answer == procedure.Submit && len(p.objections) > 0 {
 				p.Failf("consent.objection", "%s is passed over an objection without an answer", t.Task.Title)
@@ -103,7 +110,7 @@ func (p *consentPoll) answer(t *Turn) {
 			t.Answer = procedure.Dissatisfied
 		}
 	case "meeting", "conditions", "permit": // they come late, when most worlds are calm
-		if w.Chance(35) {
+		if w.Chance(35) || t.Task.Stage != "permit" && w.Chance(50) {
 			t.Answer = Pick(w, t.Offers).Answer
 		}
 	case "works":

@@ -26,6 +26,10 @@ func driveConvention(c *Case) Driver {
 		Judges: func(stage string) bool { return stage == "filing" },
 		Answer: func(t *Turn) {
 			switch t.Task.Stage {
+			case "study":
+				if w.Chance(6) {
+					t.Answer = procedure.Object
+				}
 			case "draft":
 				t.Form["body"], t.Form["text"] = Pick(w, conventionBodies), "一、遛狗牵绳。\n二、电动自行车不进楼道。"
 			case "filing":

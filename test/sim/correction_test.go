@@ -41,3 +41,27 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 		require.True(t, c.At("street-hearing"))
 	})
 }
+
+func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
+	story(t, hasMembers, func(w *World) {
+		clerk := only(w, statistics, procedure.DepartmentClerk)
+		at := func(stage string) *Case {
+			c := apply(w, clerk)
+			for !c.At(stage) {
+				require.True(t, w.answerOne([]*Case{c}) || c.remedy())
+				w.Observe()
+			}
+			return c
+		}
+		undecided, unpublished, unfunded := at("decision"), at("publication"), at("funding")
+		w.Advance(w.Now().AddDate(0, 0, 91))
+		task := undecided.OpenTasks()[0]
+		require.True(t, say(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, procedure.Agree).Says("admission.expired"))
+		w.PlayOut()
+		require.Equal(t, procedure.Rejected, undecided.Case.State)
+		require.Equal(t, procedure.Lapsed, unpublished.Case.State)
+		require.Empty(t, EventsOf[procedure.Published](unpublished, procedure.ListPublished))
+		require.Equal(t, procedure.Lapsed, unfunded.Case.State)
+		require.Empty(t, w.listedItems())
+	})
+}

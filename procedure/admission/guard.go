@@ -1,0 +1,29 @@
+package admission
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+var _ procedure.AnswerGuard = intake{}
+
+// RefusedAnswers implements procedure.AnswerGuard: work whose last day has passed is not admitted.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	if stage != Decision.Name {
+		return nil, nil
+	}
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	form, err := Parse(filed.Form)
+	if err != nil || form.End.IsZero() || !calendar.DateOf(now).After(form.End) {
+		return nil, err
+	}
+	refusal := procedure.Errorf(procedure.Conflict, "admission.expired",
+		"申请的结束日期%s已经过去，不能准入。仍要开展的，请退回形式审查，让申请单位补正起止日期；不再开展的，请选「不予准入」。", form.End.Long())
+	return map[procedure.Answer]*procedure.Error{procedure.Agree: refusal, procedure.AgreeIf: refusal}, nil
+}

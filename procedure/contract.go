@@ -101,6 +101,9 @@ type BookedMilestone struct {
 	Payments         []string       // that count, in Chinese
 }
 
+// ReducedNote begins the note of an item that was taken for less money.
+const ReducedNote = "减价接收"
+
 // AcceptedItem is an item of an acceptance.
 type AcceptedItem struct {
 	Name   string

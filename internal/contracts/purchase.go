@@ -40,7 +40,7 @@ func (b *Book) ForCase() *procedure.ContractBook {
 			case item.Verdict == "":
 				m.Unjudged = true
 			case item.Verdict == Reduced:
-				note := fmt.Sprintf("减价接收，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
+				note := procedure.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
 				m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: true, Note: note})
 			default:
 				m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why})

@@ -133,19 +133,24 @@ func (h History) voidedResult() string {
 }
 
 // said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
-func said(checked []Checked) string {
-	var items []string
+func said(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
+
+// Verdicts are the items of an acceptance in words. One that was taken for less money is not called good.
+func Verdicts(checked []Checked) (items []string) {
 	for _, c := range checked {
-		text := c.Item + "：合格"
+		verdict := "合格"
 		if !c.Passed {
-			text = c.Item + "：不合格"
+			verdict = "不合格"
 		}
-		if c.Note != "" {
-			text += "（" + c.Note + "）"
+		switch {
+		case c.Passed && strings.HasPrefix(c.Note, procedure.ReducedNote):
+			verdict = c.Note
+		case c.Note != "":
+			verdict += "（" + c.Note + "）"
 		}
-		items = append(items, text)
+		items = append(items, c.Item+"："+verdict)
 	}
-	return strings.Join(items, "；")
+	return items
 }
 
 // result names the winner and the committee: nobody is told the names of the experts before.

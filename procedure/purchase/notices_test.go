@@ -53,3 +53,8 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 		require.Contains(t, f.voidReason(events), want)
 	}
 }
+
+func TestReducedItemIsNotCalledGood(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "送餐：减价接收，少做一半；助浴：合格（准时）", said([]Checked{{"送餐", true, "减价接收，少做一半"}, {"助浴", true, "准时"}}))
+}

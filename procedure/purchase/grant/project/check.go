@@ -84,6 +84,8 @@ func (k *checker) agreement() {
 		k.block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
 		k.block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
+	case k.Call != nil && f.Until.After(k.Call.Until):
+		k.add(procedure.Warn, "project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", k.Call.Until.Long())
 	}
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
@@ -116,7 +118,7 @@ func (k *checker) acceptance() {
 		k.block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
 	}
 	if len(k.Accepted) > 0 && !slices.Equal(f.Checked, k.Accepted) {
-		k.block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(verdicts(k.Accepted), "；"))
+		k.block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(k.Accepted), "；"))
 	}
 	if k.Heard > 0 && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
 		k.block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)

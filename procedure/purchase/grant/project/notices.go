@@ -24,7 +24,7 @@ func (intake) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string
 	if err != nil {
 		return "", err
 	}
-	lines := verdicts(f.Checked)
+	lines := purchase.Verdicts(f.Checked)
 	if f.Heard > 0 {
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
 	}
@@ -32,21 +32,6 @@ func (intake) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
 	}
 	return strings.Join(lines, "\n"), nil
-}
-
-// verdicts are the items of an acceptance in words.
-func verdicts(checked []purchase.Checked) (lines []string) {
-	for _, c := range checked {
-		line := c.Item + "：合格"
-		if !c.Passed {
-			line = c.Item + "：不合格"
-		}
-		if c.Note != "" {
-			line += "（" + c.Note + "）"
-		}
-		lines = append(lines, line)
-	}
-	return lines
 }
 
 // Announce implements procedure.Announcer.

@@ -199,3 +199,14 @@ func TestSettles(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "project.unregistered", found.Lacks.Code)
 }
+
+func TestTermBeyondTheCallIsPointedOut(t *testing.T) {
+	t.Parallel()
+	f, c := helping(t), contextOf(t)
+	c.Call.Until = f.Until
+	require.Empty(t, Check(f, Agreement.Name, c))
+	c.Call.Until = f.Until.AddDays(-1)
+	found := Check(f, Agreement.Name, c)
+	require.Len(t, found, 1)
+	require.Equal(t, procedure.Warn, found[0].Level)
+}

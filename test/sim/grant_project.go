@@ -76,6 +76,7 @@ func (p *projectRun) answer(t *Turn) {
 			t.Answer = procedure.Keep
 		}
 	case "acceptance":
+		p.book.faulty = p.heard == 0 && w.Chance(35)
 		p.book.accept(p.form.Until)
 		t.takeProposed("checked")
 		if t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2; w.Upset(15) {
@@ -151,8 +152,7 @@ func (p *projectRun) passed(stage string) {
 			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
 		}
 		p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: proposal.supplier, codeKnown: proposal.online, channel: "grant",
-			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until,
-			faulty: p.W.Chance(25)}
+			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until}
 	case "acceptance":
 		p.heard = p.book.heard
 	case "termination", "settlement":

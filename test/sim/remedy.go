@@ -39,7 +39,10 @@ const (
 )
 
 func drawLetterPlan(w *World) letterPlan {
-	return Pick(w, []letterPlan{noLetter, noLetter, noLetter, noLetter, plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge, delayedChallenge})
+	if w.Chance(50) {
+		return noLetter
+	}
+	return Pick(w, []letterPlan{plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge})
 }
 
 // sendPlanned sends the planned letter when its time has come.
@@ -69,11 +72,11 @@ func (p *purchaseRun) correspond() {
 	challengeable := p.winner != nil && p.book == nil
 	switch {
 	case p.rounds == 0 || len(p.letters) >= 4:
-	case challengeable && w.Upset(10):
+	case challengeable && w.Upset(4):
 		p.write("outcome")
-	case w.Upset(2):
+	case w.Upset(1):
 		p.write(Pick(w, []string{"question", "question", "documents", "steps", "outcome"}))
-	case p.book != nil && w.Upset(4): // delayed in the post
+	case p.book != nil && w.Upset(1): // delayed in the post
 		p.write("outcome")
 	}
 	for _, l := range p.letters {

@@ -57,6 +57,9 @@ type OfficeResult struct {
 	Elected []string `json:"elected"`
 	// GaveWay had the votes and cannot sit: a close relative does, or the election is void.
 	GaveWay []string `json:"gave_way,omitempty"`
+	// Voided and Related divide GaveWay by the reason. Results of earlier releases have neither.
+	Voided  []string `json:"voided,omitempty"`
+	Related []string `json:"related,omitempty"`
 	// WriteIns are those elected who were no candidates: they are reviewed before they are announced.
 	WriteIns []string `json:"write_ins,omitempty"`
 	Open     int64    `json:"open"` // seats without anybody, those that wait for a re-vote included

@@ -68,6 +68,13 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 		r.Elected = append(r.Elected, names(only(in, func(v Votes) bool { return c.sits(v.Name) }))...)
 		if r.Settled {
 			r.GaveWay = names(only(in, func(v Votes) bool { return !c.sits(v.Name) }))
+			for _, name := range r.GaveWay {
+				if slices.Contains(c.e.Barred, name) {
+					r.Voided = append(r.Voided, name)
+				} else {
+					r.Related = append(r.Related, name)
+				}
+			}
 		}
 	}
 	for _, name := range r.Elected {

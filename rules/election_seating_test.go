@@ -198,8 +198,10 @@ func TestResultText(t *testing.T) {
 	s := sheet(1510, 1500, office(Chair, "甲", 1000, "乙", 400), office(Member, "丙", 900, "丁", 800, "戊", 750))
 	e := committee(t, s)
 	e.Women, e.Relatives = []string{"戊"}, [][2]string{{"甲", "丁"}}
-	require.Equal(t, "主任应选 1 人：甲当选。委员应选 3 人：丙当选，缺 2 人，其中至少 1 人为妇女。丁得票过线，因近亲属回避或者当选无效，不能任职。缺额另行选举。", count(t, e, s).String())
+	require.Equal(t, "主任应选 1 人：甲当选。委员应选 3 人：丙当选，缺 2 人，其中至少 1 人为妇女。丁得票过线，因近亲属回避，不能任职。缺额另行选举。", count(t, e, s).String())
 	require.Equal(t, "750/1,500，须超过 1/2，未达到", count(t, e, s).Offices[1].Tests[2].String())
+	e.Relatives, e.Barred = nil, []string{"丁"}
+	require.Contains(t, count(t, e, s).String(), "丁得票过线，因当选无效，不能任职。缺额")
 
 	tied := sheet(1510, 1500, office(Member, "丙", 900, "丁", 800, "戊", 800, "己", 800))
 	e = committee(t, tied)

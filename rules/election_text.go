@@ -30,7 +30,13 @@ func (r OfficeResult) String() string {
 		text += fmt.Sprintf("，缺 %d 人", r.Open)
 	}
 	text += "。"
-	if len(r.GaveWay) > 0 {
+	if len(r.Voided) > 0 {
+		text += list(r.Voided) + "得票过线，因当选无效，不能任职。"
+	}
+	if len(r.Related) > 0 {
+		text += list(r.Related) + "得票过线，因近亲属回避，不能任职。"
+	}
+	if len(r.GaveWay) > len(r.Voided)+len(r.Related) {
 		text += list(r.GaveWay) + "得票过线，因近亲属回避或者当选无效，不能任职。"
 	}
 	if len(r.WriteIns) > 0 {

@@ -29,7 +29,7 @@ func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 	t.Helper()
 	t.Parallel()
 	finished := false
-	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall"}, Rounds: 1, File: func(w *World) {
+	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}, Rounds: 1, File: func(w *World) {
 		w.Calm = true
 		e := &scriptedElection{t: t, Case: &Case{W: w}}
 		e.to("2026-09-23")

@@ -45,6 +45,9 @@ func TestExamine(t *testing.T) {
 		"a member in another office": {"scheme", func(f *Form, _ *Context) {
 			f.Stay = append([]election.Member{{Name: "甲 ", Office: rules.Member, Sex: "male"}}, f.Stay[1:]...)
 		}, "committee.office"},
+		"a vetted man as a woman": {"scheme", func(f *Form, c *Context) {
+			f.Stay, c.Committee.Vetted = append([]election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "female"}}, f.Stay[1:]...), []string{"甲"}
+		}, "committee.sex"},
 		"fewer than on the last roll": {"scheme", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} }, "election.voters"},
 		"another size":                {"scheme", func(f *Form, _ *Context) { f.Size = 7 }, "by_election.size"},
 		"somebody is forgotten": {"scheme", func(f *Form, _ *Context) {

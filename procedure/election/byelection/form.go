@@ -141,9 +141,14 @@ func (k *checker) members() {
 			k.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
 		k.Member(k.Committee, "sitting", m.Name)
-		if known, sits := k.Committee.Find(m.Name); sits && known.Office != m.Office {
+		switch known, sits := k.Committee.Find(m.Name); {
+		case !sits:
+		case known.Office != m.Office:
 			k.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
-		} else if sits && known.Sex != m.Sex {
+		case known.Sex == m.Sex:
+		case committee.Named(k.Committee.Vetted, m.Name):
+			k.Block("committee.sex", "sitting", "%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写", m.Name, lawCommittee)
+		default:
 			k.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, lawCommittee)
 		}
 	}

@@ -30,6 +30,8 @@ type Committee struct {
 	Mode     rules.ElectionMode
 	Seats    map[rules.Office]int64
 	Members  []election.Member
+	// Vetted are the members who stood as candidates: their sex is on record. That of a write-in need not be.
+	Vetted []string
 }
 
 // Known tells whether the committee was elected here.
@@ -132,6 +134,7 @@ type form struct {
 	Members int64              `json:"members"`
 	Voters  int64              `json:"voters"`
 	Name    string             `json:"name"`
+	People  []election.Person  `json:"people"`
 }
 
 func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([]change, error) {
@@ -217,6 +220,11 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 			m.Sex = "female"
 		}
 		c.Members = append(c.Members, m)
+		if slices.ContainsFunc(asked.People, func(p election.Person) bool {
+			return Named([]string{p.Name, procedure.WithRollNumber(p.Name, p.No)}, s.Name)
+		}) {
+			c.Vetted = append(c.Vetted, s.Name)
+		}
 	}
 	slices.SortStableFunc(c.Members, func(a, b election.Member) int { return cmp.Compare(rank(a.Office), rank(b.Office)) })
 }

@@ -44,6 +44,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
                 {t.owner ? ` · 受 ${t.owner.user_name || t.owner.unit_name} 委派` : ""}
                 {t.state === "blocked" ? " · 等加签或受委派人先办" : ""}
               </p>
+              {t.subject && <p>{t.subject}</p>}
             </div>
             <p className="muted">
               {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "岗位空缺"}</span> : null}

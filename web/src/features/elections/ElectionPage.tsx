@@ -4,6 +4,8 @@ import type { Contest, ElectionBallot, ElectionBoard } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { StateTag } from "../../components/Tags";
 import { shortDay } from "../../lib/dates";
+import { isOpen } from "../case/answers";
+import { useCase } from "../case/api";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
 import { Counted } from "./Counted";
@@ -140,6 +142,12 @@ function Turnout({ of: b }: { of: ElectionBallot }) {
   );
 }
 
+/** Why the sheets were set aside and must be entered again: the open task of the count says so. */
+function Recount({ number }: { number: string }) {
+  const why = useCase(number).data?.tasks.find((t) => t.stage === "count" && isOpen(t))?.subject;
+  return why ? <Alert type="error" showIcon title="上一次没有计成票，请核对计票单" description={why} /> : null;
+}
+
 function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBallot }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby={`ballot-${b.n}`}>
@@ -148,6 +156,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       </h2>
       {b.came && <Attendance board={board} ballot={b} came={b.came} />}
       <Turnout of={b} />
+      {!b.result && <Recount number={board.case.number} />}
       {b.result ? (
         <Counted result={b.result} />
       ) : (

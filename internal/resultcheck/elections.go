@@ -31,6 +31,9 @@ type electionForm struct {
 }
 
 type ballotResult struct {
+	Sheet struct {
+		Offices []struct{ Votes []struct{ Name string } }
+	}
 	Result struct {
 		Offices []struct {
 			Elected  []string
@@ -41,6 +44,22 @@ type ballotResult struct {
 			Sitting bool
 		}
 	}
+}
+
+// writtenIn are the names on the sheet that are not on the list of candidates.
+func (b ballotResult) writtenIn(f electionForm) (all []string) {
+	listed := names{}
+	for _, p := range f.People {
+		listed.add(p.Name)
+	}
+	for _, o := range b.Sheet.Offices {
+		for _, v := range o.Votes {
+			if !listed.has(v.Name) {
+				all = append(all, v.Name)
+			}
+		}
+	}
+	return all
 }
 
 // names is a set of people.
@@ -69,6 +88,7 @@ func (c *checker) election() {
 		case e.Type == procedure.BallotCounted:
 			last = ballotResult{}
 			c.decode(e.Event, e.Fields, &last)
+			eligible.add(last.writtenIn(form[electionForm](c, e))...) // they can stand in a second ballot by their votes
 			for _, o := range last.Result.Offices {
 				eligible.add(o.WriteIns...)
 				for _, name := range o.Elected {

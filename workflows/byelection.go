@@ -50,6 +50,9 @@ func (c Case) vacate(community string, left int64, paper func(follows string) pr
 	if !committee.Short(left, c.filing.Figures) {
 		return ""
 	}
+	if c.since("vacancy on record") { // the by-election is checked against the record, which would get the notice only with the reply
+		c.record(c.ctx)
+	}
 	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.day()}})
 	switch {
 	case child == nil: // the case is over

@@ -19,7 +19,9 @@ func fileByElection(w *World) {
 		if len(m.members) == minCommittee { // the by-election opens by itself
 			return
 		}
-		w.PlayOut()
+		if w.PlayOut(); m.vacancies() == 0 { // the street has found the death unproven
+			return
+		}
 	}
 	_, r := w.File(m.filer(w), "by-election", Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))})
 	r.Must()

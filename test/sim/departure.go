@@ -148,7 +148,8 @@ func (m *electionCommunity) checkVacancy(c *Case, e procedure.Event, gone []stri
 
 // checkByElection: a case that leaves fewer than five members opens a by-election, or tells the street to (四川 art. 43).
 func (m *electionCommunity) checkByElection(c *Case) {
-	if c.Case.State == procedure.Completed && len(m.members) < minCommittee && !strings.Contains(c.Case.Result, "补选") {
+	follows := strings.Contains(c.Case.Result, "补选") && !strings.Contains(c.Case.Result, "没有缺额")
+	if c.Case.State == procedure.Completed && len(m.members) < minCommittee && !follows {
 		c.Failf(string(c.Case.Kind)+".no-by-election", "%d members are left: %s", len(m.members), c.Case.Result)
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
 )
 
 // withoutOpinion answers a stage as the street, and gives no reason.
@@ -117,10 +119,13 @@ func TestByElection_SexOfASittingMemberIsReadFromTheRecord(t *testing.T) {
 		e.untilPoll("一站")
 		e.vote(850, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
 		e.do(e.street, "review", "agree", nil)
+		e.submit("handover", nil)
+		e.do(e.director, "leaders", "submit", Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
 		e.file("departure", Object{"community": scriptedCommunity, "name": "委戊", "cause": "death", "day": "2026-11-22", "proof": "死亡证明", "serving": 5})
 		e.do(e.street, "verify", "agree", nil)
 		e.do(e.street, "change", "publish", nil)
-		e.Case = e.W.Cases[len(e.W.Cases)-1]
+		require.Contains(t, e.Case.Case.Result, "已发起补选")
+		e.Case = e.W.Case(EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
 
 		sitting := scriptedPeople("主甲", "副甲", "委甲", "委乙")
 		for _, p := range sitting {

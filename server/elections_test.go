@@ -74,7 +74,9 @@ func (v *voting) tallying(t *testing.T) (*count.Conductor, count.Opening) {
 	require.NoError(t, err)
 	conductor := &count.Conductor{Store: v.store, Now: v.s.now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
-	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) { return v.s.Intakes[k].(procedure.Elector), nil }}
+	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) {
+		return struct{ procedure.Elector }{v.s.Intakes[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
+	}}
 	return conductor, count.Opening{Number: electionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
 

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -287,29 +286,6 @@ type Option struct {
 // Leads tells whether an answer leads on and asks for nothing beside itself.
 func (o Option) Leads() bool {
 	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Stands == ""
-}
-
-// Addressee is to whom an answer may give a matter: the holder of a post, in a unit at one of some levels.
-type Addressee struct {
-	Role   Role    `json:"role"`
-	Levels []Level `json:"levels,omitempty" enum:"city,district,department,street,community"` // none: at every level
-}
-
-// Admits says why a matter cannot be given to somebody; level is that of his unit. A person is named together with his post.
-func (a Addressee) Admits(h *Holder, level Level) *Error {
-	switch {
-	case h == nil || h.Unit == "":
-		return Errorf(Invalid, "target.choice", "请选择交给哪个单位。")
-	case h.Role != a.Role:
-		return Errorf(Invalid, "target.post", "只能交给%s，%s不是。", a.Role.Title(), h.Title())
-	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
-		var titles []string
-		for _, l := range a.Levels {
-			titles = append(titles, l.Title())
-		}
-		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。", strings.Join(titles, "、"), h.UnitName, level.Title())
-	}
-	return nil
 }
 
 // UnitUntil is the unit in which a task counts: one whose period ends within a day counts hours, whatever others of its stage do.

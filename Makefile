@@ -124,7 +124,7 @@ fmt: ## format the Go code
 
 .PHONY: unit
 unit: $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system
-	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store')
+	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store') ./test/api
 
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
@@ -177,7 +177,7 @@ FUZZTIME ?= 1m
 fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 	@tools/scripts/fuzz $(FUZZTIME)
 
-GUARDS ?= ./server ./server/polls ./server/rest
+GUARDS ?= ./server ./server/rest ./internal/access ./internal/cases
 
 .PHONY: guards
 guards: need-go ## take each check away in turn and name those that no test misses; GUARDS="./store ./store/polls" chooses others

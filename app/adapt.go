@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/server"
 	"gongzhi/store"
 )
 
@@ -28,15 +28,15 @@ type people struct {
 	kinds kinds
 }
 
-// StartCase implements server.Commands: the store wants the prefix of the number, which the catalogue knows.
-func (p people) StartCase(ctx context.Context, f server.Filed) (record.Command, bool, error) {
+// StartCase implements cases.Commands: the store wants the prefix of the number, which the catalogue knows.
+func (p people) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{
 		Command: f.Command, Prefix: c.Prefix, Form: f.Form, Title: f.Title, Files: f.Files,
 	})
 }
 
-// SaveCalendarYear implements server.People. Open cases then reckon their provisional deadlines anew.
+// SaveCalendarYear implements admin.People. Open cases then reckon their provisional deadlines anew.
 func (p people) SaveCalendarYear(ctx context.Context, table calendar.YearTable) error {
 	if _, err := p.Store.SaveCalendarYear(ctx, table); err != nil {
 		return err

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"strings"
 	"syscall"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/store"
-	"gongzhi/web"
 )
 
 // SweepsNamespace is the namespace of the housekeeping beside that of the cases: how long histories are kept is said for a namespace.
@@ -151,7 +149,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err := m.voidAbandonedPolls(ctx); err != nil {
 		a.log.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
 	}
-	o, err := a.caseOptions(cfg, eng, v, m)
+	c, err := a.services(cfg, p.Demo, eng, sweeps, v, m)
 	if err != nil {
 		return err
 	}
@@ -159,33 +157,35 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if p.Demo != nil {
 		a.faults = faults.New(plant{hands, cases})
 	}
+	var fallback *fallbackSweep
+	if p.Server {
+		if err := a.forHTTP(ctx, c); err != nil {
+			return err
+		}
+		c.vitals = vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}
+		fallback = a.fallbackSweep(s, k, m, sweeps)
+		c.sweeper = fallback
+	}
+	c.assemble()
 	if p.Worker {
-		if err := a.work(ctx, cfg, s, clients{cases, sweeps}, hands, eng, v, m, o); err != nil {
+		if err := a.work(ctx, c, clients{cases, sweeps}, hands, eng, m); err != nil {
 			return err
 		}
 	}
-	if err := a.watched(cfg, p, s, clients{cases, sweeps}, k); err != nil {
+	if err := a.watched(cfg, p, s, clients{cases, sweeps}, k); err != nil || !p.Server {
 		return err
 	}
-	if p.Server {
-		a.sign(v)
-		if err := a.witness(cfg, v); err != nil {
-			return err
-		}
-		console, err := cfg.console()
-		if err != nil {
-			return err
-		}
-		operations := server.Operations{Console: console, Incidents: s, Views: s, Sweeper: a.fallbackSweep(s, k, m, sweeps), Proposals: s, Machine: m,
-			Batches: s, Starter: starter(sweeps), Version: Version(),
-			Vitals: vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}}
-		api, err := a.api(ctx, cfg, p, o, operations, v)
-		if err != nil {
-			return err
-		}
-		return a.serve(cfg, api)
+	fallback.start()
+	a.sign(v)
+	if err := a.witness(cfg, v); err != nil {
+		return err
 	}
-	return nil
+	a.clear(c.safe, v)
+	api, err := a.api(c)
+	if err != nil {
+		return err
+	}
+	return a.serve(cfg, api)
 }
 
 // openStore opens the database, with the released calendars and what districts have published.
@@ -202,39 +202,6 @@ func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
 	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx))
-}
-
-// api builds the API and the console on the options of caseOptions.
-func (a *App) api(ctx context.Context, cfg Config, p Parts, o server.Options, operations server.Operations, v *votes) (*server.Server, error) {
-	s, k := v.store, v.clock
-	bucket, err := openBucket(ctx, cfg.BlobURL)
-	if err != nil {
-		return nil, fmt.Errorf("files at %s: %w", cfg.BlobURL, err)
-	}
-	a.onClose("files", func(context.Context) error { return bucket.Close() })
-	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
-		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
-	}
-	o.Blobs, o.Bidding.Blobs = blobs{bucket}, blobs{bucket}
-	if k.skipped == nil {
-		a.clear(o.Bidding, v)
-	}
-	player := a.forecaster(s, k)
-	o.Idempotency, o.Logins, o.Sessions, o.Operations, o.Forecaster, o.Rehearser = s, s, s.Sessions(), operations, player, player
-	o.Console, o.PlainHTTP, o.Traces, o.Measure = web.Handler(), cfg.PlainHTTP == "yes", a.instruments.traces, a.instruments.measure()
-	if o.SSO, err = cfg.identityProvider(); err != nil {
-		return nil, err
-	}
-	if cfg.TrustedProxies != "" {
-		o.TrustedProxies = strings.Split(cfg.TrustedProxies, ",")
-	}
-	if p.Demo != nil {
-		o.Demo = true
-		o.DemoClock = k
-		o.DemoPassword, o.DemoTries, o.DemoBusy = p.Demo.Password, p.Demo.Tries, p.Demo.Busy
-		o.DemoFaults = a.faults
-	}
-	return server.New(o)
 }
 
 // serve listens for the API and the console.

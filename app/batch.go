@@ -5,8 +5,6 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/engine"
-	"gongzhi/server"
-	"gongzhi/store"
 	"gongzhi/worker"
 	"gongzhi/workflows"
 )
@@ -16,8 +14,7 @@ func starter(sweeps client.Client) *engine.Batches {
 	return engine.NewBatches(sweeps, worker.Sweeps, workflows.BatchWorkflow, workflows.BatchGo)
 }
 
-// batcher lets a worker of the sweeps carry out batches, with the checks of the server and in the name of whoever runs them.
-func batcher(cases server.Options, s *store.Store, sweeps client.Client) (*activities.Batches, error) {
-	b, err := server.NewBatcher(cases)
-	return &activities.Batches{Runner: b, Running: s, Starter: starter(sweeps)}, err
+// batches lets a worker of the sweeps carry out batches, with the checks of the server and in the name of whoever runs them.
+func (c *services) batches() *activities.Batches {
+	return &activities.Batches{Runner: c.ops, Running: c.store, Starter: c.starter}
 }

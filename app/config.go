@@ -13,7 +13,7 @@ import (
 
 	"gongzhi/internal/sso"
 	"gongzhi/procedure/catalog"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 )
 
 // Config says what the program needs to know from outside. Load reads it from the environment; secrets may come from files.
@@ -220,7 +220,7 @@ func (c Config) Check(server, worker bool) error {
 }
 
 // identityProvider is nil where none is set.
-func (c Config) identityProvider() (server.IdentityProvider, error) {
+func (c Config) identityProvider() (auth.IdentityProvider, error) {
 	if c.OIDC.Issuer+c.OIDC.ClientID == "" {
 		return nil, nil
 	}

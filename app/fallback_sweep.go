@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // fallbackSweep has a server look for what stands still itself when nobody else does. The schedule of the sweeps is carried by the workers:
 // without one nobody would look, and that there is none would be seen last of all. Several servers may look at once, and a worker
 // with them: the folds of a kind wait for each other, and a look that began earlier than the one stored is dropped.
 type fallbackSweep struct {
-	engine server.Sweeper // has a worker look
+	engine opsapi.Sweeper // has a worker look
 	run    func(ctx context.Context) error
 	runs   func(ctx context.Context) ([]ops.Run, error)
 	log    *slog.Logger
@@ -39,7 +39,7 @@ const (
 )
 
 func newFallbackSweep(
-	engine server.Sweeper, run func(context.Context) error, runs func(context.Context) ([]ops.Run, error), log *slog.Logger,
+	engine opsapi.Sweeper, run func(context.Context) error, runs func(context.Context) ([]ops.Run, error), log *slog.Logger,
 ) *fallbackSweep {
 	l := &fallbackSweep{engine: engine, run: run, runs: runs, log: log}
 	l.ctx, l.stop = context.WithCancel(context.Background())

@@ -10,7 +10,6 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/engine"
-	"gongzhi/server"
 )
 
 // SkippedTime is a clock that its owner moves.
@@ -51,24 +50,20 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 		return nil, err
 	}
 	m := repairer{engine.NewMachine(c, cfg.TemporalNamespace), s, eng.Tell}
-	o, err := a.caseOptions(cfg, eng, v, m)
+	built, err := a.services(cfg, nil, eng, c, v, m)
 	if err != nil {
 		return nil, err
 	}
-	acts, err := a.caseActivities(o, s, v)
-	if err != nil {
+	if err := a.forHTTP(ctx, built); err != nil {
 		return nil, err
 	}
-	batches, err := batcher(o, s, c)
-	if err != nil {
-		return nil, err
-	}
-	operations := server.Operations{Incidents: s, Views: s, Sweeper: engine.NewSweeper(c, "", ""), Proposals: s, Machine: m, Batches: s,
-		Starter: starter(c), Version: Version(), Vitals: vitals{s, k, m.Machine, m.Machine}}
-	api, err := a.api(ctx, cfg, Parts{Server: true}, o, operations, v)
+	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Machine, m.Machine}
+	built.assemble()
+	api, err := a.api(built)
 	if err != nil {
 		return nil, err
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
-	return &InProcess{App: a, Handler: api.Handler(), Reseat: server.NewSeater(o).Reseat, Activities: append(acts, housekeeping(s, eng, k), batches)}, nil
+	acts := append(a.caseActivities(built), housekeeping(s, eng, k), built.batches())
+	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts}, nil
 }

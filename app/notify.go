@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/ops"
-	"gongzhi/server"
+	"gongzhi/server/notifyapi"
 	"gongzhi/store"
 )
 
@@ -65,9 +65,9 @@ func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman
 }
 
 // notifying is what the routes of messages stand on.
-func notifying(cfg Config, s *store.Store) (server.Notifying, error) {
+func notifying(cfg Config, s *store.Store) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.senders()
-	n := server.Notifying{Messages: s, Webhook: allowed.Check}
+	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
 	for _, c := range notify.Outside() {
 		if senders[c] != nil {
 			n.Channels = append(n.Channels, c)

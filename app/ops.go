@@ -29,12 +29,11 @@ func (a *App) sweep(s *store.Store, k *clock, m repairer) *ops.Sweep {
 	}
 }
 
-// fallbackSweep lets the server look itself where no worker does.
+// fallbackSweep lets the server run the detectors where no worker does, once it is started.
 func (a *App) fallbackSweep(s *store.Store, k *clock, m repairer, sweeps client.Client) *fallbackSweep {
 	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), a.sweep(s, k, m).Run, s.Runs, a.log)
 	l.ping = m.Ping
 	a.onClose("fallbackSweep", func(context.Context) error { l.close(); return nil })
-	l.start()
 	return l
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/internal/engine"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 	"gongzhi/store"
 	"gongzhi/worker"
 )
@@ -19,33 +19,33 @@ type vitals struct {
 }
 
 // Queues implements server.Vitals.
-func (vitals) Queues() []server.Queue {
-	return []server.Queue{
+func (vitals) Queues() []opsapi.Queue {
+	return []opsapi.Queue{
 		{Name: engine.TaskQueue, Title: "办件", Stops: "办件停在原处，新的操作存着，等有程序时再办"},
 		{Name: worker.Sweeps, Title: "例行", Stops: "提醒不发送，批量处置不前进，没有确认的操作不重送"},
 	}
 }
 
 // Lanes implements server.Vitals.
-func (v vitals) Lanes(ctx context.Context, queue string) ([]server.Lane, error) {
+func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) {
 	m := v.cases
 	if queue == worker.Sweeps {
 		m = v.sweeps
 	}
 	known, err := m.Lanes(ctx, queue)
-	lanes := make([]server.Lane, len(known))
+	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
-		lanes[i] = server.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken)}
+		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken)}
 		for _, p := range l.Pollers {
-			lanes[i].Pollers = append(lanes[i].Pollers, server.Poller(p))
+			lanes[i].Pollers = append(lanes[i].Pollers, opsapi.Poller(p))
 		}
 	}
 	return lanes, err
 }
 
 // Database implements server.Vitals.
-func (v vitals) Database(ctx context.Context) (server.DatabaseFigures, error) {
-	var f server.DatabaseFigures
+func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
+	var f opsapi.DatabaseFigures
 	asked := time.Now()
 	if err := v.store.Ping(ctx); err != nil {
 		return f, err
@@ -89,8 +89,8 @@ func waited(k procedure.Clock, now, at time.Time) time.Duration {
 }
 
 // Engine implements server.Vitals.
-func (v vitals) Engine(ctx context.Context) (server.EngineFigures, error) {
-	f := server.EngineFigures{Namespace: v.cases.Namespace()}
+func (v vitals) Engine(ctx context.Context) (opsapi.EngineFigures, error) {
+	f := opsapi.EngineFigures{Namespace: v.cases.Namespace()}
 	asked := time.Now()
 	var err error
 	if f.Version, err = v.cases.Version(ctx); err != nil {

@@ -8,8 +8,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/ballot"
 	"gongzhi/internal/bidding"
+	"gongzhi/internal/identity"
 	"gongzhi/internal/personal"
-	"gongzhi/server/polls"
+	"gongzhi/server/caseapi"
 	"gongzhi/store"
 )
 
@@ -73,9 +74,15 @@ func (v *votes) conductor() *ballot.Conductor {
 	}
 }
 
-// polling is what the routes of votes stand on.
-func (v *votes) polling(publicURL string, tell teller) polls.Options {
-	return polls.Options{Store: v.store, Box: v.box, Keeper: v.keeper, Secret: v.secret, Periods: v.periods, PublicURL: publicURL, Signal: tell}
+// peopleKey returns the key under which the people of a scope are recognised on two rolls.
+func (v *votes) peopleKey(ctx context.Context, scope string) (identity.Key, error) {
+	secret, err := v.secret.Of(ctx, "")
+	return secret.People(scope), err
+}
+
+// archiveKeys returns the keys that sign the archives of a case.
+func (v *votes) archiveKeys(ctx context.Context, number string) (caseapi.ArchiveKeys, error) {
+	return v.secret.Of(ctx, number)
 }
 
 // sign signs checkpoints until the program ends.

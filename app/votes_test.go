@@ -17,18 +17,15 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"gocloud.dev/blob"
 
 	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
+	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/rules"
-	"gongzhi/server"
-	"gongzhi/server/polls"
+	"gongzhi/server/auth"
 	"gongzhi/store"
-	"gongzhi/web"
 )
 
 const votesCase = "XW-BJ-2026-001"
@@ -121,25 +118,19 @@ func newVoting(t *testing.T) (voting, *votes) {
 	s, err := store.Open(ctx, store.Options{URL: url, Now: time.Now, Kinds: map[procedure.Kind]string{"consent": "表决"}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
-	require.NoError(t, demo.Seed(ctx, s, server.HashPublished))
+	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
 	k := &clock{mapping: procedure.RealClock(), store: s, tell: func(context.Context, []string, string, any) error { return nil }}
 	a := &App{log: log}
 	v, err := a.votes(ctx, Config{BallotKey: strings.Repeat("0d", 32)}, s, k)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
-	bucket, err := blob.OpenBucket(ctx, "file://"+t.TempDir()+"?no_tmp_dir=true")
+	c, err := a.services(Config{BlobURL: "file://" + t.TempDir(), PublicURL: "https://vote.example"}, nil, nil, nil, v, repairer{})
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, bucket.Close()) })
-	p := people{s, k, kinds{}}
-	letters, err := notifying(Config{}, s)
-	require.NoError(t, err)
-	safe, err := v.safe()
-	require.NoError(t, err)
-	api, err := server.New(server.Options{
-		Reader: oneCase{reads{s.Reader(), k}}, Commands: p, Drafts: s, Files: s, People: p, Deeds: s, Idempotency: s, Logins: s, Sessions: s.Sessions(), Engine: noEngine{},
-		Blobs: blobs{bucket}, Polling: v.polling("https://vote.example", nil), Counting: s, Electorates: s, Retention: s, Terms: s, Definitions: s, Residents: s, FormReads: applying{}, Rehearser: forecaster{}, Registers: s, Indicators: s, Contracts: s, Bidding: safe, Notifying: letters,
-		Operations: server.Operations{Incidents: s, Views: s, Sweeper: noEngine{}, Proposals: s, Machine: repairer{}, Batches: s, Starter: noEngine{}, Vitals: vitals{}}, Catalog: catalog.All, Now: time.Now, Clock: k.Mapping, Console: web.Handler(), Logger: log,
-	})
+	require.NoError(t, a.forHTTP(ctx, c))
+	c.engine, c.tell = noEngine{}, nil
+	c.assemble()
+	c.access.Reader, c.cases.Reader = oneCase{c.reader}, oneCase{c.reader}
+	api, err := a.api(c)
 	require.NoError(t, err)
 	t.Cleanup(api.Close)
 	return voting{t: t, h: api.Handler(), keys: new(int), database: database}, v
@@ -188,26 +179,26 @@ func TestAVoteOverHTTP(t *testing.T) {
 	closes := time.Now().Add(time.Hour)
 	require.NoError(t, conductor.OpenPoll(ctx, ballot.Window{Number: number, Opens: time.Now().Add(-time.Hour), Closes: closes}))
 
-	var letters polls.Letters
+	var letters pollapi.Letters
 	director.send(http.MethodPost, api+"/letters", map[string]any{"limit": 200}, &letters)
 	require.Len(t, letters.Items, 12)
-	var receipt polls.ReceiptView
+	var receipt pollapi.ReceiptView
 	for _, l := range letters.Items[:9] {
-		var opened polls.OpenedVote
+		var opened pollapi.OpenedVote
 		anybody.send(http.MethodPost, "/api/v1/vote/open", map[string]any{"code": l.Code}, &opened)
 		require.Empty(t, opened.Ballots)
 		anybody.send(http.MethodPost, "/api/v1/vote/cast", map[string]any{"code": l.Code, "choice": "yes"}, &receipt)
 	}
 	require.Equal(t, http.StatusNotFound, anybody.send(http.MethodPost, "/api/v1/vote/open", map[string]any{"code": "0000-0000-0000-0000"}, nil))
 
-	var sheet polls.SheetResult
+	var sheet pollapi.SheetResult
 	director.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, &sheet)
 	require.Nil(t, sheet.Receipt)
 	require.Equal(t, http.StatusConflict, director.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, nil))
 	street.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, &sheet)
 	require.NotNil(t, sheet.Receipt)
 
-	var board polls.Board
+	var board pollapi.Board
 	director.send(http.MethodGet, api, nil, &board)
 	require.Equal(t, int64(9), board.Totals.Yes.Heads)
 	require.Equal(t, rules.WillPass, board.Forecast.Prospect)
@@ -215,7 +206,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 
 	var proof ballot.Proof
 	anybody.send(http.MethodGet, "/api/v1/public/polls/"+number+"/receipts/"+receipt.Tracker, nil, &proof)
-	var public polls.PublicPoll
+	var public pollapi.PublicPoll
 	anybody.send(http.MethodGet, "/api/v1/public/polls/"+number, nil, &public)
 	require.NoError(t, ballot.VerifyProof(proof, public.Verifier))
 	require.Equal(t, receipt.Leaf, proof.Leaf)

@@ -15,7 +15,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/electorate"
 	"gongzhi/internal/engine"
-	"gongzhi/server"
 	"gongzhi/store"
 	"gongzhi/worker"
 	"gongzhi/workflows"
@@ -25,20 +24,14 @@ import (
 type clients struct{ cases, sweeps client.Client }
 
 // work starts the workers.
-func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, hands *workers, eng *engine.Engine, v *votes, m repairer, cases server.Options) error {
+func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine, m repairer) error {
+	cfg, s, v := built.cfg, built.store, built.votes
 	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
 	chores := housekeeping(s, eng, v.clock)
-	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m), Seater: server.NewSeater(cases)}
-	batches, err := batcher(cases, s, c.sweeps)
-	if err != nil {
-		return err
-	}
-	acts, err := a.caseActivities(cases, s, v)
-	if err != nil {
-		return err
-	}
+	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m), Seater: built.cases}
+	batches, acts := built.batches(), a.caseActivities(built)
 	around := []interceptor.WorkerInterceptor{worker.Noting(s, time.Now, a.log)}
 	if a.faults != nil {
 		around = append(around, a.faults.Interceptor())
@@ -80,11 +73,15 @@ func (a *App) work(ctx context.Context, cfg Config, s *store.Store, c clients, h
 	return nil
 }
 
-// caseActivities are the values whose methods are the activities of cases.
-func (a *App) caseActivities(cases server.Options, s *store.Store, v *votes) ([]any, error) {
-	filer, err := server.NewFiler(cases)
-	return []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: server.NewSeater(cases)}, v.conductor(), a.counter(s, v.clock),
-		&electorate.Conductor{Store: s}, &activities.Family{Opener: filer}}, err
+// caseActivities are the values whose methods are the activities of cases: the core's, and those of the modules.
+func (a *App) caseActivities(c *services) []any {
+	s := c.store
+	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases}, &activities.Family{Opener: c.cases},
+		c.votes.conductor(), a.counter(s, c.votes.clock), &electorate.Conductor{Store: s}}
+	for _, m := range c.modules {
+		all = append(all, m.Activities...)
+	}
+	return all
 }
 
 func housekeeping(s *store.Store, eng *engine.Engine, k *clock) *activities.Housekeeping {

@@ -4,18 +4,19 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
 func (s *Server) clock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockView], error) {
-	return s.clockView(ctx, s.Clock())
+	return s.clockView(ctx, s.Clock.Mapping())
 }
 
 func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[ClockView], error) {
-	view := ClockView{Now: k.Case(s.Now()), Speed: max(k.Speed, 1), Virtual: s.DemoClock != nil}
+	view := ClockView{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1), Virtual: s.DemoClock != nil}
 	if !view.Virtual {
 		return rest.Answer(view), nil
 	}
@@ -26,7 +27,7 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 	if ok {
 		view.Next = &NextEvent{At: at}
 		open := true
-		page, err := s.Reader.Cases(ctx, record.Scope{{Everything: true}}, record.CaseFilter{Open: &open, Sort: "due", Limit: 1})
+		page, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{Open: &open, Sort: "due", Limit: 1})
 		if err != nil {
 			return nil, err
 		}
@@ -42,9 +43,9 @@ const longestJump = 400 * 24 * time.Hour
 
 func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
-		return nil, errNotFound
+		return nil, rest.ErrNotFound
 	}
-	now := s.now()
+	now := s.Clock.Now()
 	var to time.Time
 	if in.Body.To == "next" {
 		at, ok, err := s.Reader.NextDue(ctx)
@@ -64,7 +65,7 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 	}
 	switch {
 	case !to.After(now):
-		return nil, rest.Invalid("clock.past", "只能向前快进：现在已是 %s。", clockTime(now, now))
+		return nil, rest.Invalid("clock.past", "只能向前快进：现在已是 %s。", cases.ClockTime(now, now))
 	case to.Sub(now) > longestJump:
 		return nil, rest.Invalid("clock.far", "一次最多快进 400 天。")
 	}
@@ -72,13 +73,8 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	s.hub.send(news{clock: &StreamClock{Now: k.Case(s.Now()), Speed: max(k.Speed, 1)}})
+	s.hub.send(news{clock: &StreamClock{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1)}})
 	return s.clockView(ctx, k)
-}
-
-// clockTime writes a moment as a screen shows it now: «10月12日(周一) 09:00», with the year of another one.
-func clockTime(t, now time.Time) string {
-	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
 }
 
 // ClockView is the time of the platform; in a demonstration it is virtual.
@@ -94,4 +90,14 @@ type NextEvent struct {
 	At    time.Time `json:"at"`
 	Case  string    `json:"case,omitempty"`
 	Title string    `json:"title,omitempty"`
+}
+
+// JumpInput moves the demonstration's time.
+type JumpInput struct {
+	To string `json:"to" minLength:"1" maxLength:"40" doc:"next, or an RFC 3339 time"`
+}
+
+// DemoClock moves the time of the demonstration. It is nil in production.
+type DemoClock interface {
+	Jump(ctx context.Context, to time.Time) (procedure.Clock, error)
 }

@@ -1,28 +1,32 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
-	"net/http"
+	"maps"
 	"reflect"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/contracts"
-	"gongzhi/internal/indicators"
-	"gongzhi/internal/ops"
+	"gongzhi/internal/module"
 	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
-func newRegistry() huma.Registry {
-	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
-	closeLists(registry)
+func newRegistry(modules []module.Module) huma.Registry {
+	prefixes := map[string]string{rest.PackageOf[procedure.Procedure](): "Procedure", rest.PackageOf[calendar.Calendar](): "Calendar"}
+	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string { return schemaName(prefixes, t, hint) })
+	for _, m := range modules {
+		maps.Copy(prefixes, m.Schemas.Prefixes)
+		for _, alias := range m.Schemas.Aliases {
+			registry.RegisterTypeAlias(alias.Type, alias.Schema)
+		}
+	}
 	return registry
 }
 
@@ -34,76 +38,66 @@ func apiConfig(registry huma.Registry) huma.Config {
 		Components: &huma.Components{
 			Schemas: registry,
 			SecuritySchemes: map[string]*huma.SecurityScheme{
-				"session": {Type: "apiKey", In: "cookie", Name: secureCookie},
+				"session": {Type: "apiKey", In: "cookie", Name: auth.SecureCookie},
 			},
 		},
 	}
 	return rest.Config(doc)
 }
 
-// titled are the packages whose types carry the name of the package in the document, wherever the packages stand.
-var titled = map[string]string{
-	reflect.TypeFor[procedure.Procedure]().PkgPath(): "Procedure",
-	reflect.TypeFor[calendar.Calendar]().PkgPath():   "Calendar",
-	reflect.TypeFor[flow.Definition]().PkgPath():     "Flow",
-	reflect.TypeFor[ops.Counts]().PkgPath():          "Ops",
-	reflect.TypeFor[contracts.Terms]().PkgPath():     "Contract",
-	reflect.TypeFor[indicators.Sheet]().PkgPath():    "Indicator",
+// pinnedNames are the schemas whose names do not follow from their Go types. Clients are generated from these names: a type that is renamed
+// gets a line here.
+var pinnedNames = map[string]string{
+	"ProcedureSentence": "Sentence", "ProcedurePhrase": "Phrase", "ProcedureCheck": "Check", "ProcedureFinding": "Finding",
+	"ProcedureListHit": "ListHit", "ProcedurePlanStep": "PlanStep", "ProcedureMoney": "Money", "ProcedureListPreview": "ListPreview",
+	"ProcedureItemChange": "ItemChange", "ProcedureAlikeCase": "AlikeCase",
+	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper",
 }
 
-// plain are types of those packages that carry their own names.
-var plain = []string{"Sentence", "Phrase", "Check", "Finding", "ListHit", "PlanStep", "Money", "ListPreview", "ItemChange", "AlikeCase"}
-
-// schemaName keeps types of the same name in different packages apart: record.Stage is Stage, procedure.Stage is
-// ProcedureStage, calendar.Deadline is CalendarDeadline, ops.Counts is OpsCounts.
-func schemaName(t reflect.Type, hint string) string {
+// schemaName keeps types of the same name in different packages apart: record.Stage is Stage, procedure.Stage is ProcedureStage.
+func schemaName(prefixes map[string]string, t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	if title := titled[t.PkgPath()]; name != title && !slices.Contains(plain, name) {
-		return title + name
+	if prefix := prefixes[t.PkgPath()]; name != prefix {
+		name = prefix + name
 	}
-	return name
+	return cmp.Or(pinnedNames[name], name)
 }
 
 // operation is the OpenAPI operation of a route, with its policy in front of the handler.
-func (s *Server) operation(r route) huma.Operation {
+func (s *Server) operation(r rest.Route) huma.Operation {
 	op := huma.Operation{
-		OperationID: r.id, Method: r.method, Path: rest.Prefix + r.path, Summary: r.summary, Description: descriptions[r.id],
-		Tags: []string{strings.SplitN(strings.TrimPrefix(r.path, "/"), "/", 2)[0]},
+		OperationID: r.ID, Method: r.Method, Path: rest.Prefix + r.Path, Summary: r.Summary, Description: r.Description, DefaultStatus: r.Status,
+		Tags: []string{strings.SplitN(strings.TrimPrefix(r.Path, "/"), "/", 2)[0]},
 		// Both are guarded before huma reads. Its own limit of time would end the connection of a request that waits for the
 		// engine as long, and with it the next request on it.
 		MaxBodyBytes: -1, BodyReadTimeout: -1,
 		Middlewares: huma.Middlewares{s.guard(r)},
 		Responses:   map[string]*huma.Response{"default": rest.ProblemResponse(s.api.OpenAPI())},
-		Extensions:  map[string]any{"x-policy": r.policy.Who},
+		Extensions:  map[string]any{"x-policy": r.Policy.Who},
 	}
-	if r.id == "startCase" {
-		op.DefaultStatus = http.StatusCreated
+	if r.Policy.Object != rest.NoObject {
+		op.Extensions["x-object"] = r.Policy.Object
 	}
-	if r.policy.Object != NoObject {
-		op.Extensions["x-object"] = r.policy.Object
+	if len(r.Policy.Roles) > 0 {
+		op.Extensions["x-roles"] = r.Policy.Roles
 	}
-	if len(r.policy.Roles) > 0 {
-		op.Extensions["x-roles"] = r.policy.Roles
-	}
-	if r.policy.Who != Public {
+	if r.Policy.Who != rest.Public {
 		op.Security = []map[string][]string{{"session": {}}}
 	}
-	if r.needsKey() {
+	if r.NeedsKey() {
 		op.Parameters = append(op.Parameters, rest.KeyParam())
 	}
 	return op
 }
 
-// pending are the operations that may answer 202: stored, and not yet known to be done.
-var pending = []string{"startCase", "actOnCase", "actOnTask", "readCopy"}
-
 // finishDocument makes the document say what the server does.
-func finishDocument(doc *huma.OpenAPI) {
-	for _, item := range doc.Paths {
-		if op := item.Post; op != nil && slices.Contains(pending, op.OperationID) {
+func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
+	for _, r := range routes {
+		if r.Pending {
+			op := doc.Paths[rest.Prefix+r.Path].Post
 			later := *op.Responses[strconv.Itoa(op.DefaultStatus)]
 			later.Description = "已收到，结果尚未确认：见 where"
 			op.Responses["202"] = &later
@@ -112,21 +106,13 @@ func finishDocument(doc *huma.OpenAPI) {
 	rest.FinishDocument(doc)
 }
 
-// Document is the OpenAPI document of the API. It needs no database: nothing is called, only registered.
-func Document() ([]byte, error) {
-	doc, err := document()
+// Document returns the OpenAPI document of a server with these modules. Their handlers are registered and never called, so they need no database.
+func Document(modules []module.Module) ([]byte, error) {
+	s, err := build(Options{Modules: modules}, newRegistry(modules))
 	if err != nil {
 		return nil, err
 	}
-	return json.MarshalIndent(doc, "", "  ")
-}
-
-func document() (*huma.OpenAPI, error) {
-	s, err := build(Options{}, newRegistry())
-	if err != nil {
-		return nil, err
-	}
-	return s.api.OpenAPI(), nil
+	return json.MarshalIndent(s.api.OpenAPI(), "", "  ")
 }
 
 type openapiReply struct {

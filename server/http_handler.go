@@ -11,23 +11,15 @@ import (
 
 	"github.com/gin-gonic/gin"
 
-	"gongzhi/server/polls"
+	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
-// The time limits of requests. A stream has none: each of its writes has one.
-const (
-	requestWithin = 30 * time.Second
-	exportWithin  = 15 * time.Minute
-	pingWithin    = 2 * time.Second
-)
-
-type baseKey struct{}
+const pingWithin = 2 * time.Second
 
 // chain puts together what every request passes through, from the outside in.
 func (s *Server) chain() http.Handler {
 	s.gin.NoRoute(s.noRoute)
-	notices := rest.Compressed(withLimit(s.gin))
 	s.gin.NoMethod(func(g *gin.Context) {
 		rest.NewProblem(http.StatusMethodNotAllowed, "route.method", "此地址不支持这种操作。").Write(g.Writer)
 	})
@@ -35,29 +27,21 @@ func (s *Server) chain() http.Handler {
 	csrf.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		rest.NewProblem(http.StatusForbidden, "csrf.refused", "请求来自其他网站，已拒绝。请在本系统页面中操作。").Write(w)
 	}))
-	api := s.withSession(secureCookie, plainCookie, withLimit(s.gin))
-	suppliers := s.withSession(secureSupplier, plainSupplier, s.pages) // a supplier types into what he reads: nothing there is compressed
+	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withLimit(s.gin)))
 	smaller := rest.Compressed(api)
 	mux := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch {
+		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
+		switch page := s.page(r); {
 		case r.URL.Path == "/healthz":
 			s.healthz(w)
 		case r.URL.Path == "/readyz":
 			s.readyz(w, r)
-		case r.URL.Path == ssoLogoutPath && s.SSO != nil:
-			s.leftSSO(w, r)
-		case strings.HasPrefix(r.URL.Path, "/api/"):
-			w.Header().Set("Cache-Control", "no-store")
-			if s.proxies.MayCompress(r) && r.URL.Path != rest.Prefix+streamRoute {
-				smaller.ServeHTTP(w, r)
-				return
-			}
+		case page != nil:
+			page.ServeHTTP(w, r)
+		case isAPI && s.Proxies.MayCompress(r) && r.URL.Path != rest.Prefix+streamRoute:
+			smaller.ServeHTTP(w, r)
+		case isAPI:
 			api.ServeHTTP(w, r)
-		case strings.HasPrefix(r.URL.Path, polls.PagePath):
-			notices.ServeHTTP(w, r)
-		case ofSuppliers(r.URL.Path):
-			w.Header().Set("Cache-Control", "no-store")
-			suppliers.ServeHTTP(w, r)
 		default:
 			s.gin.ServeHTTP(w, r)
 		}
@@ -65,25 +49,39 @@ func (s *Server) chain() http.Handler {
 	return s.outer(csrf.Handler(mux))
 }
 
+// page returns the handler of the module's page that a request is for, or nil.
+func (s *Server) page(r *http.Request) (handler http.Handler) {
+	for _, p := range s.pages {
+		switch {
+		case !p.Covers(r.URL.Path):
+		case p.Claims == nil:
+			handler = p.Handler
+		case p.Claims(r):
+			return p.Handler
+		}
+	}
+	return handler
+}
+
 // withLimit bounds every request in time but the stream, whose session's ordinary use does not count as use either. An export is as
 // long as the line of whoever takes it is slow.
 func withLimit(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == rest.Prefix+streamRoute {
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), quietKey{}, true)))
+			next.ServeHTTP(w, r.WithContext(auth.WithoutActivity(r.Context())))
 			return
 		}
-		within := requestWithin
+		within := rest.RequestTimeout
 		if strings.HasPrefix(r.URL.Path, rest.Prefix+"/public/") && strings.HasSuffix(r.URL.Path, "/export") {
-			within = exportWithin
+			within = rest.ExportTimeout
 		}
 		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") { // the work begins when the files have arrived
 			within += rest.FileWithin
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), within)
 		defer cancel()
-		if r.Method == http.MethodGet && r.Header.Get(unattended) != "" {
-			ctx = context.WithValue(ctx, quietKey{}, true)
+		if r.Method == http.MethodGet && r.Header.Get(auth.Unattended) != "" {
+			ctx = auth.WithoutActivity(ctx)
 		}
 		next.ServeHTTP(w, r.WithContext(ctx))
 	})
@@ -92,21 +90,21 @@ func withLimit(next http.Handler) http.Handler {
 // outer sets the headers, catches panics, and has the request noted.
 func (s *Server) outer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		start := s.Now()
-		secure(w.Header(), s.proxies.OverTLS(r))
-		if from, is := s.proxies.Unnamed(r); is && s.unnamedProxy.CompareAndSwap(nil, from.String()) {
+		start := s.Clock.Engine()
+		secure(w.Header(), s.Proxies.OverTLS(r))
+		if from, is := s.Proxies.Unnamed(r); is && s.UnnamedProxy.Note(from.String()) {
 			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
 		}
 		ctx, known, span := s.observe(r)
 		w.Header().Set("X-Request-Id", rest.Reference(ctx))
 		c := &counting{ResponseWriter: w}
-		defer func() { s.observed(ctx, c, r, known, span, s.Now().Sub(start)) }()
+		defer func() { s.observed(ctx, c, r, known, span, s.Clock.Engine().Sub(start)) }()
 		defer func() {
 			if v := recover(); v != nil {
 				s.panicked(ctx, c, v)
 			}
 		}()
-		next.ServeHTTP(c, r.WithContext(context.WithValue(ctx, baseKey{}, ctx)))
+		next.ServeHTTP(c, r.WithContext(ctx))
 	})
 }
 
@@ -167,12 +165,6 @@ func (c *counting) Flush() {
 }
 
 func (s *Server) noRoute(g *gin.Context) {
-	if strings.HasPrefix(g.Request.URL.Path, polls.PagePath) {
-		if !s.noticeBoard(g) {
-			s.polls.Page(g)
-		}
-		return
-	}
 	if s.Console == nil || strings.HasPrefix(g.Request.URL.Path, "/api/") {
 		rest.NewProblem(http.StatusNotFound, "route.not_found", "没有这个地址。").Write(g.Writer)
 		return
@@ -200,4 +192,9 @@ func health(w http.ResponseWriter, status int, text string) {
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(Health{Status: text}) // the prober may have gone away
+}
+
+// Health is the state of the process.
+type Health struct {
+	Status string `json:"status"`
 }

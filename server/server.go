@@ -1,15 +1,16 @@
-// Package server is the HTTP API of the platform: routes, policies, sessions, strict input, errors in Chinese, live updates.
-// It knows the pure packages and the interfaces it declares itself, nothing of the database and nothing of the engine.
+// Package server is the HTTP server: it registers the routes and pages of modules behind one guard (session, policy, idempotency key, strict
+// body), and serves the OpenAPI document, the live stream, the health probes and the console. The handlers are in the packages below it and in
+// internal/features.
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -17,91 +18,77 @@ import (
 	"github.com/gin-gonic/gin"
 	"go.opentelemetry.io/otel/trace"
 
-	"gongzhi/internal/bidding"
-	"gongzhi/internal/contracts"
-	"gongzhi/internal/personal"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/server/polls"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
 // Options is what a Server needs. Everything is required unless it says otherwise.
 type Options struct {
+	Modules []module.Module
+	Access  *access.Directory
+	Auth    *auth.Service
+	Cases   *cases.Service
+
 	Reader      Reader
-	Commands    Commands
-	Drafts      Drafts
-	Files       Files
-	People      People
-	Deeds       Deeds
+	Inbox       Inbox
+	Audit       AuditLog
 	Idempotency rest.Idempotency
-	Logins      Logins
-	Sessions    Sessions
-	Engine      Engine
-	Blobs       Blobs
+	Clock       clock.Clock
 
-	Polling  polls.Options
-	Counting Counting
-
-	Electorates Electorates
-	Retention   personal.Store
-	Terms       Terms
-	Registers   Registers
-	Indicators  Indicators
-	Contracts   contracts.Store
-	Bidding     bidding.Safe
-	Notifying   Notifying
-
-	Operations Operations
-
-	Lists      ListKeeper       // optional: without it nobody imports a list
-	Forecaster Forecaster       // optional: without it nothing is played ahead
-	SSO        IdentityProvider // optional: without it there are only passwords
-
-	Definitions Definitions
-	Rehearser   Rehearser
-	Residents   ResidentCodes
-	FormReads   flow.Reads // by which the forms of definitions are judged
-
-	Catalog func() []procedure.Procedure
-	Intakes map[procedure.Kind]procedure.Intake
-
-	// Now is the engine's time: sessions, lockouts and stored commands live by it.
-	Now func() time.Time
-	// Clock maps the engine's time to the time of cases.
-	Clock func() procedure.Clock
-
-	Demo      bool
-	DemoClock DemoClock // only in a demonstration
-	// DemoFaults breaks things on purpose, only in a demonstration.
+	// DemoClock and DemoFaults exist only in a demonstration.
+	DemoClock  DemoClock
 	DemoFaults Faults
-	// DemoPassword is printed on the login page of a demonstration.
-	DemoPassword string
-	// DemoTries are the people whom the login page offers first, with what to try as each of them.
-	DemoTries map[string]string
-	// DemoBusy tells whether the past of the demonstration is still being played; nil: it has none.
-	DemoBusy func() bool
-	// PlainHTTP allows sessions over HTTP without TLS from other machines than this one.
-	PlainHTTP bool
-	// TrustedProxies are the addresses or networks whose X-Forwarded headers are believed. Empty: none.
-	TrustedProxies []string
-	Console        http.Handler // optional: the console at /
-	Logger         *slog.Logger
-	Traces         trace.TracerProvider // optional
-	Measure        func(Answered)       // optional: told of each request when it is answered
+
+	// PollEvery and Heartbeat pace the live stream; zero: the defaults.
+	PollEvery, Heartbeat time.Duration
+
+	Proxies      rest.Proxies // optional
+	UnnamedProxy *rest.UnnamedProxy
+	Console      http.Handler // optional: the console at /
+	Logger       *slog.Logger
+	Traces       trace.TracerProvider // optional
+	Measure      func(Answered)       // optional: told of each request when it is answered
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	// Changes is the feed of recorded events after an id, in the order of ids.
+	Changes(ctx context.Context, afterID int64, limit int) ([]record.Change, error)
+	// NextDue is the earliest future moment at which an open task or wait wants attention.
+	NextDue(ctx context.Context) (at time.Time, ok bool, err error)
+	Ping(ctx context.Context) error
+	// Visible tells which of the cases a scope sees.
+	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+	// LastChange is the id of the newest change, 0 when there is none.
+	LastChange(ctx context.Context) (int64, error)
+}
+
+// Inbox tells the live stream who has new messages.
+type Inbox interface {
+	// MessagesAfter names the users who got in-app messages after a number, and the newest number.
+	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
+	LastMessage(ctx context.Context) (int64, error)
+}
+
+// AuditLog is the audit log (管理记录).
+type AuditLog interface {
+	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	NoteDeed(ctx context.Context, d record.Deed) error
 }
 
 // missing names what New cannot do without.
 func (o Options) missing() error {
-	errs := []error{o.Polling.Missing(), o.Notifying.missing(), o.Operations.missing()}
+	var errs []error
 	for name, absent := range map[string]bool{
-		"Reader": o.Reader == nil, "Commands": o.Commands == nil, "Drafts": o.Drafts == nil, "Files": o.Files == nil,
-		"People": o.People == nil, "Deeds": o.Deeds == nil, "Idempotency": o.Idempotency == nil, "Logins": o.Logins == nil, "Sessions": o.Sessions == nil,
-		"Engine": o.Engine == nil, "Blobs": o.Blobs == nil, "Catalog": o.Catalog == nil, "Now": o.Now == nil,
-		"Clock": o.Clock == nil, "Counting": o.Counting == nil, "Electorates": o.Electorates == nil, "Retention": o.Retention == nil,
-		"Terms": o.Terms == nil, "Contracts": o.Contracts == nil, "Bidding": o.Bidding.Store == nil, "Logger": o.Logger == nil,
-		"Definitions": o.Definitions == nil, "Rehearser": o.Rehearser == nil, "Residents": o.Residents == nil, "FormReads": o.FormReads == nil,
-		"Registers": o.Registers == nil, "Indicators": o.Indicators == nil,
+		"Access": o.Access == nil, "Auth": o.Auth == nil, "Cases": o.Cases == nil, "Reader": o.Reader == nil, "Inbox": o.Inbox == nil,
+		"Audit": o.Audit == nil, "Idempotency": o.Idempotency == nil, "Clock": o.Clock.Engine == nil, "UnnamedProxy": o.UnnamedProxy == nil,
+		"Logger": o.Logger == nil,
 	} {
 		if absent {
 			errs = append(errs, fmt.Errorf("server: option %s is missing", name))
@@ -114,32 +101,14 @@ func (o Options) missing() error {
 type Server struct {
 	Options
 
-	gin       *gin.Engine
-	pages     *gin.Engine  // those of suppliers, apart from the API
-	tracer    trace.Tracer // nil without traces
-	proxies   rest.Proxies
-	directory directory
-	gate      gate
-	elections plannedElections
-	tenders   keptTenders
-	polls     *polls.Handlers
-	hub       *hub
-	checkup   checkup
-	exporting sync.Mutex // an archive is made in memory: one at a time
-	drawing   sync.Mutex // and so is a picture of a resident
-	// unnamedProxy is the address of one on this machine that the settings lack.
-	unnamedProxy atomic.Value
-	beat         time.Duration
-	// sweepWithin is how long a request waits for a sweep; the sweep itself goes on.
-	sweepWithin time.Duration
-	partWithin  time.Duration    // how long a part of the machine may take to answer
-	wall        func() time.Time // for deadlines of connections; Now, but for tests with a clock of their own
-	pause       func(context.Context, time.Duration) error
-	aside       func(func()) // does something after the answer
-	api         *rest.API
-	handler     http.Handler
-	table       []route
-	document    func() ([]byte, error) // of OpenAPI, made when it is first asked for
+	gin      *gin.Engine
+	api      *rest.API
+	table    []rest.Route
+	pages    []rest.Page
+	handler  http.Handler
+	tracer   trace.Tracer // nil without traces
+	hub      *hub
+	document func() ([]byte, error) // of OpenAPI, made when it is first asked for
 }
 
 // New checks the options, registers every route and returns a Server that is ready to serve.
@@ -147,76 +116,45 @@ func New(o Options) (*Server, error) {
 	if err := o.missing(); err != nil {
 		return nil, err
 	}
-	o.Logger = slog.New(ofRequest{o.Logger.Handler()})
-	return build(o, rest.RequestsOnly{Registry: newRegistry()})
-}
-
-func newGin(o Options) (*gin.Engine, error) {
-	engine := gin.New(func(e *gin.Engine) {
-		e.UseRawPath, e.UnescapePathValues = true, true // a task id holds an escaped slash
-		e.HandleMethodNotAllowed = true
-		e.RedirectTrailingSlash = false
-	})
-	if err := engine.SetTrustedProxies(o.TrustedProxies); err != nil {
-		return nil, fmt.Errorf("server: trusted proxies: %w", err)
-	}
-	engine.Use(rest.WithGin)
-	return engine, nil
-}
-
-func build(o Options, schemas huma.Registry) (*Server, error) {
-	engine, err := newGin(o)
+	s, err := build(o, rest.RequestsOnly{Registry: newRegistry(o.Modules)})
 	if err != nil {
 		return nil, err
 	}
-	pages, err := newGin(o)
-	if err != nil {
-		return nil, err
-	}
-	proxies, err := rest.ReadProxies(o.TrustedProxies)
-	if err != nil {
-		return nil, err
-	}
-	s := &Server{
-		Options: o, gin: engine, pages: pages, proxies: proxies, gate: newGate(hashParams()),
-		pause: wait, aside: func(f func()) { go f() }, beat: heartbeat, sweepWithin: sweepWithin, partWithin: partWithin, wall: o.Now,
-	}
-	s.polls, s.document = s.votes(), sync.OnceValues(Document)
 	if o.Traces != nil {
 		s.tracer = o.Traces.Tracer("gongzhi/server")
 	}
-	s.hub = &hub{
-		reader: o.Reader, inbox: o.Notifying.Messages,
-		failed: func(err error) { s.Logger.Warn("changes cannot be read", "error", err) },
-		every:  pollEvery, streams: map[*subscription]struct{}{}, people: map[string]int{},
-	}
-	s.api = &rest.API{API: humagin.New(engine, apiConfig(schemas)), Idempotency: o.Idempotency, Log: o.Logger}
-	s.table = s.routes()
-	if err := s.register(s.table); err != nil {
-		return nil, err
-	}
-	s.supplierPages()
+	s.document = sync.OnceValues(func() ([]byte, error) { return Document(o.Modules) })
+	s.hub = newHub(o.Reader, o.Inbox, cmp.Or(o.PollEvery, pollEvery), o.Logger)
 	s.handler = s.chain()
+	return s, nil
+}
+
+// build registers the routes and pages. It calls none of the dependencies.
+func build(o Options, schemas huma.Registry) (*Server, error) {
+	s := &Server{Options: o, gin: rest.NewGin(o.Proxies)}
+	s.api = &rest.API{API: humagin.New(s.gin, apiConfig(schemas)), Idempotency: o.Idempotency, Log: o.Logger}
+	for _, m := range o.Modules {
+		s.table, s.pages = append(s.table, m.Routes...), append(s.pages, m.Pages...)
+	}
+	s.table = append(s.table, s.routes()...)
+	for _, r := range s.table {
+		if !r.Policy.Declared() {
+			return nil, fmt.Errorf("server: route %s %s has no policy", r.Method, r.Path)
+		}
+		r.Bind(s.api, s.operation(r))
+	}
+	finishDocument(s.api.OpenAPI(), s.table)
 	return s, nil
 }
 
 // Close ends the live streams. Call it before http.Server.Shutdown, which waits for them.
 func (s *Server) Close() { s.hub.close() }
 
-// register binds every route of a table under its policy.
-func (s *Server) register(table []route) error {
-	for _, r := range table {
-		if !r.policy.declared() {
-			return fmt.Errorf("server: route %s %s has no policy", r.method, r.path)
-		}
-		r.bind(s.api, s.operation(r))
-	}
-	finishDocument(s.api.OpenAPI())
-	return nil
-}
-
 // Handler is the whole site: API, health checks and console.
 func (s *Server) Handler() http.Handler { return s.handler }
 
-// Gin has its mode for the whole process. Debug mode prints every route to the standard output.
-func init() { gin.SetMode(gin.ReleaseMode) }
+// Routes returns every route of the API.
+func (s *Server) Routes() []rest.Route { return s.table }
+
+// OpenAPI returns the operations as they are registered, without the schemas of replies. Document has those too.
+func (s *Server) OpenAPI() *huma.OpenAPI { return s.api.OpenAPI() }

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,11 +15,16 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
+
+type streamInput struct {
+	LastEventID string `header:"Last-Event-ID" maxLength:"20"`
+}
 
 const (
 	heartbeat   = 15 * time.Second
@@ -73,7 +79,7 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 		}
 		from = n
 	}
-	sub, err := s.hub.join(ctx, whoIs(ctx).User.ID)
+	sub, err := s.hub.join(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +90,7 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 		hc.SetHeader("Content-Type", "text/event-stream")
 		hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
 		hc.SetStatus(http.StatusOK)
-		l := &live{s: s, who: whoIs(ctx), out: sink{w: hc.BodyWriter(), c: conn, now: s.wall}}
+		l := &live{s: s, who: access.From(ctx), out: sink{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall}}
 		if err := l.run(ctx, sub, from); err != nil && !errors.Is(err, context.Canceled) {
 			s.Logger.InfoContext(ctx, "stream ended", "error", err)
 		}
@@ -94,7 +100,7 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 // live is one running stream.
 type live struct {
 	s    *Server
-	who  *Principal
+	who  *access.Principal
 	out  sink
 	last int64
 }
@@ -117,7 +123,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 			return err
 		}
 	}
-	beat := time.NewTicker(l.s.beat)
+	beat := time.NewTicker(cmp.Or(l.s.Heartbeat, heartbeat))
 	defer beat.Stop()
 	for {
 		select {
@@ -143,7 +149,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				return err
 			}
 		case <-beat.C:
-			who, err := l.s.again(ctx)
+			who, err := l.s.Auth.Refresh(ctx)
 			if err != nil || who == nil {
 				return err // the session has ended
 			}
@@ -160,7 +166,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 // pass sends what the session may see, and new counts after it.
 func (l *live) pass(ctx context.Context, changes []record.Change) error {
 	changes, incidents := apart(changes)
-	if incidents > 0 && slices.Contains(watchers, l.who.Active.Role) {
+	if incidents > 0 && slices.Contains(access.Watchers, l.who.Active.Role) {
 		l.last = max(l.last, incidents)
 		if err := l.out.event(l.last, "incidents", StreamIncidents{ID: incidents}); err != nil {
 			return err
@@ -194,7 +200,7 @@ func (l *live) pass(ctx context.Context, changes []record.Change) error {
 
 // counts sends the numbers of the desk, with the unread messages.
 func (l *live) counts(ctx context.Context) error {
-	counts, err := l.s.countsOf(ctx, l.who)
+	counts, err := l.s.Cases.Counts(ctx, l.who)
 	if err != nil {
 		return err
 	}
@@ -212,20 +218,6 @@ func apart(changes []record.Change) (rest []record.Change, incidents int64) {
 		rest = append(rest, c)
 	}
 	return rest, incidents
-}
-
-// again reads the session anew: a stream outlives the request that opened it, but not the session.
-func (s *Server) again(ctx context.Context) (*Principal, error) {
-	m := manager(ctx)
-	base, ok := ctx.Value(baseKey{}).(context.Context)
-	if m == nil || !ok {
-		return nil, nil
-	}
-	fresh, err := m.Load(base, m.Token(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return s.principal(context.WithValue(context.WithValue(fresh, managerKey{}, m), quietKey{}, true))
 }
 
 // sink writes server-sent events, each within a time limit.

@@ -14,14 +14,14 @@ const (
 // feed reads changes in order without losing those that were committed late.
 type feed struct {
 	reader Reader
-	inbox  Messages
+	inbox  Inbox
 	last   int64
 	seen   map[int64]bool // of the ids that are read again
 	newest int64          // number of the newest message
 }
 
 // newFeed starts at the present: what is already recorded is not news.
-func newFeed(ctx context.Context, r Reader, inbox Messages) (*feed, error) {
+func newFeed(ctx context.Context, r Reader, inbox Inbox) (*feed, error) {
 	last, err := r.LastChange(ctx)
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"sync"
 	"time"
@@ -27,7 +28,7 @@ type news struct {
 // hub polls the feed of changes once for the whole process and passes it on to every stream.
 type hub struct {
 	reader Reader
-	inbox  Messages
+	inbox  Inbox
 	failed func(error)
 	every  time.Duration
 
@@ -148,5 +149,12 @@ func (h *hub) send(n news) {
 		default:
 			h.drop(sub) // it comes again with Last-Event-ID
 		}
+	}
+}
+
+func newHub(r Reader, inbox Inbox, every time.Duration, log *slog.Logger) *hub {
+	return &hub{
+		reader: r, inbox: inbox, every: every, streams: map[*subscription]struct{}{}, people: map[string]int{},
+		failed: func(err error) { log.Warn("changes cannot be read", "error", err) },
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 	"gongzhi/store"
 )
 
@@ -153,7 +153,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 			cfg.SMSFile = filepath.Join(dir, "sms.jsonl")
 		}
 		parts.Demo = &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load,
-			Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, server.HashPublished) }}
+			Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
 	}
 	return cfg, parts, nil
 }

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"os"
 
-	"gongzhi/server"
+	"gongzhi/app"
 )
 
 func main() {
-	document, err := server.Document()
+	document, err := app.Document()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

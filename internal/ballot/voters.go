@@ -238,27 +238,11 @@ func maskNames(v Voter) string {
 	const most = 3
 	var masked []string
 	for _, name := range v.Names[:min(most, len(v.Names))] {
-		masked = append(masked, maskName(name))
+		masked = append(masked, identity.MaskName(name))
 	}
 	text := strings.Join(masked, "、")
 	if len(v.Names) > most {
 		text += fmt.Sprintf("等%d人", len(v.Names))
 	}
 	return text
-}
-
-// invented is before the name of every person of the demonstration; masked with it, all of them would be one.
-const invented = "示例-"
-
-func maskName(name string) string {
-	rest, demo := strings.CutPrefix(name, invented)
-	first := []rune(rest)
-	if len(first) == 0 {
-		return "*"
-	}
-	masked := string(first[0]) + "*"
-	if demo {
-		return invented + masked
-	}
-	return masked
 }

@@ -3,6 +3,8 @@ package ballot
 import (
 	"context"
 	"strings"
+
+	"gongzhi/internal/identity"
 )
 
 // WallLine is a line of a roll as it hangs on the notice board: everybody finds the own entry, and nobody else's name, number or
@@ -41,14 +43,14 @@ func (l Line) wall() WallLine {
 	w := WallLine{Building: l.Building, Code: l.Code, Area: l.Area}
 	names := make([]string, len(l.Owners))
 	for i, o := range l.Owners {
-		names[i] = maskName(o.Name)
+		names[i] = identity.MaskName(o.Name)
 	}
 	if w.Names = strings.Join(names, "、"); l.Developer {
 		w.Names = DeveloperName
 	}
 	for _, speaker := range []string{l.Voter, l.Guardian} {
 		if speaker != "" {
-			w.Speaker = maskName(speaker)
+			w.Speaker = identity.MaskName(speaker)
 		}
 	}
 	return w

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
+	"sync/atomic"
 
 	"github.com/gin-gonic/gin"
 )
@@ -87,4 +88,16 @@ func Peer(r *http.Request) (netip.Addr, bool) {
 	}
 	a, err := netip.ParseAddr(host)
 	return a.Unmap(), err == nil
+}
+
+// UnnamedProxy remembers the first proxy on this machine that forwards requests and is missing from the settings.
+type UnnamedProxy struct{ address atomic.Value }
+
+// Note records an address, and tells whether it is the first.
+func (u *UnnamedProxy) Note(address string) bool { return u.address.CompareAndSwap(nil, address) }
+
+// Address is empty until one is noted.
+func (u *UnnamedProxy) Address() string {
+	address, _ := u.address.Load().(string)
+	return address
 }

@@ -61,3 +61,11 @@ func File(name, kind string, content []byte) *Stream {
 		_, _ = hc.BodyWriter().Write(content) // the caller may have gone away
 	}}
 }
+
+// ReplyOf wraps the result of a service call.
+func ReplyOf[T any](body *T, err error) (*Reply[T], error) {
+	if err != nil {
+		return nil, err
+	}
+	return Answer(*body), nil
+}

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 	"gongzhi/store"
 )
 
@@ -119,7 +119,7 @@ func newArea(ctx context.Context, s *store.Store) (*area, error) {
 
 // man gives the holders of some posts an account.
 func (a *area) man(ctx context.Context, s *store.Store, which func(h procedure.Holder) bool) error {
-	hash, err := server.HashPublished(demo.Password)
+	hash, err := auth.HashPublished(demo.Password)
 	if err != nil {
 		return err
 	}

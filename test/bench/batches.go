@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 	"gongzhi/store"
 )
 
@@ -117,7 +117,7 @@ func (u *user) rehearse(ctx context.Context, order map[string]any, all int, quic
 		repeat = 1
 	}
 	for range repeat {
-		var b server.BatchView
+		var b opsapi.BatchView
 		began := time.Now()
 		if _, err := u.call(ctx, http.MethodPost, "/batches", body, &b); err != nil {
 			return nil, err

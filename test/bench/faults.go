@@ -19,7 +19,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // What is required of an injected fault, and how long one is waited for.
@@ -211,7 +211,7 @@ func (x *breaker) listed(ctx context.Context, f *broken) (bool, error) {
 	case f.number != "":
 		path += "&case=" + url.QueryEscape(f.number)
 	}
-	var list record.Page[server.IncidentView]
+	var list record.Page[opsapi.IncidentView]
 	if err := x.operator.get(ctx, path, &list); err != nil || len(list.Items) == 0 {
 		return false, err
 	}

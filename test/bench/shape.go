@@ -18,7 +18,7 @@ import (
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 )
@@ -91,7 +91,7 @@ func prepare(ctx context.Context, database string) (*store.Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := demo.Seed(ctx, s, server.HashPublished); err != nil {
+	if err := demo.Seed(ctx, s, auth.HashPublished); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil

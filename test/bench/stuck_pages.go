@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // stuckPages are the pages of whoever watches over what stands still.
@@ -80,7 +80,7 @@ func (x *standstill) find(ctx context.Context, u *user) (things, error) {
 		}
 	}
 	for _, kind := range ops.Kinds() {
-		var list record.Page[server.IncidentView]
+		var list record.Page[opsapi.IncidentView]
 		if err := u.get(ctx, "/incidents?limit=20&kind="+string(kind), &list); err != nil {
 			return t, err
 		}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // sweepsEach is how often a sweep is measured.
@@ -50,7 +50,7 @@ func (x *standstill) sweeps(ctx context.Context, closed int) (swept, error) {
 		}
 		out.took = append(out.took, took)
 	}
-	var runs server.RunsView
+	var runs opsapi.RunsView
 	if err := x.operator.get(ctx, "/incidents/runs", &runs); err != nil {
 		return out, err
 	}
@@ -73,7 +73,7 @@ func (x *standstill) sweeps(ctx context.Context, closed int) (swept, error) {
 // the same sweep.
 func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 	began, key := time.Now(), rand.Text()
-	var s server.Swept
+	var s opsapi.Swept
 	for !s.Done {
 		_, answer, err := x.operator.sendAs(ctx, http.MethodPost, "/incidents/sweep", key, map[string]any{})
 		if err == nil {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 	"gongzhi/workflows"
 )
 
@@ -29,9 +29,9 @@ func (c *Case) useAnyAction() {
 		by.Post("/cases/"+c.Number+"/forecast", Object{})
 		return
 	}
-	var page server.CaseDetail
+	var page cases.CaseDetail
 	r.Into(&page)
-	offers := slices.DeleteFunc(page.Actions, func(o server.ActionOffer) bool {
+	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
 		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
 		return !o.Allowed || o.Action == procedure.ActAnswer || ends && !w.Chance(15)
 	})
@@ -85,7 +85,7 @@ func (w *World) housekeep() {
 
 // fillPost appoints somebody to the post that a task waits for, unless it is held. Where no unit has the post, every department that
 // should have it gets it.
-func (c *Case) fillPost(t server.TaskView) (appointed bool) {
+func (c *Case) fillPost(t cases.TaskView) (appointed bool) {
 	w, h := c.W, t.Holder
 	units := []string{h.Unit}
 	if h.Unit == DistrictCode {

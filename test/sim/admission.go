@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // admissionModel drives 社区工作准入.
@@ -47,7 +47,7 @@ func driveAdmission(c *Case) Driver {
 			}
 		},
 		Answer: func(t *Turn) {
-			barred := func(o server.ActionOffer) bool { return o.Answer == t.Answer && !o.Allowed }
+			barred := func(o cases.ActionView) bool { return o.Answer == t.Answer && !o.Allowed }
 			if t.Task.Stage == "decision" && (slices.ContainsFunc(t.Offers, barred) || w.Chance(8)) { // barred: its last day has passed
 				t.Answer = procedure.Object
 			}

@@ -4,12 +4,12 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
-func (c *Case) tryAnswer(task server.TaskView) bool {
+func (c *Case) tryAnswer(task cases.TaskView) bool {
 	w := c.W
 	optional := c.stage(task.Stage).Optional
 	skip := optional && !w.Upset(8)
@@ -19,7 +19,7 @@ func (c *Case) tryAnswer(task server.TaskView) bool {
 	for _, by := range Shuffled(w, w.whoMayAnswer(task.Holder)) {
 		t := &Turn{Task: task, By: by, Offers: c.answers(by, task.ID), Form: c.Form(), Body: Object{}, Skip: skip}
 		// An answer that stands on something has a first step; any other that is not allowed is not this person's to give.
-		if !slices.ContainsFunc(t.Offers, func(o server.ActionOffer) bool { return o.Allowed || o.First != nil }) && c.forbidden(by, t) {
+		if !slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed || o.First != nil }) && c.forbidden(by, t) {
 			continue
 		}
 		t.Answer = w.chooseAnswer(task, t.Offers)
@@ -51,14 +51,14 @@ func (c *Case) forbidden(by *Actor, t *Turn) bool {
 }
 
 // answers are the answers of a task as somebody sees them.
-func (c *Case) answers(by *Actor, task string) []server.ActionOffer {
+func (c *Case) answers(by *Actor, task string) []cases.ActionView {
 	r := by.Get("/tasks/" + task)
 	if !r.OK() {
 		return nil
 	}
-	var d server.TaskDetail
+	var d cases.TaskDetail
 	r.Into(&d)
-	return slices.DeleteFunc(d.Actions, func(o server.ActionOffer) bool { return o.Action != procedure.ActAnswer })
+	return slices.DeleteFunc(d.Actions, func(o cases.ActionView) bool { return o.Action != procedure.ActAnswer })
 }
 
 // whoMayAnswer are the holders of a task, and their deputies.
@@ -78,7 +78,7 @@ func (w *World) whoMayAnswer(h procedure.Holder) (out []*Actor) {
 }
 
 // chooseAnswer is the first answer that leads on, and in an upset world sometimes any other.
-func (w *World) chooseAnswer(task server.TaskView, offers []server.ActionOffer) procedure.Answer {
+func (w *World) chooseAnswer(task cases.TaskView, offers []cases.ActionView) procedure.Answer {
 	if w.Upset(22) {
 		o := Pick(w, offers)
 		if o.Allowed && (!o.Danger || w.Chance(50)) {
@@ -95,11 +95,11 @@ func (w *World) chooseAnswer(task server.TaskView, offers []server.ActionOffer) 
 
 // send gives a prepared answer. An answer that is offered, with input that is not doubtful, must be accepted.
 func (c *Case) send(t *Turn) bool {
-	find := func(offers []server.ActionOffer) server.ActionOffer {
-		if i := slices.IndexFunc(offers, func(o server.ActionOffer) bool { return o.Answer == t.Answer }); i >= 0 {
+	find := func(offers []cases.ActionView) cases.ActionView {
+		if i := slices.IndexFunc(offers, func(o cases.ActionView) bool { return o.Answer == t.Answer }); i >= 0 {
 			return offers[i]
 		}
-		return server.ActionOffer{}
+		return cases.ActionView{}
 	}
 	offer := find(t.Offers)
 	body, doubtful := c.request(t.By, offer)
@@ -130,7 +130,7 @@ func (c *Case) send(t *Turn) bool {
 }
 
 // request fills in what an action needs. It is doubtful where the product may know better than the button: to whom something can be given.
-func (c *Case) request(by *Actor, o server.ActionOffer) (body Object, doubtful bool) {
+func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful bool) {
 	w, needs := c.W, o.Needs
 	body = Object{"action": o.Action}
 	if o.Answer != "" {

@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // Case is a case as an auditor reads it, kept up to date by World.Observe.
 type Case struct {
 	W      *World
 	Number string
-	server.CaseDetail
-	Events []server.EventView
+	cases.CaseDetail
+	Events []cases.EventView
 
 	model     Model
 	driver    Driver
@@ -94,14 +94,14 @@ const eventsPerPage = 500
 func (c *Case) refresh() (grown bool) {
 	known := len(c.Events)
 	for more := true; more; {
-		var events []server.EventView
+		var events []cases.EventView
 		c.W.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", c.Number, eventsPerPage, len(c.Events))).Into(&events)
 		c.Events = append(c.Events, events...)
 		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
 	}
 	// Reminders are most of the events, and change nothing that a driver reads.
-	if slices.ContainsFunc(c.Events[known:], func(e server.EventView) bool { return e.Type != procedure.TaskReminded }) {
-		c.CaseDetail = server.CaseDetail{}
+	if slices.ContainsFunc(c.Events[known:], func(e cases.EventView) bool { return e.Type != procedure.TaskReminded }) {
+		c.CaseDetail = cases.CaseDetail{}
 		c.W.Auditor.Get("/cases/" + c.Number).Into(&c.CaseDetail)
 	}
 	return grown
@@ -135,18 +135,18 @@ func (c *Case) Decode(raw json.RawMessage, into any) {
 }
 
 // OpenTasks are the tasks that can be answered now.
-func (c *Case) OpenTasks() []server.TaskView {
-	return slices.DeleteFunc(slices.Clone(c.Tasks), func(t server.TaskView) bool { return t.State != record.TaskOpen })
+func (c *Case) OpenTasks() []cases.TaskView {
+	return slices.DeleteFunc(slices.Clone(c.Tasks), func(t cases.TaskView) bool { return t.State != record.TaskOpen })
 }
 
 // At tells whether a stage has an open task.
 func (c *Case) At(stage string) bool {
-	return slices.ContainsFunc(c.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage })
+	return slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stage })
 }
 
 // Waiting is the open wait with a code; nil: there is none.
-func (c *Case) Waiting(what string) *server.WaitView {
-	i := slices.IndexFunc(c.Waits, func(w server.WaitView) bool { return w.Closed == nil && w.What == what })
+func (c *Case) Waiting(what string) *cases.WaitView {
+	i := slices.IndexFunc(c.Waits, func(w cases.WaitView) bool { return w.Closed == nil && w.What == what })
 	if i < 0 {
 		return nil
 	}
@@ -155,7 +155,7 @@ func (c *Case) Waiting(what string) *server.WaitView {
 
 // Payload is an event with its data.
 type Payload[T any] struct {
-	server.EventView
+	cases.EventView
 	Value T
 }
 
@@ -184,8 +184,8 @@ func (c *Case) stage(name string) procedure.Stage {
 	return s
 }
 
-func (c *Case) task(id string) server.TaskView {
-	i := slices.IndexFunc(c.Tasks, func(t server.TaskView) bool { return t.ID == id })
+func (c *Case) task(id string) cases.TaskView {
+	i := slices.IndexFunc(c.Tasks, func(t cases.TaskView) bool { return t.ID == id })
 	if i < 0 {
 		c.W.Fatalf("task.unknown", c.Number, "the record names the task %s, which the case does not show", id)
 	}

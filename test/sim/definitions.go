@@ -7,9 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server"
+	"gongzhi/server/definitions"
+	"gongzhi/server/residents"
 )
 
 // templatesModel publishes the templates of the library as they are, and drives their cases.
@@ -49,7 +51,7 @@ func (l *library) newest(kind procedure.Kind) *flow.Definition {
 }
 
 // publish has a draft published and confirmed. It is false when the checker refuses it.
-func (w *World) publish(v server.DefinitionView) bool {
+func (w *World) publish(v definitions.DefinitionView) bool {
 	d, path := &v.Definition, "/definitions/"+string(v.Kind)
 	roles := slices.Clone(d.Starts)
 	for _, l := range d.Lines() {
@@ -66,7 +68,7 @@ func (w *World) publish(v server.DefinitionView) bool {
 	if r.Says("definition.flawed") {
 		return false
 	}
-	var proposed server.DefinitionView
+	var proposed definitions.DefinitionView
 	r.Into(&proposed)
 	w.Operator.Post(path+"/review", Object{"revision": proposed.Revision, "agree": true}).Must()
 	l := w.library()
@@ -98,7 +100,7 @@ func (w *World) unitsAt(level procedure.Level) (codes []string) {
 
 // setRetired retires a definition, or restores it.
 func (w *World) setRetired(kind procedure.Kind, retired bool) {
-	var v server.DefinitionView
+	var v definitions.DefinitionView
 	if w.Admin.Get("/definitions/" + string(kind)).Into(&v); v.Retired != retired {
 		w.Admin.Do(http.MethodPut, "/definitions/"+string(kind)+"/retirement", Object{"revision": v.Revision, "retired": retired}).Must()
 	}
@@ -107,7 +109,7 @@ func (w *World) setRetired(kind procedure.Kind, retired bool) {
 // fileTemplate files one template in a world: publishing costs more than a case.
 func fileTemplate(w *World) {
 	if len(w.library().kinds) == 0 {
-		var v server.DefinitionView
+		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": Pick(w, flow.Templates())}).Into(&v)
 		if !w.publish(v) {
 			w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
@@ -149,7 +151,7 @@ func (w *World) fileAsResident(kind procedure.Kind, form Object) *Response {
 	raw, _ := json.Marshal(form) // it has nothing but texts, numbers and lists
 	r := w.Stranger("resident").Upload("/public/cases", map[string]string{"kind": string(kind), "form": string(raw)})
 	if r.OK() {
-		var receipt server.PublicReceipt
+		var receipt residents.PublicReceipt
 		r.Into(&receipt)
 		w.library().codes[receipt.Number] = receipt.Code
 	}
@@ -199,7 +201,7 @@ func (d *definitionCase) judges(stage string) bool {
 func (d *definitionCase) step() {
 	w := d.W
 	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
-		var seen server.Followed
+		var seen residents.Followed
 		resident := w.Stranger("resident")
 		if resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen); len(seen.Asks) > 0 {
 			ask := Pick(w, seen.Asks)
@@ -220,7 +222,7 @@ func (d *definitionCase) step() {
 func (d *definitionCase) answer(t *Turn) {
 	w, stage := d.W, t.Task.Stage
 	s := d.def.Stage(stage)
-	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o server.ActionOffer) bool { return !o.Allowed })
+	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool { return !o.Allowed })
 	if s == nil || len(offers) == 0 {
 		return
 	}
@@ -264,7 +266,7 @@ func (d *definitionCase) answer(t *Turn) {
 
 // choose is mostly the first answer, and often one that the world has not seen: also in a calm world, or the late stages of a long template
 // would never be left by another. Cooperating people do not repeat an answer that has led in a circle: they try the others in turn.
-func (d *definitionCase) choose(s *flow.Stage, stage string, offers []server.ActionOffer) server.ActionOffer {
+func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.ActionView) cases.ActionView {
 	w := d.W
 	for _, o := range Shuffled(w, offers[1:]) {
 		seen, counted := w.coverage[string(d.Case.Case.Kind)+"/"+stage+"/"+string(o.Answer)]
@@ -279,17 +281,17 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []server.Act
 	if !w.Calm {
 		return offers[0]
 	}
-	cost := func(o server.ActionOffer) int {
+	cost := func(o cases.ActionView) int {
 		given := d.given[stage+"/"+string(o.Answer)] / max(1, len(d.roundTasks(stage)))
 		if o.Answer == offers[0].Answer {
 			return given / 6
 		}
 		return given + 1
 	}
-	return slices.MinFunc(offers, func(a, b server.ActionOffer) int { return cost(a) - cost(b) })
+	return slices.MinFunc(offers, func(a, b cases.ActionView) int { return cost(a) - cost(b) })
 }
 
 // roundTasks are the tasks of a stage's first round: as many as answer it each time.
-func (d *definitionCase) roundTasks(stage string) []server.TaskView {
-	return slices.DeleteFunc(slices.Clone(d.Tasks), func(t server.TaskView) bool { return t.Stage != stage || t.Round > 1 })
+func (d *definitionCase) roundTasks(stage string) []cases.TaskView {
+	return slices.DeleteFunc(slices.Clone(d.Tasks), func(t cases.TaskView) bool { return t.Stage != stage || t.Round > 1 })
 }

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure/flow"
-	"gongzhi/server"
 )
 
 // A case of a template aims at a stage that its world has not covered: random answers seldom reach the late stages of a long template.
@@ -120,7 +120,7 @@ const maxAimedRounds = 3
 
 // takeAim keeps the aim of the case, or chooses another: a stage that the world has not entered, or else one with an answer that it has
 // not given. No stage is aimed at twice, so that the case ends.
-func (d *definitionCase) takeAim(task server.TaskView) {
+func (d *definitionCase) takeAim(task cases.TaskView) {
 	if d.def.Template == "" || task.Round > maxAimedRounds {
 		d.aim = ""
 		return
@@ -149,11 +149,11 @@ func (d *definitionCase) takeAim(task server.TaskView) {
 
 // entered is the number of tasks that the case has had in a stage.
 func (d *definitionCase) entered(stage string) int {
-	return len(slices.DeleteFunc(slices.Clone(d.Tasks), func(t server.TaskView) bool { return t.Stage != stage }))
+	return len(slices.DeleteFunc(slices.Clone(d.Tasks), func(t cases.TaskView) bool { return t.Stage != stage }))
 }
 
 // aimedAnswer is the answer that leads closest to the aim; at the aim, one that the world has not given.
-func (d *definitionCase) aimedAnswer(s *flow.Stage, stage string, offers []server.ActionOffer) (best server.ActionOffer, found bool) {
+func (d *definitionCase) aimedAnswer(s *flow.Stage, stage string, offers []cases.ActionView) (best cases.ActionView, found bool) {
 	least := unreachable
 	for _, o := range offers {
 		n := unreachable

@@ -8,7 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server"
+	"gongzhi/server/definitions"
 )
 
 // fileRandomDefinition publishes a definition that may open the earlier ones, sometimes tries to close a cycle, and files two cases.
@@ -21,7 +21,7 @@ func fileRandomDefinition(w *World) {
 	for _, kind := range l.kinds {
 		w.setRetired(kind, false)
 	}
-	var v server.DefinitionView
+	var v definitions.DefinitionView
 	w.Admin.Post("/definitions", Object{"file": string(newAuthor(w, applicant).write().Text())}).Into(&v)
 	for tries := 0; !w.publish(v); tries++ { // what is unsound is for the checker to refuse
 		if tries > 30 {
@@ -39,8 +39,8 @@ func fileRandomDefinition(w *World) {
 	}
 }
 
-func (w *World) draft(kind procedure.Kind, d *flow.Definition) (saved server.DefinitionView) {
-	var v server.DefinitionView
+func (w *World) draft(kind procedure.Kind, d *flow.Definition) (saved definitions.DefinitionView) {
+	var v definitions.DefinitionView
 	w.Admin.Get("/definitions/" + string(kind)).Into(&v)
 	w.Admin.Do(http.MethodPut, "/definitions/"+string(kind), Object{"revision": v.Revision, "definition": d}).Into(&saved)
 	return saved

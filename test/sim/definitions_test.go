@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server"
+	"gongzhi/server/definitions"
 )
 
 // The control of the evaluator: it is given a definition with one approval more than the product runs.
@@ -17,7 +17,7 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 	m := templatesModel()
 	m.Rounds = 1
 	m.File = func(w *World) {
-		var v server.DefinitionView
+		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
 		require.True(t, w.publish(v))
 		d := w.library().newest(v.Kind)

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 )
 
 // DistrictCode is the code of the generated district.
@@ -17,7 +17,7 @@ const DistrictCode = "LH"
 
 const password = "simulated-2026"
 
-var passwordHash = sync.OnceValues(func() (string, error) { return server.HashPublished(password) })
+var passwordHash = sync.OnceValues(func() (string, error) { return auth.HashPublished(password) })
 
 // District is a district of real shape: people with two posts, vacant posts, namesakes, two communities with one name.
 type District struct {
@@ -162,7 +162,7 @@ func (w *World) newLogin() string {
 func (w *World) newActor(user, name, unit string, role procedure.Role) *Actor {
 	a := &Actor{Client: w.Stranger(fmt.Sprintf("%s %s@%s", user, role, unit)), User: user, Name: name, Unit: unit, Role: role}
 	a.signIn = func() {
-		var me server.Me
+		var me auth.Me
 		a.Post("/session", Object{"login": user, "password": password}).Into(&me)
 		if me.Active.ID != a.PostID {
 			a.Do(http.MethodPut, "/session/post", Object{"post": a.PostID}).Must()

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"gongzhi/server"
+	"gongzhi/internal/cases"
 )
 
 // electionNominee is a row of the list of nominees, and later of candidates.
@@ -196,7 +196,7 @@ func (e *electionRun) standDown(t *Turn) {
 
 // offerRenomination asks for a further nomination now and then, where the stage offers one.
 func (e *electionRun) offerRenomination(t *Turn, percent int) {
-	offered := slices.ContainsFunc(t.Offers, func(o server.ActionOffer) bool { return o.Answer == "nominate" })
+	offered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == "nominate" })
 	if offered && e.W.Upset(percent) {
 		t.Answer = "nominate"
 	}

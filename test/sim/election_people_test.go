@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
+	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // scriptedWinners fill all five seats when 850 vote.
@@ -205,7 +205,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		e.submit("stand_down", Object{"withdrawn": []string{"王芳（00001）"}})
 		e.to("2026-11-22")
 		require.Equal(t, []string{"委甲", "委乙", "委丙", "委戊", "王芳（00002）"}, e.board().Ballots[0].Contests[2].Candidates)
-		var table []server.TableVoter
+		var table []electionapi.TableVoter
 		e.witness.Get("/elections/" + e.Number + "/ballots/1/voters?text=王芳").Into(&table)
 		var agents []string
 		for _, v := range table {
@@ -272,7 +272,7 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 		recused(candidate.Do(http.MethodPut, ballot+"/voters/00001", Object{"station": "一站"}))
 		e.organiser.Do(http.MethodPut, ballot+"/voters/00001", Object{"station": "一站"}).Must()
 		recused(candidate.Post(ballot+"/sheets", Object{"station": "一站", "count": Object{"issued": 9, "returned": 9, "offices": []Object{}}}))
-		var seen server.ElectionBoard
+		var seen electionapi.ElectionBoard
 		candidate.Get("/elections/" + e.Number).Into(&seen)
 		require.False(t, seen.May.Enter)
 		require.True(t, e.board().May.Enter)

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 func TestElection_SizeOfAPaperRollChangesOnlyWithAReasonAndANotice(t *testing.T) {
@@ -49,7 +49,7 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 		names := slices.Concat([]string{"李明", "委丁"}, scriptedNames)
 		e.importRoll(names...)
 		e.submit("roll", Object{"voters": len(names)})
-		strike := func(no string) (v server.CorrectionView) {
+		strike := func(no string) (v electionapi.CorrectionView) {
 			e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
 			return v
 		}

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"gongzhi/server"
+	"gongzhi/internal/cases"
 )
 
 // scenario is the rare but lawful events that one case has drawn. Each happens once, also in a calm world, so that branches late in a long
@@ -32,7 +32,7 @@ func (s scenario) take(event string) bool {
 
 // steer chooses an answer that is offered and still to happen.
 func (s scenario) steer(t *Turn) {
-	if i := slices.IndexFunc(t.Offers, func(o server.ActionOffer) bool { return o.Allowed && s.take(t.Task.Stage+"/"+string(o.Answer)) }); i >= 0 {
+	if i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed && s.take(t.Task.Stage+"/"+string(o.Answer)) }); i >= 0 {
 		t.Answer = t.Offers[i].Answer
 	}
 }

@@ -10,8 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // scriptedElection plays one election by hand through the API: election day 2026-11-22, 1,000 voters, a chair, a vice-chair and three
@@ -61,9 +62,9 @@ func (e *scriptedElection) to(day string) {
 	e.W.Advance(d.Start().Add(9 * time.Hour))
 }
 
-func (e *scriptedElection) open(stage string) server.TaskView {
+func (e *scriptedElection) open(stage string) cases.TaskView {
 	e.t.Helper()
-	at := slices.IndexFunc(e.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage })
+	at := slices.IndexFunc(e.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stage })
 	require.GreaterOrEqual(e.t, at, 0, "no task of %s; open are %v", stage, e.openStages())
 	return e.OpenTasks()[at]
 }
@@ -126,25 +127,25 @@ func (e *scriptedElection) lastNotice(title string) string {
 	return texts[len(texts)-1]
 }
 
-func (e *scriptedElection) board() (b server.ElectionBoard) {
+func (e *scriptedElection) board() (b electionapi.ElectionBoard) {
 	e.street.Get("/elections/" + e.Number).Into(&b)
 	return b
 }
 
 // days are the days that the board shows for some steps.
 func (e *scriptedElection) days(keys ...string) []string {
-	return e.marks(keys, func(m server.DayMark) string { return m.Day.String() })
+	return e.marks(keys, func(m cases.DayMark) string { return m.Day.String() })
 }
 
 // states are the states that the board shows for some steps.
 func (e *scriptedElection) states(keys ...string) []string {
-	return e.marks(keys, func(m server.DayMark) string { return m.State })
+	return e.marks(keys, func(m cases.DayMark) string { return m.State })
 }
 
-func (e *scriptedElection) marks(keys []string, read func(server.DayMark) string) (values []string) {
+func (e *scriptedElection) marks(keys []string, read func(cases.DayMark) string) (values []string) {
 	line := e.board().Line
 	for _, key := range keys {
-		values = append(values, read(line[slices.IndexFunc(line, func(m server.DayMark) bool { return m.Key == key })]))
+		values = append(values, read(line[slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == key })]))
 	}
 	return values
 }

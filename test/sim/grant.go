@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // grantModel drives 公益创投. Its projects are cases of their own.
@@ -171,7 +171,7 @@ func (g *grantRun) answer(t *Turn) {
 
 // checkSuccessor: whoever decides on a successor sees which project it is.
 func (g *grantRun) checkSuccessor(t *Turn) {
-	var page server.TaskDetail
+	var page cases.TaskDetail
 	var place int
 	t.By.Get("/tasks/" + t.Task.ID).Into(&page)
 	if n, _ := fmt.Sscanf(t.Task.Subject, "第 %d 名", &place); n == 0 || !strings.Contains(page.Task.Subject, g.at(place).title) {

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // checkResponse holds what is true of every request: no fault, and no command that stays pending.
@@ -49,7 +49,7 @@ func (c *Case) checkCommon() {
 }
 
 // checkRecusal: nobody decides on his own application, in his own name or in another's, and nobody does it in his name.
-func (c *Case) checkRecusal(e server.EventView, a procedure.Answered) {
+func (c *Case) checkRecusal(e cases.EventView, a procedure.Answered) {
 	own := c.Case.Initiator != "" && (e.Actor.User == c.Case.Initiator || e.Actor.For == c.Case.Initiator)
 	if own && c.driver.Judges != nil && c.driver.Judges(a.Stage) && c.task(a.Task).Added == "" {
 		c.Failf("self-approval", "%s has filed the case and answers %s: %s", e.Actor.Title(), a.Title, a.Label)
@@ -57,7 +57,7 @@ func (c *Case) checkRecusal(e server.EventView, a procedure.Answered) {
 }
 
 // checkLateness: whoever got a task after its deadline and answers within the hour is not the one who is late.
-func (c *Case) checkLateness(e server.EventView, a procedure.Answered) {
+func (c *Case) checkLateness(e cases.EventView, a procedure.Answered) {
 	t := c.task(a.Task)
 	var got time.Time
 	if t.Added != "" {
@@ -143,18 +143,18 @@ func (c *Case) checkNotice(n procedure.Posted) {
 }
 
 // checkClosed: a closed case has no open task, takes nothing, and its record is whole.
-func (c *Case) checkClosed(e server.EventView) {
+func (c *Case) checkClosed(e cases.EventView) {
 	w := c.W
 	if e.Seq != int64(len(c.Events)) {
 		c.Failf("closed.grows", "%d events follow the end", int64(len(c.Events))-e.Seq)
 	}
-	if slices.ContainsFunc(c.Tasks, func(t server.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
+	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
 		c.Failf("closed.task", "a task is still open")
 	}
 	if r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"}); r.Status != http.StatusConflict {
 		c.Failf("closed.takes", "a closed case answers an action with %s", r)
 	}
-	var v server.Verification
+	var v cases.Verification
 	if w.Auditor.Get("/cases/" + c.Number + "/verify").Into(&v); !v.OK {
 		c.Failf("record.broken", "%+v", v.Broken)
 	}

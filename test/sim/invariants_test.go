@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // TestCommonInvariants gives each invariant a record that breaks it, beside one that just does not.
@@ -52,11 +52,11 @@ func TestCommonInvariants(t *testing.T) {
 			c := &Case{W: w, driver: Driver{Judges: func(stage string) bool { return stage == "decision" }}}
 			c.Case.Initiator = "u1"
 			c.Procedure.Stages = []procedure.Stage{{Name: "decision", Sign: procedure.All}}
-			c.Tasks = []server.TaskView{{Task: record.Task{ID: "t", Stage: "decision", Due: &due, State: record.TaskDone}}}
+			c.Tasks = []cases.TaskView{{Task: record.Task{ID: "t", Stage: "decision", Due: &due, State: record.TaskDone}}}
 			opened := event(procedure.TaskOpened, -48*time.Hour, procedure.SystemEngine, procedure.Opened{Task: "t", Holder: tc.seat})
 			for i, e := range append([]procedure.Event{opened}, tc.events...) {
 				e.Seq = int64(i + 1)
-				c.Events = append(c.Events, server.EventView{Event: e})
+				c.Events = append(c.Events, cases.EventView{Event: e})
 			}
 			c.checkCommon()
 			var rules []string

@@ -1,8 +1,8 @@
 package sim
 
 import (
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // Model is what the simulator knows of one procedure, or of a family of definitions.
@@ -43,10 +43,10 @@ const NoCoverage = "-"
 
 // Turn is one answer to a task, while it is being prepared.
 type Turn struct {
-	Task server.TaskView
+	Task cases.TaskView
 	By   *Actor
 	// Offers are the answers of the task as By sees them, allowed or not.
-	Offers []server.ActionOffer
+	Offers []cases.ActionView
 	// Answer is preset: in a calm world the first that leads on, otherwise a random one.
 	Answer procedure.Answer
 	// Form is a copy of the form in force. It is sent when the answer takes one.

@@ -10,10 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/admin"
 )
 
 // Scripted stories of recusal, vacancy and lateness, through the whole program.
@@ -124,9 +125,9 @@ func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
 
 		outsider := w.Appoint(finance, procedure.PurchaseOffice)
 		hand(office, task, procedure.ActTransfer, outsider).Must()
-		var work server.OpenWork
+		var work admin.OpenWork
 		w.Admin.Post("/users/"+outsider.User+"/handover", Object{"to": clerk.User, "reason": "调离"}).Into(&work)
-		i := slices.IndexFunc(work.Tasks, func(h server.HandedTask) bool { return h.Task == task })
+		i := slices.IndexFunc(work.Tasks, func(h cases.HandedTask) bool { return h.Task == task })
 		require.Contains(t, work.Tasks[i].Refused, "应当回避")
 		require.True(t, say(clerk, task, procedure.Accept).Says("task.not_holder"))
 	})
@@ -145,7 +146,7 @@ func TestRecusal_DeputiesAndSecondPosts(t *testing.T) {
 
 		second := secondPost(w, clerk, social, procedure.AdmissionOffice, today)
 		require.True(t, say(second, task, procedure.Accept).Says("task.recused"), "in a second post")
-		var desk record.Page[server.TaskRow]
+		var desk record.Page[cases.TaskRow]
 		second.Get("/tasks?box=todo").Into(&desk)
 		require.Contains(t, desk.Items[0].Actions[0].WhyNot, "您是本件的申请人，应当回避")
 

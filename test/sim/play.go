@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/server"
+	"gongzhi/internal/cases"
 )
 
 // lastFilingDay ends a world: later cases would run beyond the calendars that are published.
@@ -92,7 +92,7 @@ func (w *World) wait(open []*Case) {
 	}
 	next, timed := w.engine.NextTimer()
 	for _, c := range open {
-		due := slices.ContainsFunc(c.OpenTasks(), func(t server.TaskView) bool { return !c.stage(t.Stage).Optional })
+		due := slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return !c.stage(t.Stage).Optional })
 		if c.idle++; !w.Calm || timed && !due {
 			c.idle = 0
 		}

@@ -3,8 +3,8 @@ package sim
 import (
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // detourOdds is the chance, in percent, that a case gives an unusual but lawful answer the first time it comes to a stage.
@@ -38,7 +38,7 @@ func (d detours) take(t *Turn) {
 }
 
 func (t *Turn) allows(answer procedure.Answer) bool {
-	return slices.ContainsFunc(t.Offers, func(o server.ActionOffer) bool { return o.Answer == answer && o.Allowed })
+	return slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == answer && o.Allowed })
 }
 
 var purchaseDetours = []detourOdds{

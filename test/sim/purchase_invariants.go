@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // check follows the record of a purchase, and holds each new event against the law.
@@ -95,7 +95,7 @@ func (p *purchaseRun) checkPreparation() {
 }
 
 // posted holds a notice against what has happened.
-func (p *purchaseRun) posted(what string, e server.EventView) {
+func (p *purchaseRun) posted(what string, e cases.EventView) {
 	var n procedure.Posted
 	p.Decode(e.Data, &n)
 	text, must := n.Text+e.Note, []string{}

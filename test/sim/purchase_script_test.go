@@ -12,8 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // scriptedTender plays one tender through the API, step by step.
@@ -46,17 +47,17 @@ func playTender(t *testing.T, script func(s *scriptedTender)) {
 func (s *scriptedTender) clerk() *Actor { return s.w.Actor(s.street, procedure.StreetOffice) }
 
 // task waits, day by day, until a stage of a case is open.
-func (s *scriptedTender) task(c *Case, stage string) server.TaskView {
+func (s *scriptedTender) task(c *Case, stage string) cases.TaskView {
 	s.Helper()
 	for range 60 {
 		s.w.Observe()
-		if at := slices.IndexFunc(c.OpenTasks(), func(t server.TaskView) bool { return t.Stage == stage }); at >= 0 {
+		if at := slices.IndexFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stage }); at >= 0 {
 			return c.OpenTasks()[at]
 		}
 		s.w.Advance(s.w.Today().End().Add(9 * time.Hour))
 	}
 	s.Fatalf("%s never came to %s", c.Number, stage)
-	return server.TaskView{}
+	return cases.TaskView{}
 }
 
 // answer sends an answer; with fields, it sends the whole form too.
@@ -150,10 +151,10 @@ func (s *scriptedTender) page(firm int) string {
 }
 
 // challenge sends a 质疑 of the result, and returns its case.
-func (s *scriptedTender) challenge(points string) (server.SupplierLetter, *Case) {
+func (s *scriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *Case) {
 	require.Equal(s, http.StatusSeeOther, s.firms[0].PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"outcome"}, "points": {points}}).Status)
 	s.w.Observe()
-	var letters []server.SupplierLetter
+	var letters []purchaseapi.SupplierLetter
 	s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)
 	last := letters[len(letters)-1]
 	require.Contains(s, string(s.clerk().Get("/tasks").Must().Body), last.Case+".", "it is on the clerk's desk")

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // remedyModel drives the questions, challenges and complaints that suppliers raise in purchases.
@@ -137,9 +137,9 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 
 // findLetter looks an online letter up, and notes its case.
 func (p *purchaseRun) findLetter(l *letter) (id string) {
-	var all []server.SupplierLetter
+	var all []purchaseapi.SupplierLetter
 	p.W.Auditor.Get("/cases/" + p.Number + "/letters").Into(&all)
-	i := slices.IndexFunc(all, func(o server.SupplierLetter) bool { return o.Points == l.points })
+	i := slices.IndexFunc(all, func(o purchaseapi.SupplierLetter) bool { return o.Points == l.points })
 	if i < 0 {
 		p.W.Fatalf("remedy.letter-lost", p.Number, "the buyer does not see %q", l.points)
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/definitions"
 )
 
 func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
@@ -41,7 +41,7 @@ func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 
 func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
 	story(t, hasMembers, func(w *World) {
-		var v server.DefinitionView
+		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
 		require.True(t, w.publish(v))
 		community, desk := w.Communities[0].Code, w.unitsFor(procedure.Hotline)[0]

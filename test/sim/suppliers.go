@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/bidding"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server"
 )
 
 // supplier is a firm or a social organisation. It gets an account on /gys when it first needs one.
@@ -129,7 +129,7 @@ func (t *Turn) takeProposed(fields ...string) {
 
 // vary sometimes gives any answer that is allowed, at a stage that few cases come to.
 func (t *Turn) vary(w *World, percent int) {
-	allowed := slices.DeleteFunc(slices.Clone(t.Offers), func(o server.ActionOffer) bool { return !o.Allowed })
+	allowed := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool { return !o.Allowed })
 	if len(allowed) > 0 && w.Upset(percent) {
 		t.Answer = Pick(w, allowed).Answer
 	}

@@ -22,7 +22,7 @@ func (w *town) act(t *testing.T, login, task string, status int, code string, bo
 	}
 }
 
-// onCase sends an action on a case.
+// CaseActions sends an action on a case.
 func (w *town) onCase(t *testing.T, login, number string, status int, code string, body map[string]any) {
 	t.Helper()
 	r := w.as(t, login).do(t, request{method: "POST", path: "/cases/" + number + "/actions", body: body})

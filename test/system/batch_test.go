@@ -14,13 +14,13 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 	"gongzhi/test/pgtest"
 )
 
-func (w *town) batch(t *testing.T, id string) server.BatchView {
+func (w *town) batch(t *testing.T, id string) opsapi.BatchView {
 	t.Helper()
-	var b server.BatchView
+	var b opsapi.BatchView
 	w.as(t, "ops.bai").get(t, "/batches/"+id, &b)
 	return b
 }
@@ -32,9 +32,9 @@ func (w *town) items(t *testing.T, id, state string) []ops.BatchItem {
 	return page.Items
 }
 
-func (w *town) decideBatch(t *testing.T, id, what string, version int64) server.BatchView {
+func (w *town) decideBatch(t *testing.T, id, what string, version int64) opsapi.BatchView {
 	t.Helper()
-	var b server.BatchView
+	var b opsapi.BatchView
 	w.as(t, "ops.bai").post(t, "/batches/"+id+"/"+what, map[string]any{"version": version}, &b)
 	return b
 }
@@ -68,7 +68,7 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	for _, number := range append(numbers, other) {
 		w.task(t, number, "formal-review", "office.qian")
 	}
-	var b server.BatchView
+	var b opsapi.BatchView
 	order := map[string]any{"cases": map[string]any{"kind": admission.Kind, "stage": "formal-review", "text": "批量的一件"}, "remedy": "urge", "reason": "月底前办结"}
 	w.as(t, "ops.bai").post(t, "/batches", order, &b)
 	require.Equal(t, ops.BatchCounts{Total: n, Planned: n}, b.Counts)
@@ -122,7 +122,7 @@ func TestABatchThatEndsCases(t *testing.T) {
 		w.task(t, number, "formal-review", "office.qian")
 		numbers = append(numbers, number)
 	}
-	var b server.BatchView
+	var b opsapi.BatchView
 	w.as(t, "ops.bai").post(t, "/batches", map[string]any{"cases": map[string]any{"text": "要终止的一件"}, "remedy": "terminate", "reason": "区划调整"}, &b)
 	refused := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/batches/" + b.ID + "/run", body: map[string]any{"version": b.Version}})
 	require.Equal(t, http.StatusConflict, refused.status)
@@ -209,7 +209,7 @@ func TestABatchJudgesAsItsRehearsal(t *testing.T) {
 	number := s.numbers["election"]
 	w.task(t, number, "decision", chaosheng.organiser)
 
-	var b server.BatchView
+	var b opsapi.BatchView
 	w.as(t, "ops.bai").post(t, "/batches", fields{"cases": fields{"kind": "election", "stage": "decision"}, "remedy": "copy", "reason": "请关注申诉",
 		"target": fields{"unit": "XW-DC", "role": procedure.Supervision}}, &b)
 	require.Equal(t, ops.BatchCounts{Total: 1, Planned: 1}, b.Counts)

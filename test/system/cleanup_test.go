@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
@@ -63,7 +63,7 @@ func TestReconcilingCleansUp(t *testing.T) {
 
 	lost := w.stuck(t, ops.Disagree)
 	for _, number := range []string{vote, admitted, pairing.number()} {
-		i := slices.IndexFunc(lost, func(i server.IncidentView) bool { return i.Facts[ops.FactCase] == number })
+		i := slices.IndexFunc(lost, func(i opsapi.IncidentView) bool { return i.Facts[ops.FactCase] == number })
 		require.GreaterOrEqual(t, i, 0, number)
 		r := w.remedy(t, lost[i], fields{"remedy": "reconcile"})
 		require.True(t, r.Results[0].Done, "%+v", r)

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	_ "github.com/jackc/pgx/v5/stdlib" // the driver «pgx»
+	_ "github.com/jackc/pgx/v5/stdlib"
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
 
@@ -25,7 +25,8 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/auth"
+	"gongzhi/server/opsapi"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 )
@@ -64,7 +65,7 @@ func clusterOn(t *testing.T, dsn, engine string) *cluster {
 	c.command(t, "", "migrate") // it may be repeated
 	s, err := store.Open(t.Context(), store.Options{URL: dsn})
 	require.NoError(t, err)
-	hash := sync.OnceValues(func() (string, error) { return server.HashPublished(c.password) })
+	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(c.password) })
 	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))
 	require.NoError(t, s.Close())
 	return c
@@ -153,7 +154,7 @@ func TestClusterWithoutWorker(t *testing.T) {
 	require.Equal(t, 1, answers(t, w, promised.Number, "formal-review", acted.Command))
 
 	// The engine has ended a case of which nothing was on record yet. It is on the list, and begins when somebody says so.
-	var lost server.IncidentView
+	var lost opsapi.IncidentView
 	eventually(t, "the case is on the list", 2*sweepLimit, func() bool {
 		list := w.stuck(t, ops.Disagree)
 		if len(list) == 1 {

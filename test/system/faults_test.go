@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure/admission"
 	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // TestEveryKindOfStandstill plays the operator's morning against the real program: each kind there is is made, is on the list of the
@@ -50,19 +51,19 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	one, two, hand := c.server(t), c.server(t), c.worker(t)
 	w := newTown(one.url, c.password)
 	operator := w.as(t, "ops.bai")
-	runs := func() (v server.RunsView) {
+	runs := func() (v opsapi.RunsView) {
 		operator.get(t, "/incidents/runs", &v)
 		return v
 	}
 	eventually(t, "the worker has looked with every detector", settleLimit, func() bool {
-		return slices.ContainsFunc(runs().Runs, func(r server.RunView) bool { return r.Kind == ops.Sweeping }) // what a sweep writes last
+		return slices.ContainsFunc(runs().Runs, func(r opsapi.RunView) bool { return r.Kind == ops.Sweeping }) // what a sweep writes last
 	})
 	hand.kill()
 	gone := time.Now()
 	got := w.as(t, "tjj.sun").do(t, request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("没有办理程序")), key: crand.Text()})
 	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
 
-	var page record.Page[server.IncidentView]
+	var page record.Page[opsapi.IncidentView]
 	eventually(t, "the missing worker is on the list, though nobody has asked for it", 3*time.Minute, func() bool {
 		operator.get(t, "/incidents?kind="+string(ops.NoWorker), &page)
 		return len(page.Items) > 0
@@ -74,7 +75,7 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	sweep := request{method: "POST", path: "/incidents/sweep", body: map[string]any{}}
 	here, there := func() (reply, error) { return operator.send(sweep) }, func() (reply, error) { return operator.at(two.url).send(sweep) }
 	for _, r := range together(t, here, there) {
-		var swept server.Swept
+		var swept opsapi.Swept
 		r.read(t, &swept)
 		require.True(t, swept.Done, "%s", r)
 	}

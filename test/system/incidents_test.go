@@ -12,17 +12,18 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/admin"
+	"gongzhi/server/opsapi"
 )
 
 // incidents has the detectors of the running program look, and lists what they find of a case.
-func (w *town) incidents(t *testing.T, number string) []server.IncidentView {
+func (w *town) incidents(t *testing.T, number string) []opsapi.IncidentView {
 	t.Helper()
 	operator := w.as(t, "ops.bai")
-	var swept server.Swept
+	var swept opsapi.Swept
 	require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", nil, &swept).status)
 	require.True(t, swept.Done)
-	var page record.Page[server.IncidentView]
+	var page record.Page[opsapi.IncidentView]
 	operator.get(t, "/incidents?case="+number, &page)
 	return page.Items
 }
@@ -32,7 +33,7 @@ func TestIncidents(t *testing.T) {
 	t.Parallel()
 	_, w := demonstration(t)
 	eventually(t, "the schedule has not had anybody look", time.Minute, func() bool {
-		var runs server.RunsView
+		var runs opsapi.RunsView
 		w.as(t, "ops.bai").get(t, "/incidents/runs", &runs)
 		return len(runs.Runs) > 0
 	})
@@ -50,14 +51,14 @@ func TestIncidents(t *testing.T) {
 	require.Equal(t, number, late.Cases[0].Number)
 
 	// Two people of the district hold the post; without both it is nobody's.
-	admin := w.as(t, "admin.shui")
-	var people []server.Person
-	admin.get(t, "/users?text=office.", &people)
+	administrator := w.as(t, "admin.shui")
+	var people []admin.Person
+	administrator.get(t, "/users?text=office.", &people)
 	holders := 0
 	for _, p := range people {
 		if slices.ContainsFunc(p.Posts, func(p record.Post) bool { return p.Role == procedure.AdmissionOffice }) {
 			holders++
-			require.Equal(t, http.StatusOK, admin.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": true}}).status)
+			require.Equal(t, http.StatusOK, administrator.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": true}}).status)
 		}
 	}
 	require.Equal(t, 2, holders)
@@ -66,17 +67,17 @@ func TestIncidents(t *testing.T) {
 	require.Equal(t, ops.Unmanned, list[0].Kind, "the more harmful kind comes first")
 	require.Contains(t, list[0].Sentence.Text, "「形式审查」无人可办：")
 	for _, p := range people {
-		admin.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": false}})
+		administrator.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": false}})
 	}
 	require.Len(t, w.incidents(t, number), 1)
 
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	require.Empty(t, w.incidents(t, number))
-	var page record.Page[server.IncidentView]
+	var page record.Page[opsapi.IncidentView]
 	w.as(t, "audit.dou").get(t, "/incidents?state=resolved&case="+number, &page)
 	require.Len(t, page.Items, 2)
 	require.Equal(t, "原因已消除", page.Items[0].How)
-	var runs server.RunsView
+	var runs opsapi.RunsView
 	w.as(t, "audit.dou").get(t, "/incidents/runs", &runs)
 	require.GreaterOrEqual(t, len(runs.Runs), 7)
 	for _, r := range runs.Runs {

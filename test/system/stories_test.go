@@ -8,13 +8,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
-	"gongzhi/server"
+	"gongzhi/server/caseapi"
 )
 
 // urgent is an application for what the government has declared an emergency: it starts tomorrow.
@@ -160,7 +161,7 @@ func TestListRevision(t *testing.T) {
 	require.Equal(t, old.Version, v.Base)
 	require.Len(t, v.Items, len(old.Items))
 	require.Len(t, w.list(t, old.Version).Items, len(old.Items), "an old version never changes")
-	var diff server.ListDiff
+	var diff caseapi.ListDiff
 	w.as(t, "sq0101.tao").get(t, "/lists/"+demo.District+"/diff?from="+old.Version+"&to="+v.Version, &diff)
 	var ops []string
 	for _, c := range diff.Changes {
@@ -180,7 +181,7 @@ func TestListRevision(t *testing.T) {
 	require.ElementsMatch(t, []string{"add 代收快递", "change " + changed.Title, "remove " + removed.Title}, ops)
 
 	// The notice of the new list is public; the old list, which was imported, is no longer in force.
-	var notices record.Page[server.NoticeView]
+	var notices record.Page[cases.NoticeView]
 	w.as(t, "sq0101.tao").get(t, "/notices?kind=list&limit=2", &notices)
 	require.Equal(t, []string{"2026.3", "2026.2"}, []string{notices.Items[0].Version, notices.Items[1].Version})
 	require.Equal(t, []bool{true, false}, []bool{notices.Items[0].Open, notices.Items[1].Open})

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
-	_ "modernc.org/sqlite" // to break the database from outside
+	_ "modernc.org/sqlite"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
@@ -19,22 +19,23 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/admin"
+	"gongzhi/server/opsapi"
 )
 
 // stuck has the detectors look, and returns what is on the list of a kind.
-func (w *town) stuck(t *testing.T, kind ops.Kind) []server.IncidentView {
+func (w *town) stuck(t *testing.T, kind ops.Kind) []opsapi.IncidentView {
 	t.Helper()
-	var swept server.Swept
+	var swept opsapi.Swept
 	w.as(t, "ops.bai").post(t, "/incidents/sweep", map[string]any{}, &swept)
 	require.True(t, swept.Done)
-	var page record.Page[server.IncidentView]
+	var page record.Page[opsapi.IncidentView]
 	w.as(t, "ops.bai").get(t, "/incidents?limit=200&kind="+string(kind), &page)
 	return page.Items
 }
 
 // only is the one incident of a kind.
-func (w *town) only(t *testing.T, kind ops.Kind) server.IncidentView {
+func (w *town) only(t *testing.T, kind ops.Kind) opsapi.IncidentView {
 	t.Helper()
 	list := w.stuck(t, kind)
 	require.Len(t, list, 1)
@@ -42,13 +43,13 @@ func (w *town) only(t *testing.T, kind ops.Kind) server.IncidentView {
 }
 
 // remedy mends an incident and returns what came of it.
-func (w *town) remedy(t *testing.T, i server.IncidentView, order map[string]any) server.RemedyResult {
+func (w *town) remedy(t *testing.T, i opsapi.IncidentView, order map[string]any) opsapi.RemedyResult {
 	t.Helper()
 	order["version"] = i.Version
 	if order["reason"] == nil {
 		order["reason"] = "群众来电"
 	}
-	var r server.RemedyResult
+	var r opsapi.RemedyResult
 	got := w.as(t, "ops.bai").post(t, "/incidents/"+i.ID+"/remedies", order, &r)
 	require.Equal(t, http.StatusOK, got.status, "%s", got)
 	return r
@@ -84,9 +85,9 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
 	hearing := w.task(t, number, "community-hearing", "sq0101.tao")
-	var people []server.Person
+	var people []admin.Person
 	w.as(t, "admin.shui").get(t, "/units/0101/people", &people)
-	n := slices.IndexFunc(people, func(u server.Person) bool { return u.User == "sq0101.tao" })
+	n := slices.IndexFunc(people, func(u admin.Person) bool { return u.User == "sq0101.tao" })
 	require.GreaterOrEqual(t, n, 0)
 	gone := w.as(t, "admin.shui").do(t, request{method: "DELETE", path: "/posts/" + people[n].Posts[0].ID})
 	require.Less(t, gone.status, 300, "%s", gone)
@@ -103,7 +104,7 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	_, err = db.ExecContext(t.Context(), "DELETE FROM cases WHERE number = ?", number)
 	require.NoError(t, err)
 	require.NoError(t, db.Close())
-	var lost server.IncidentView // not in the first moments of a case: what the engine lists may be a little behind
+	var lost opsapi.IncidentView // not in the first moments of a case: what the engine lists may be a little behind
 	eventually(t, "the case is on the list", settleLimit, func() bool {
 		list := w.stuck(t, ops.Disagree)
 		if len(list) == 1 {
@@ -131,7 +132,7 @@ func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	t.Cleanup(direct.Close)
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(number), "", "beside the platform"))
 
-	var lost server.IncidentView
+	var lost opsapi.IncidentView
 	eventually(t, "the case is on the list", 2*settleLimit, func() bool {
 		list := w.stuck(t, ops.Disagree)
 		if len(list) == 1 {

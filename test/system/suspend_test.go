@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/opsapi"
 )
 
 // TestASuspendedCaseIsKilled: a program dies while a case lies still. Afterwards it lies still, however far the time is moved: nobody
@@ -64,9 +64,9 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	wholeAndRebuilt(t, dir, []string{number, beside})
 }
 
-func (w *town) inside(t *testing.T, number string) server.InsideView {
+func (w *town) inside(t *testing.T, number string) opsapi.InsideView {
 	t.Helper()
-	var v server.InsideView
+	var v opsapi.InsideView
 	w.as(t, "ops.bai").get(t, "/cases/"+number+"/inside", &v)
 	return v
 }

@@ -35,7 +35,7 @@ import (
 	"gongzhi/internal/telemetry/temporal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server"
+	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 	"gongzhi/workflows"
@@ -275,7 +275,7 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 	cfg := app.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
 		BlobURL: "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	play := &app.Demo{Now: moment(t, "2026-09-07 09:00"), Speed: 1, Password: demo.Password,
-		Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, server.HashPublished) }}
+		Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
 	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: log, Demo: play,
 		Traces: sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(telemetry.CaseOfParent{}), sdktrace.WithSyncer(spans))})
 	require.NoError(t, err)

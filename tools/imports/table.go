@@ -20,6 +20,13 @@ const (
 var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
 	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity"}
+	// services are what every handler builds on.
+	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/module", "internal/table", "server/auth", "server/rest"})
+	// areas are the modules of the core.
+	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/definitions", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
+		"gongzhi/server/reporting", "gongzhi/server/residents"}
+	// fixtures are what a feature's test fixture builds on.
+	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
 	// effects reach outside of the process. Pure packages and workflows stay away from them.
 	effects = []string{"os", "net", "syscall", "database/sql", "log"}
 	// frameworks stay away from the pure packages.
@@ -102,11 +109,34 @@ var Table = []Rule{
 	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "server", Ours: join(pure, []string{"internal/archive", "internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/indicators", "internal/lists", "internal/sso", "internal/staff", "internal/table", "internal/notify", "internal/ops", "internal/paper", "internal/personal", "internal/telemetry"}), Never: []string{gorm, server}},
-	// Votes go beside the engine: their routes know the server by an interface.
-	{Folder: "server/polls", Ours: join(pure, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/table", "server/rest"}), Never: []string{temporal, gorm}},
-	// The craft of HTTP does not know what the API is about.
-	{Folder: "server/rest", Ours: []string{"calendar", "procedure"}, Never: []string{temporal, gorm}},
+
+	// The core of the API, from the bottom up. None of it imports a feature.
+	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
+	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
+	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
+	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/paper", "server/rest"}), Never: frameworks},
+	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "server/rest"}), Never: frameworks},
+	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table", "server/rest"}), Never: frameworks},
+	// The server registers the modules that it is given, and imports none of them.
+	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
+	// No area imports another.
+	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso"}), Never: []string{temporal, gorm}},
+	{Folder: "server/admin", Ours: join(services, []string{"internal/ops", "internal/staff"}), Never: frameworks},
+	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/paper", "internal/personal"}), Never: frameworks},
+	{Folder: "server/definitions", Ours: services, Never: frameworks},
+	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
+	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
+	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators"}), Never: frameworks},
+	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
+	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
+
+	// A feature imports the core and itself, and no other feature. Its handlers reach neither the database nor the engine.
+	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/ballot"}), Never: frameworks},
+	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/count", "internal/electorate", "internal/paper", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/count"}), Never: frameworks},
+	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/bidding", "internal/contracts", "internal/notify", "internal/personal"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/features/purchases", "internal/bidding"}), Never: frameworks},
 
 	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},
@@ -123,7 +153,7 @@ var Table = []Rule{
 
 // knowers are the folders that may know every kind of procedure: what joins them, what shows them, and tests. A programme of renewal opens
 // the elections of both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
 
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
 var related = map[string][]string{"election": {"election_day.go", "election_roll.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}

@@ -14,7 +14,7 @@ import (
 
 var (
 	// free are the folders that own the wall clock: they hand it to all others.
-	free = []string{"cmd", "app", "internal/embedded", "test"}
+	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "test"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
 	injecting = []string{"store"}
 )

@@ -15,7 +15,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server"
+	"gongzhi/server/admin"
+	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 	"gongzhi/store"
 )
@@ -74,7 +75,7 @@ func userCommand(url string) *cobra.Command {
 	add := d.flags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
-				return addUser(ctx, s, server.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
+				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
 			})
 		}})
 	add.Flags().StringVar(&unit, "unit", "", "单位编码")
@@ -93,7 +94,7 @@ func roles() string {
 }
 
 // addUser makes an account with its post. All that can be wrong is looked at before the password is asked for.
-func addUser(ctx context.Context, s *store.Store, u server.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
+func addUser(ctx context.Context, s *store.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
 		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, roles())
 	}
@@ -112,13 +113,13 @@ func addUser(ctx context.Context, s *store.Store, u server.NewUser, unit string,
 		return "", err
 	}
 	u.Password = strings.TrimRight(string(text), "\r\n")
-	if err := server.CheckPassword(u.ID, u.Password); err != nil {
+	if err := auth.CheckPassword(u.ID, u.Password); err != nil {
 		return "", err
 	}
 	if err := check(u); err != nil {
 		return "", err
 	}
-	hash, err := server.HashPassword(u.Password)
+	hash, err := auth.HashPassword(u.Password)
 	if err != nil {
 		return "", err
 	}
@@ -134,7 +135,7 @@ func unitCommand(url string) *cobra.Command {
 	unit := &cobra.Command{Use: "unit", Short: "单位"}
 	unit.AddCommand(d.flags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
 		RunE: func(c *cobra.Command, args []string) error {
-			in := server.NewUnit{Code: args[0], Name: args[1], Level: procedure.Level(args[2])}
+			in := admin.NewUnit{Code: args[0], Name: args[1], Level: procedure.Level(args[2])}
 			if len(args) == 4 {
 				in.Parent = args[3]
 			}
@@ -143,7 +144,7 @@ func unitCommand(url string) *cobra.Command {
 	return unit
 }
 
-func addUnit(ctx context.Context, s *store.Store, in server.NewUnit) (string, error) {
+func addUnit(ctx context.Context, s *store.Store, in admin.NewUnit) (string, error) {
 	if err := check(in); err != nil {
 		return "", err
 	}
@@ -155,7 +156,7 @@ func addUnit(ctx context.Context, s *store.Store, in server.NewUnit) (string, er
 	for _, u := range list {
 		units[u.Code] = u
 	}
-	u, err := server.Place(in, units)
+	u, err := admin.Place(in, units)
 	if err != nil {
 		return "", err
 	}

@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/table"
-	"gongzhi/server"
+	"gongzhi/server/admin"
 	"gongzhi/store"
 )
 
@@ -106,7 +106,7 @@ func hire(ctx context.Context, s *store.Store, change record.Staffing, to string
 	if to == "" {
 		return "", errors.New("有新账号，请用 --passwords 写明初始密码存到哪个文件。没有导入")
 	}
-	passwords, err := server.FirstPasswords(&change)
+	passwords, err := admin.FirstPasswords(&change)
 	if err != nil {
 		return "", err
 	}

@@ -1,0 +1,34 @@
+package access
+
+import (
+	"context"
+	"net/http"
+
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// errSignedOut is what a request without a living session gets.
+var errSignedOut = rest.NewProblem(http.StatusUnauthorized, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
+
+type principalKey struct{}
+
+// NewContext makes the person known in whose name something is done.
+func NewContext(ctx context.Context, who *Principal) context.Context {
+	return context.WithValue(ctx, principalKey{}, who)
+}
+
+// From is the session's person; the guard has put it there on every route that is not public.
+func From(ctx context.Context) *Principal {
+	who, _ := ctx.Value(principalKey{}).(*Principal)
+	return who
+}
+
+// AuditActor is who makes a request, as the record of deeds names him; who is nil without a session.
+func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.Doer {
+	d := record.Doer{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
+	if who != nil {
+		d.By, d.Post, d.Area = who.Actor(), who.Active.UnitName+"·"+who.Active.Role.Title(), who.Area
+	}
+	return d
+}

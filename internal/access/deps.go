@@ -1,0 +1,35 @@
+// Package access says who makes a request and what that person may see and do: the principal with posts and delegations, the areas of
+// administrators, and the policies of routes.
+package access
+
+import (
+	"context"
+
+	"gongzhi/internal/clock"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Directory resolves accounts and units. It caches them for CacheAge.
+type Directory struct {
+	Reader  Reader
+	Catalog func() []procedure.Procedure
+	Clock   clock.Clock
+	Proxies rest.Proxies
+
+	cache cache
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error)
+	// Officers gives the posts of some roles that people with open accounts hold on a day.
+	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
+	// PostsOf gives the posts that are in force on a day.
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	Unit(ctx context.Context, code string) (record.Unit, error)
+	Units(ctx context.Context) ([]record.Unit, error)
+	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+}

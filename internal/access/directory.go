@@ -1,0 +1,145 @@
+package access
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"sync"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func PostByID(posts []record.Post, id string) (record.Post, bool) {
+	i := slices.IndexFunc(posts, func(p record.Post) bool { return p.ID == id })
+	if i < 0 {
+		return record.Post{}, false
+	}
+	return posts[i], true
+}
+
+// Account is what the store knows about a user, as of a short while ago.
+type Account struct {
+	User        record.User
+	Fingerprint string // of the password: a new password ends the other sessions
+	Posts       []record.Post
+	represents  []Delegated
+	readAt      time.Time
+}
+
+// CacheAge is how long an account may be remembered: a disabled account or an ended post is dead after at most this.
+const CacheAge = 2 * time.Second
+
+// cache remembers accounts and units for CacheAge.
+type cache struct {
+	mu       sync.Mutex
+	accounts map[string]Account
+	units    map[string]record.Unit
+	unitsAt  time.Time
+}
+
+// Forget empties the cache, after a change of accounts, posts or units.
+func (dir *Directory) Forget() {
+	dir.cache.mu.Lock()
+	defer dir.cache.mu.Unlock()
+	dir.cache.accounts, dir.cache.units = nil, nil
+}
+
+// Account reads a user with the posts and delegations of today.
+func (dir *Directory) Account(ctx context.Context, user string) (Account, error) {
+	now := dir.Clock.Engine()
+	dir.cache.mu.Lock()
+	a, ok := dir.cache.accounts[user]
+	dir.cache.mu.Unlock()
+	if ok && now.Sub(a.readAt) < CacheAge && !now.Before(a.readAt) {
+		return a, nil
+	}
+	a, err := dir.readAccount(ctx, user)
+	if err != nil {
+		return Account{}, err
+	}
+	a.readAt = now
+	dir.cache.mu.Lock()
+	defer dir.cache.mu.Unlock()
+	const most = 10_000
+	if dir.cache.accounts == nil || len(dir.cache.accounts) >= most {
+		dir.cache.accounts = map[string]Account{}
+	}
+	dir.cache.accounts[user] = a
+	return a, nil
+}
+
+func (dir *Directory) readAccount(ctx context.Context, login string) (Account, error) {
+	user, hash, err := dir.Reader.UserByLogin(ctx, login)
+	if err != nil {
+		return Account{}, err
+	}
+	day := dir.Clock.Today()
+	a := Account{User: user, Fingerprint: Fingerprint(hash)}
+	if a.Posts, err = dir.Reader.PostsOf(ctx, user.ID, day); err != nil {
+		return Account{}, err
+	}
+	given, err := dir.Reader.DelegationsTo(ctx, user.ID, day)
+	if err != nil {
+		return Account{}, err
+	}
+	for _, d := range given {
+		if d.Revoked != nil || d.Begin > day || d.End < day {
+			continue
+		}
+		posts, err := dir.Reader.PostsOf(ctx, d.From, day)
+		if err != nil {
+			return Account{}, err
+		}
+		a.represents = append(a.represents, Delegated{Delegation: d, Posts: posts})
+	}
+	return a, nil
+}
+
+func Fingerprint(passwordHash string) string {
+	sum := sha256.Sum256([]byte(passwordHash))
+	return hex.EncodeToString(sum[:8])
+}
+
+// Units gives every unit.
+func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error) {
+	now := dir.Clock.Engine()
+	dir.cache.mu.Lock()
+	units, at := dir.cache.units, dir.cache.unitsAt
+	dir.cache.mu.Unlock()
+	if units != nil && now.Sub(at) < CacheAge && !now.Before(at) {
+		return units, nil
+	}
+	list, err := dir.Reader.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units = make(map[string]record.Unit, len(list))
+	for _, u := range list {
+		units[u.Code] = u
+	}
+	dir.cache.mu.Lock()
+	defer dir.cache.mu.Unlock()
+	dir.cache.units, dir.cache.unitsAt = units, now
+	return units, nil
+}
+
+// WithHotlineScope lets the hotline see all that residents file in its district, also what lower levels settle.
+func (dir *Directory) WithHotlineScope(p *Principal) *Principal {
+	if p.Active.Role != procedure.Hotline {
+		return p
+	}
+	for _, kind := range dir.Catalog() {
+		if kind.Public && kind.District == p.District {
+			p.Scope = append(p.Scope, record.Grant{Paths: []string{p.Area}, Kinds: []procedure.Kind{kind.Kind}})
+		}
+	}
+	return p
+}
+
+// VisibleCase reads a case within the scope of the session.
+func (dir *Directory) VisibleCase(ctx context.Context, number string) (record.Case, error) {
+	return dir.Reader.Case(ctx, From(ctx).Scope, number)
+}

@@ -1,0 +1,115 @@
+package access
+
+import (
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Principal is who makes a request: a person, the post that person acts in, and for whom else.
+type Principal struct {
+	User       record.User
+	Posts      []record.Post // in force today
+	Active     record.Post
+	Represents []Delegated
+	Scope      record.Scope
+	District   string // unit code of the district of the active post
+	Area       string // path of the units for which an administrator or auditor in the active post stands: see record.AreaOf
+	First      string // what the person has to do before anything else: firstPassword, firstFactor
+	Disabled   bool   // the unit of the active post is out of use: nothing new is started there
+}
+
+// Delegated is a delegation in force, with the delegator's posts.
+type Delegated struct {
+	record.Delegation
+	Posts []record.Post
+}
+
+// covers tells whether the delegation is for a kind of procedure.
+func (r Delegated) covers(kind procedure.Kind) bool {
+	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
+}
+
+// holder is the holder that a post stands for.
+func holder(p record.Post) procedure.Holder {
+	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
+}
+
+// Actor is the person in the active post.
+func (p *Principal) Actor() procedure.Actor {
+	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: p.Active.Unit, Role: p.Active.Role}
+}
+
+// as is the person in a post of somebody whom the person represents.
+func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
+	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
+}
+
+// ActorFor finds in which post, and for whom, the person may act on a holder's task. One's own active post comes first.
+func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
+	if a := p.Actor(); h.Competent(a) {
+		return a, true
+	}
+	for _, r := range p.Represents {
+		if !r.covers(kind) {
+			continue
+		}
+		for _, post := range r.Posts {
+			if a := p.as(r, post); h.Competent(a) {
+				return a, true
+			}
+		}
+	}
+	return procedure.Actor{}, false
+}
+
+// NewPrincipal puts an account into one of its posts. A delegation for all procedures widens what the person sees as a post of
+// one's own does; one for some procedures, or to somebody who works in a community, is a grant of its own.
+func NewPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
+	p := &Principal{User: a.User, Posts: a.Posts, Active: active, Represents: a.represents, District: DistrictOf(active.Unit, units),
+		Area:     record.AreaOf(units[active.Unit]),
+		Disabled: units[active.Unit].Disabled}
+	own := record.Grant{Users: []string{a.User.ID}}
+	own = Widen(own, active, a.User.ID, a.User.Name, units)
+	var communities []string
+	for _, post := range a.Posts {
+		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
+			communities = append(communities, post.Unit)
+		}
+	}
+	var limited record.Scope
+	for _, r := range a.represents {
+		g := &own
+		// What is given to his own community stays open to him as a colleague's deputy.
+		deputyIn := slices.DeleteFunc(slices.Clone(communities), func(unit string) bool {
+			return len(r.Posts) > 0 && !slices.ContainsFunc(r.Posts, func(post record.Post) bool { return post.Unit != unit })
+		})
+		if len(r.Kinds) > 0 || len(deputyIn) > 0 {
+			limited = append(limited, record.Grant{Kinds: r.Kinds, DeputyIn: deputyIn})
+			g = &limited[len(limited)-1]
+		}
+		g.Users = append(g.Users, r.From)
+		for _, post := range r.Posts {
+			*g = Widen(*g, post, r.From, r.FromName, units)
+		}
+	}
+	p.Scope = append(record.Scope{own}, limited...)
+	return p
+}
+
+// Widen adds to a grant what a post sees: its tasks, and the cases of its subtree.
+func Widen(g record.Grant, post record.Post, user, name string, units map[string]record.Unit) record.Grant {
+	named := procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name}
+	g.Holders = append(g.Holders, holder(post), named)
+	code := post.Unit
+	if slices.Contains(DistrictRoles, post.Role) {
+		if d := DistrictOf(post.Unit, units); d != "" {
+			code = d
+		}
+	}
+	if u, ok := units[code]; ok && u.Path != "" && !slices.Contains(g.Paths, u.Path) {
+		g.Paths = append(g.Paths, u.Path)
+	}
+	return g
+}

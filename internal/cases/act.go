@@ -1,0 +1,364 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// input are what a person wrote with an action. They stay in the database and never pass through the engine.
+type input struct {
+	Opinion string
+	files   []string
+	fields  json.RawMessage
+	form    json.RawMessage // as it was typed; only a draft keeps it
+}
+
+// Prepared is an action that has been checked, with the command as which it is stored.
+type Prepared struct {
+	Case    record.Case
+	Task    *record.Task // of an action on a task
+	action  Action
+	Command procedure.Command
+	Input   input
+	Place   string // the tasks that are open
+}
+
+// ActOnTask checks an action on a task, stores it and sends it to the workflow.
+func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
+	a, err := s.PrepareOnTask(ctx, id, action)
+	if err != nil {
+		return s.impossible(ctx, a, err)
+	}
+	out, err := s.submit(ctx, a.Case, a.Task, a.Command, a.Input)
+	if err == nil && out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
+		s.dropDraft(ctx, record.OpinionDraftID(access.From(ctx).User.ID, a.Task.ID))
+	}
+	return out, err
+}
+
+// PrepareOnTask checks an action on a task. Nothing is stored.
+func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (Prepared, error) {
+	w := input{Opinion: b.Opinion, files: b.Files, fields: b.Fields}
+	m, t, err := s.loadTask(ctx, id)
+	if err != nil {
+		return Prepared{}, err
+	}
+	if m.corrects(t) && m.mine(t) && b.Action == procedure.ActAnswer {
+		w.form = b.Form
+	}
+	a := Prepared{Case: m.Case, Task: &t, Input: w, Place: m.place()}
+	if b.Action == procedure.ActExtend { // only this stands on the clocks
+		if m.deadlines, err = s.Deadlines(ctx, t.Case); err != nil {
+			return a, err
+		}
+	}
+	if b.Action == procedure.ActEscalate {
+		if m.superiors, err = s.superiors(ctx, m); err != nil {
+			return a, err
+		}
+	}
+	m = m.withSnapshot()
+	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.as(t), Answer: b.Answer,
+		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days}
+	if no := m.snapshot.May(c); no != nil {
+		return a, no
+	}
+	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err == nil && a.action.refusal != nil {
+		err = a.action.refusal
+	}
+	if err != nil {
+		return a, err
+	}
+	if err := Unexpected(a.action, b); err != nil {
+		return a, err
+	}
+	if strings.TrimSpace(w.Opinion) == "" {
+		a.Input.Opinion = a.action.says
+	} else if a.action.says != "" && a.action.Answer == procedure.Publish { // a notice states the facts, whatever is added to them
+		a.Input.Opinion = a.action.says + "\n" + w.Opinion
+	}
+	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
+		return a, err
+	}
+	if a.action.Needs.To != nil {
+		if c.Level, err = s.levelOf(ctx, c.Target.Unit); err != nil {
+			return a, err
+		}
+	}
+	if no := m.snapshot.Fits(c); no != nil {
+		return a, no
+	}
+	if err := s.fitTarget(ctx, m, t, c); err != nil {
+		return a, err
+	}
+	if stage, _ := m.proc.Stage(t.Stage); b.Action == procedure.ActEscalate {
+		c.Target = m.superiors[stage.EscalateTo.Role]
+	}
+	corrected, err := s.amending(ctx, m, t, a.action, b.Form)
+	if err != nil {
+		return a, err
+	}
+	if c.Amended = corrected.amended; c.Amended != nil {
+		a.Input.fields = corrected.form // the record carries the application as it is from now on
+	}
+	if len(b.Disputed) > 0 {
+		if a.Input.fields, err = disputing(m, a.action, b.Disputed); err != nil {
+			return a, err
+		}
+	}
+	a.Command = c
+	return a, s.enough(ctx, a.action, a.Input, t.Case)
+}
+
+// disputing puts on record which fields of the application must be corrected.
+func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
+	var schema struct {
+		Properties map[string]json.RawMessage `json:"properties"`
+	}
+	if err := json.Unmarshal(m.proc.Schema, &schema); err != nil {
+		return nil, err
+	}
+	unknown := func(f string) bool { return schema.Properties[f] == nil }
+	if !o.Needs.Disputed || slices.ContainsFunc(fields, unknown) {
+		return nil, rest.Invalid("disputed.unexpected", "只有要求补正时才能指出栏目，而且须是申请表里有的栏目。")
+	}
+	return json.Marshal(map[string][]string{"disputed": fields})
+}
+
+// ActOnCase is ActOnTask for an action on the whole case. prove is asked before an action that cannot be undone.
+func (s *Service) ActOnCase(ctx context.Context, number string, action CaseAction, prove func(context.Context) error) (*rest.StatusReply[ActionResult], error) {
+	a, err := s.PrepareOnCase(ctx, number, action)
+	if err == nil && a.Command.Action == procedure.ActTerminate {
+		err = prove(ctx)
+	}
+	if err != nil {
+		return s.impossible(ctx, a, err)
+	}
+	return s.submit(ctx, a.Case, nil, a.Command, a.Input)
+}
+
+// CaseActions checks an action on a case. Nothing is stored.
+func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction) (Prepared, error) {
+	w := input{Opinion: b.Opinion, files: b.Files}
+	m, err := s.Load(ctx, number)
+	if err != nil {
+		return Prepared{}, err
+	}
+	a := Prepared{Case: m.Case, Input: w, Place: m.place()}
+	switch {
+	case b.Action == procedure.ActAmend:
+		a.action, err = m.amendment(b.Stage)
+	case b.Stage != "":
+		err = rest.Invalid("stage.unexpected", "只有提出变更才需要选择变更事项。")
+	default:
+		a.action, err = FindAction(m.CaseActions(), b.Action, "")
+	}
+	if err == nil && a.action.refusal != nil {
+		err = a.action.refusal
+	}
+	if err != nil {
+		return a, err
+	}
+	m = m.withSnapshot()
+	c := procedure.Command{Case: m.Case.Number, Action: b.Action, Actor: m.who.Actor(), Ground: b.Ground}
+	switch b.Action {
+	case procedure.ActWithdraw:
+		c.Actor, _ = m.initiator()
+	case procedure.ActAmend:
+		c.Actor, c.Stage = m.decider(b.Stage), b.Stage
+	}
+	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
+		return a, rest.Invalid("ground.unexpected", "只有暂停时钟才需要选择事由。")
+	}
+	if c.Notice, c.Days, err = m.displaying(a.action, b.Notice, b.Days); err != nil {
+		return a, err
+	}
+	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
+		return a, err
+	}
+	if no := m.snapshot.Fits(c); no != nil {
+		return a, no
+	}
+	a.Command = c
+	return a, s.enough(ctx, a.action, w, m.Case.Number)
+}
+
+// ReadCopy marks a copy as read (已阅). The id of a copy is «number.seq», as that of a task.
+func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[ActionResult], error) {
+	if out, err := s.repeated(ctx); out != nil || err != nil {
+		return out, err
+	}
+	i := strings.LastIndexByte(id, '.')
+	if i < 0 {
+		return nil, rest.ErrNotFound
+	}
+	copies, err := s.Reader.CaseCopies(ctx, id[:i])
+	if err != nil {
+		return nil, err
+	}
+	n := slices.IndexFunc(copies, func(c record.Copy) bool { return c.ID == id })
+	if n < 0 {
+		return nil, rest.ErrNotFound
+	}
+	// Whoever was sent a copy may see that case, whatever its district.
+	kase, err := s.Reader.Case(ctx, access.Everything, id[:i])
+	if err != nil {
+		return nil, err
+	}
+	actor, ok := access.From(ctx).ActorFor(copies[n].To, kase.Kind)
+	if !ok {
+		return nil, rest.ErrNotFound
+	}
+	if copies[n].ReadAt != nil {
+		return s.impossible(ctx, Prepared{}, rest.Conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
+	}
+	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
+	if !kase.State.Open() {
+		return s.readClosed(ctx, c)
+	}
+	return s.submit(ctx, kase, nil, c, input{})
+}
+
+// readClosed marks a copy of a closed case as read. No workflow is left to record it, and the record is complete: the mark is
+// kept beside it, so that its last hash, printed and copied by then, stays true.
+func (s *Service) readClosed(ctx context.Context, c procedure.Command) (*rest.StatusReply[ActionResult], error) {
+	call := rest.CallOf(ctx)
+	c.ID, c.At = call.Key, s.Clock.Now()
+	stored, _, err := s.Commands.ReadCopy(ctx, record.Command{Command: c, Request: call.Digest})
+	if err != nil {
+		return nil, err
+	}
+	return s.deliver(ctx, stored, nil)
+}
+
+// Unexpected refuses choices that an action does not ask for.
+func Unexpected(o Action, b TaskAction) error {
+	switch {
+	case len(o.Needs.ReturnTo) == 0 && (b.ReturnTo != "" || b.Mode != ""):
+		return rest.Invalid("return.unexpected", "只有退回才需要选择环节和方式。")
+	case o.Action != procedure.ActRemoveSigner && b.Removed != "":
+		return rest.Invalid("signer.unexpected", "只有减签才需要选择加签人。")
+	case o.Action != procedure.ActExtend && b.Days != 0:
+		return rest.Invalid("extend.unexpected", "只有延期才需要填写天数。")
+	}
+	return nil
+}
+
+// displaying is the notice that is displayed again, and for how many days.
+func (m Loaded) displaying(o Action, id string, days int) (*procedure.Posted, int, error) {
+	if len(o.Needs.Notice) == 0 {
+		if id != "" || days != 0 {
+			return nil, 0, rest.Invalid("notice.unexpected", "只有补公示才需要选择公告和天数。")
+		}
+		return nil, 0, nil
+	}
+	i := slices.IndexFunc(m.Notices, func(n record.Notice) bool { return n.ID == id && n.Until != "" })
+	if i < 0 {
+		return nil, 0, rest.Invalid("notice.choice", "请选择要补公示的公告。")
+	}
+	n := m.Notices[i]
+	return &procedure.Posted{Title: n.Title, Text: n.Text, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
+}
+
+// Target resolves to whom something is handed: a post that exists in a unit, or an active person of the unit.
+func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.Holder, error) {
+	if !o.Needs.Target {
+		if t != nil {
+			return nil, rest.Invalid("target.unexpected", "这项操作不需要选择对象。")
+		}
+		return nil, nil
+	}
+	if to := o.Needs.To; to != nil && t != nil && t.Role == "" && t.User == "" {
+		t = &Target{Unit: t.Unit, Role: to.Role} // the answer knows the post
+	}
+	if t == nil || (t.Role == "") == (t.User == "") {
+		return nil, rest.Invalid("target.choice", "请选择一个岗位，或一位人员。")
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	unit, ok := units[t.Unit]
+	if !ok {
+		return nil, rest.Invalid("target.unit", "没有代码为 %s 的单位。", t.Unit)
+	}
+	if err := access.RequireInUse(unit); err != nil && unit.Code != access.From(ctx).Active.Unit { // colleagues finish what runs
+		return nil, err
+	}
+	h := procedure.Holder{Unit: unit.Code, UnitName: unit.Name}
+	if t.Role != "" {
+		if !slices.Contains(procedure.Roles(), t.Role) {
+			return nil, rest.Invalid("target.role", "没有「%s」这种岗位。", t.Role)
+		}
+		h.Role, h.RoleName = t.Role, t.Role.Title()
+		return &h, toAnother(access.From(ctx), o, h)
+	}
+	user, _, err := s.Reader.UserByLogin(ctx, t.User)
+	if err != nil {
+		return nil, err
+	}
+	posts, err := s.Reader.PostsOf(ctx, user.ID, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	if user.Disabled || !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code }) {
+		return nil, rest.Invalid("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
+	}
+	h.User, h.UserName = user.ID, user.Name
+	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {
+		h.Role = to.Role // he is named for this post
+	}
+	return &h, toAnother(access.From(ctx), o, h)
+}
+
+// levelOf is the level of a unit.
+func (s *Service) levelOf(ctx context.Context, code string) (procedure.Level, error) {
+	units, err := s.Access.Units(ctx)
+	return units[code].Level, err
+}
+
+// toAnother: an operator hands the work of others to others (改派), never to a post of his own.
+func toAnother(who *access.Principal, o Action, h procedure.Holder) error {
+	mine := func(p record.Post) bool {
+		return h.Competent(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
+	}
+	if o.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role) && slices.ContainsFunc(who.Posts, mine) {
+		return rest.Invalid("target.self", "改派须交给别人，不能交给自己任职的岗位。")
+	}
+	return nil
+}
+
+// enough refuses an action without the opinion or the file it needs, and files that may not be used here.
+func (s *Service) enough(ctx context.Context, o Action, w input, number string) error {
+	p := rest.NewProblem(http.StatusUnprocessableEntity, "input.required", "")
+	if o.Needs.Opinion && strings.TrimSpace(w.Opinion) == "" {
+		p.Errors = append(p.Errors, rest.ProblemError{Path: "opinion", Code: "opinion.required", Message: "「" + o.Label + "」必须填写意见。"})
+	}
+	if o.Needs.Attachment && len(w.files) == 0 {
+		p.Errors = append(p.Errors, rest.ProblemError{Path: "files", Code: "attachment.required", Message: "「" + o.Label + "」必须附上至少一个文件。"})
+	}
+	if len(p.Errors) > 0 {
+		p.Code, p.Detail = p.Errors[0].Code, p.Errors[0].Message
+		p.Type = "urn:gongzhi:" + p.Code
+		return p
+	}
+	files, err := s.UsableFiles(ctx, w.files)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		if f.Case != "" && f.Case != number {
+			return rest.Invalid("attachment.used", "文件「%s」已用于另一个办件，请重新上传。", f.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,427 @@
+package cases_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/caseapi"
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+)
+
+func TestAnswerTravels(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("member")
+	key := servertest.NewKey()
+	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action": "answer", "answer": "return", "opinion": " 请补充经费说明 ", "return_to": "file", "mode": "straight", "fields": map[string]any{"days": 3},
+	})
+	require.Equal(t, 200, r.Code, r.Body.String())
+	res := servertest.Read[cases.ActionResult](t, r)
+	require.Equal(t, record.CommandDone, res.State)
+	require.Equal(t, int64(7), res.Seq)
+	require.Equal(t, "XW-ZR-2026-014", res.Case.Number)
+	require.Len(t, w.Sent, 1)
+	got := w.Sent[0]
+	require.Equal(t, procedure.Command{
+		ID: key, Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Task: w.TaskID, Answer: procedure.Return, ReturnTo: "file", Mode: procedure.Straight, Head: 7,
+		Actor: procedure.Actor{User: "member", Name: "示例-李四", Unit: "XW-CZ", Role: procedure.AdmissionMember}, At: w.Now,
+	}, got.Command)
+	require.Equal(t, "请补充经费说明", got.Opinion)
+	require.JSONEq(t, `{"days":3}`, string(got.Fields))
+
+	where := servertest.Read[caseapi.CommandView](t, c.Do(http.MethodGet, "/commands/"+key, nil))
+	require.Equal(t, caseapi.CommandView{ID: key, State: record.CommandDone, Case: "XW-ZR-2026-014", Seq: 7}, where)
+}
+
+// TestIdempotency repeats requests: with the same content, with another, by another person, and after a refusal.
+func TestIdempotency(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("member")
+	for key, code := range map[string]string{"": "idempotency.missing", "short": "idempotency.invalid", "with space in it 12345": "idempotency.invalid"} {
+		servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}), 422, code)
+	}
+	require.Empty(t, w.Sent)
+
+	key := servertest.NewKey()
+	code, first := w.Answer(c, key, map[string]any{"answer": "agree", "opinion": "同意"})
+	require.Equal(t, 200, code, first)
+	w.TaskRows[1].State = record.TaskDone // the case went on
+	code, second := w.Answer(c, key, map[string]any{"opinion": "同意", "answer": "agree"})
+	require.Equal(t, 200, code)
+	require.Equal(t, first, second)
+	require.Len(t, w.Sent, 1, "the engine was asked once")
+
+	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree", "opinion": "另一意见"})
+	servertest.RefusedWith(t, r, 409, "idempotency.conflict")
+	r = w.As("colleague").Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree", "opinion": "同意"})
+	servertest.RefusedWith(t, r, 409, "idempotency.conflict")
+
+	// A write that is not a command.
+	key = servertest.NewKey()
+	d := servertest.Read[record.Draft](t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{"b":1,"a":2}}`))
+	again := servertest.Read[record.Draft](t, c.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
+	require.Equal(t, d, again)
+	require.Equal(t, 1, w.Rows("drafts"))
+	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`), 409, "idempotency.conflict")
+	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`), 409, "idempotency.conflict")
+	// The key is given back after a refusal.
+	key = servertest.NewKey()
+	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404, "procedure.not_found")
+	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
+}
+
+func TestPasswordsLeaveNoDigest(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	key := servertest.NewKey()
+	c := w.As("admin")
+	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
+	answer, fresh, err := w.ReserveKey(t.Context(), "admin", key, rest.Digest(http.MethodPost, rest.Prefix+"/users", "p-admin", []byte(nil)))
+	require.NoError(t, err, "the digest is of nothing")
+	require.False(t, fresh)
+	require.NotContains(t, string(answer), "Lingqi")
+}
+
+// TestRefusals is what the API refuses before anything is stored.
+func TestRefusals(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		by     string
+		body   map[string]any
+		status int
+		code   string
+	}{
+		"not the holder":         {"office", map[string]any{"action": "answer", "answer": "agree"}, 403, "task.not_holder"},
+		"unknown answer":         {"member", map[string]any{"action": "answer", "answer": "silent"}, 422, "answer.unknown"},
+		"no opinion":             {"member", map[string]any{"action": "answer", "answer": "object", "opinion": " \n"}, 422, "opinion.required"},
+		"no file":                {"member", map[string]any{"action": "answer", "answer": "paid"}, 422, "attachment.required"},
+		"foreign file":           {"member", map[string]any{"action": "answer", "answer": "paid", "files": []string{"f1"}}, 422, "attachment.unknown"},
+		"file of another case":   {"member", map[string]any{"action": "answer", "answer": "paid", "files": []string{"f2"}}, 422, "attachment.used"},
+		"nowhere to return":      {"member", map[string]any{"action": "answer", "answer": "return", "opinion": "x", "return_to": "review", "mode": "rerun"}, 422, "return.stage"},
+		"return without a mode":  {"member", map[string]any{"action": "answer", "answer": "return", "opinion": "x", "return_to": "file"}, 422, "return.mode"},
+		"return where none is":   {"member", map[string]any{"action": "answer", "answer": "agree", "return_to": "file"}, 422, "return.unexpected"},
+		"a signer where none is": {"member", map[string]any{"action": "answer", "answer": "agree", "removed": "x"}, 422, "signer.unexpected"},
+		"days where none are":    {"member", map[string]any{"action": "answer", "answer": "agree", "days": 3}, 422, "extend.unexpected"},
+		"no target":              {"member", map[string]any{"action": "transfer"}, 422, "target.choice"},
+		"post and person":        {"member", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW-TJ", "role": "admin", "user": "clerk"}}, 422, "target.choice"},
+		"an operator to himself": {"operator", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "user": "operator"}}, 422, "target.self"},
+		"to the own post":        {"operator", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "operator"}}, 422, "target.self"},
+		"unknown unit":           {"member", map[string]any{"action": "transfer", "target": map[string]string{"unit": "ZZ", "role": "admin"}}, 422, "target.unit"},
+		"unknown role":           {"member", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "king"}}, 422, "target.role"},
+		"person elsewhere":       {"member", map[string]any{"action": "delegate", "target": map[string]string{"unit": "XW", "user": "clerk"}}, 422, "target.absent"},
+		"target where none is":   {"member", map[string]any{"action": "read", "target": map[string]string{"unit": "XW", "user": "operator"}}, 422, "target.unexpected"},
+		"nobody to remove":       {"member", map[string]any{"action": "remove_signer", "removed": "x"}, 409, "signer.none"},
+		"nothing to take back":   {"member", map[string]any{"action": "take_back"}, 409, "task.not_answered"},
+		"urging oneself":         {"member", map[string]any{"action": "urge"}, 409, "urge.self"},
+		"case action on a task":  {"member", map[string]any{"action": "terminate"}, 422, "input.invalid"},
+		"unknown task in scope":  {"stranger", map[string]any{"action": "answer", "answer": "agree"}, 404, "task.not_found"},
+		"delegating for another": {"office", map[string]any{"action": "delegate", "target": map[string]string{"unit": "XW-CZ", "user": "colleague"}}, 403, "task.not_holder"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := servertest.New(t)
+			w.Uploaded(servertest.Attachment("f1", "clerk"))
+			used := servertest.Attachment("f2", "member")
+			used.Case = "XW-ZR-2026-001"
+			w.Uploaded(used)
+			r := w.As(c.by).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", c.body)
+			if c.code == "input.invalid" {
+				servertest.RefusedWithin(t, r, c.status, "input.choice")
+			} else {
+				servertest.RefusedWith(t, r, c.status, c.code)
+			}
+			require.Empty(t, w.Sent)
+			require.Empty(t, w.Commands)
+		})
+	}
+}
+
+// TestTooLate is the race of two colleagues: the loser's opinion is kept.
+func TestTooLate(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("colleague")
+	done := func() {
+		w.TaskRows[1].State, w.TaskRows[1].ActorName, w.TaskRows[1].Label = record.TaskDone, "示例-李四", "同意"
+	}
+	// The colleague was first by so little that only the engine knows.
+	w.OnSend = func(record.Command) (procedure.Receipt, error) {
+		done()
+		return procedure.Receipt{}, procedure.AnsweredBefore("member", "示例-李四", "同意", procedure.Actor{User: "colleague"})
+	}
+	body := map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
+	key := servertest.NewKey()
+	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
+	p := servertest.RefusedWith(t, r, 409, "task.closed")
+	require.Equal(t, "两位同事同时处理了这件待办，示例-李四已先一步「同意」。您填写的意见已保存为草稿。", p.Detail)
+	require.NotEmpty(t, p.Kept)
+	require.Equal(t, record.CommandRefused, w.Commands[key].State)
+	require.Equal(t, 1, w.Rows("drafts"))
+	// The same key gives the same refusal, and the engine is not asked again.
+	require.Equal(t, p, servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409, "task.closed"))
+	require.Len(t, w.Sent, 1)
+	// Another try is refused before it is stored; the draft is the same one, with the newer text.
+	body["opinion"] = "经费仍未落实"
+	servertest.RefusedWith(t, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409, "task.closed")
+	drafts := servertest.Read[[]record.Draft](t, c.Do(http.MethodGet, "/drafts", nil))
+	require.Len(t, drafts, 1)
+	require.Contains(t, string(drafts[0].Form), "经费仍未落实")
+	require.Contains(t, string(drafts[0].Form), w.TaskID)
+}
+
+// TestUnknown is a time-out: the command stays pending, 202 says where to look, and a repeat with the same key finishes it.
+func TestUnknown(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("member")
+	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, context.DeadlineExceeded }
+	key := servertest.NewKey()
+	code, text := w.Answer(c, key, map[string]any{"answer": "agree"})
+	require.Equal(t, 202, code, text)
+	require.JSONEq(t, `{"command":"`+key+`","state":"pending","where":"/api/v1/commands/`+key+`"}`, text)
+	require.Equal(t, record.CommandPending, w.Commands[key].State)
+	w.OnSend = nil
+	code, text = w.Answer(c, key, map[string]any{"answer": "agree"})
+	require.Equal(t, 200, code, text)
+}
+
+// TestDeputy acts under a delegation: «B 代 A».
+func TestDeputy(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Delegates(servertest.Delegation("g1", "member", "street2"))
+	c := w.As("street2")
+	me := servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil))
+	require.Equal(t, "member", me.Represents[0].User)
+	require.Equal(t, 1, me.Counts.Todo)
+	code, text := w.Answer(c, servertest.NewKey(), map[string]any{"answer": "agree"})
+	require.Equal(t, 200, code, text)
+	require.Equal(t, "示例-吴七 代 示例-李四", w.Sent[0].Actor.Title())
+	require.Equal(t, "XW-CZ", w.Sent[0].Actor.Unit)
+}
+
+func TestOperatorReassigns(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW-CZ", "user": "colleague"}})
+	require.Equal(t, 200, r.Code, r.Body.String())
+	require.Equal(t, procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", User: "colleague", UserName: "示例-王五"}, *w.Sent[0].Target)
+	require.Equal(t, "operator", w.Sent[0].Actor.User)
+}
+
+func TestCaseActions(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		by     string
+		body   map[string]any
+		status int
+		code   string
+	}{
+		"withdraw":               {"clerk", map[string]any{"action": "withdraw", "opinion": "不再需要"}, 200, ""},
+		"withdraw of others":     {"office", map[string]any{"action": "withdraw", "opinion": "x"}, 403, "case.not_initiator"},
+		"withdraw says nothing":  {"clerk", map[string]any{"action": "withdraw"}, 422, "opinion.required"},
+		"terminate":              {"operator", map[string]any{"action": "terminate", "opinion": "重复立项"}, 200, ""},
+		"pause":                  {"office", map[string]any{"action": "pause", "ground": "hearing", "opinion": "召开听证会"}, 200, ""},
+		"pause without a ground": {"office", map[string]any{"action": "pause", "opinion": "x"}, 422, "ground.choice"},
+		"pause by the applicant": {"clerk", map[string]any{"action": "pause", "ground": "hearing", "opinion": "x"}, 403, "auth.forbidden"},
+		"resume what runs":       {"office", map[string]any{"action": "resume"}, 409, "clock.running"},
+		"copy":                   {"clerk", map[string]any{"action": "copy", "target": map[string]string{"unit": "XW-02", "role": "street.office"}}, 200, ""},
+		"suspend":                {"operator", map[string]any{"action": "suspend", "opinion": "核查"}, 200, ""},
+		"suspend says nothing":   {"operator", map[string]any{"action": "suspend"}, 422, "opinion.required"},
+		"suspend by the office":  {"office", map[string]any{"action": "suspend", "opinion": "核查"}, 403, "auth.forbidden"},
+		"continue what runs":     {"operator", map[string]any{"action": "continue", "opinion": "查清"}, 409, "case.not_suspended"},
+		"display again":          {"operator", map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15}, 200, ""},
+		"display what stays":     {"operator", map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n2", "days": 15}, 422, "notice.choice"},
+		"display for no days":    {"operator", map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1"}, 422, "notice.days"},
+		"display for too long":   {"operator", map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 91}, 422, "input.invalid"},
+		"display by the office":  {"office", map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15}, 403, "auth.forbidden"},
+		"a notice nobody asked":  {"operator", map[string]any{"action": "terminate", "opinion": "x", "notice": "n1"}, 422, "notice.unexpected"},
+		"a ground nobody asked":  {"operator", map[string]any{"action": "terminate", "opinion": "x", "ground": "hearing"}, 422, "ground.unexpected"},
+		"complain too early":     {"director", map[string]any{"action": "complain", "opinion": "要求加装台账"}, 409, "complain.early"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := servertest.New(t)
+			w.Stock()
+			w.TaskRows = append(w.TaskRows, record.Task{ID: "XW-ZR-2026-014.9", Case: "XW-ZR-2026-014", State: record.TaskOpen,
+				Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}})
+			w.NoticeRows = []record.Notice{{ID: "n1", Title: "表决公告", Text: "全文", Until: "2026-09-12"}, {ID: "n2", Title: "清单变更"}}
+			r := w.As(c.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", c.body)
+			if c.code != "" {
+				servertest.RefusedWith(t, r, c.status, c.code)
+				return
+			}
+			require.Equal(t, c.status, r.Code, r.Body.String())
+			require.Equal(t, procedure.Action(c.body["action"].(string)), w.Sent[0].Action)
+			if c.body["notice"] != nil {
+				require.Equal(t, &procedure.Posted{Title: "表决公告", Text: "全文"}, w.Sent[0].Notice)
+				require.Equal(t, 15, w.Sent[0].Days)
+			}
+		})
+	}
+}
+
+func TestFiling(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("clerk")
+	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`), 422, "case.blocked")
+	require.Equal(t, []rest.ProblemError{{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"}}, p.Errors)
+	require.Empty(t, w.Commands)
+	require.Equal(t, 1, w.Rows("drafts"))
+
+	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
+	require.False(t, check.OK)
+	check = servertest.Read[procedure.Check](t, c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
+	require.True(t, check.OK)
+	require.Equal(t, int64(4_800_000), check.Money.TotalFen)
+
+	key := servertest.NewKey()
+	body := `{"kind":"admission","form":{"title":"摸底"},"draft":"` + d.ID + `"}`
+	r := c.Keyed(key, http.MethodPost, "/cases", body)
+	require.Equal(t, 201, r.Code, r.Body.String())
+	first := servertest.Read[cases.FilingResult](t, r)
+	require.Equal(t, "XW-ZR-2026-002", first.Number)
+	require.Zero(t, w.Rows("drafts"), "the draft is used up")
+	f := w.Sent[0].Filing
+	require.Equal(t, "XW", f.District)
+	require.Equal(t, key, f.Command)
+	require.Equal(t, "clerk", f.Initiator.User)
+	require.Equal(t, first.Number, servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
+	require.Len(t, w.CaseRows, 2)
+	require.Len(t, w.Sent, 1)
+
+	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no engine") }
+	r = c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
+	require.Equal(t, 202, r.Code, r.Body.String())
+	late := servertest.Read[cases.FilingResult](t, r)
+	require.NotEmpty(t, late.Where)
+	require.NotEmpty(t, late.Number)
+	require.NotContains(t, r.Body.String(), "no engine")
+}
+
+// TestCasePage reads the page of a case: the sentence, every action with its reason, and lists that are never null.
+func TestCasePage(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Stock()
+	r := w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)
+	require.Equal(t, 200, r.Code, r.Body.String())
+	require.NotContains(t, r.Body.String(), `":null`)
+	d := servertest.Read[cases.CaseDetail](t, r)
+	require.Equal(t, "现在等 区财政局 填报会审意见，9月23日（周三） 前，还剩 2 个工作日。", d.Sentence.Text)
+	require.False(t, d.Tasks[1].My)
+	require.Empty(t, d.Deadlines[0].Deadline.Deadline.Ledger)
+	for _, a := range d.Actions {
+		require.Equal(t, a.Allowed, a.WhyNot == "", "%+v", a)
+	}
+	i := slices.IndexFunc(d.Actions, func(a cases.ActionView) bool { return a.Answer == procedure.Agree })
+	require.Equal(t, "这件待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
+
+	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
+	require.NotEmpty(t, ledger.Deadline.Ledger)
+	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404, "deadline.not_found")
+
+	rows := servertest.Read[record.Page[cases.TaskRow]](t, w.As("member").Do(http.MethodGet, "/tasks", nil))
+	require.Len(t, rows.Items, 1)
+	require.True(t, rows.Items[0].Task.My)
+	require.Equal(t, "同意", rows.Items[0].Actions[0].Label)
+	require.True(t, rows.Items[0].Actions[0].Main)
+}
+
+func TestVerifyAndEvents(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	chain := func() []procedure.Event {
+		var events []procedure.Event
+		prev := ""
+		for i := range 3 {
+			e := procedure.NewEvent(procedure.TaskRead, time.Unix(int64(i), 0), procedure.SystemEngine, "", procedure.Tasked{Task: "x"})
+			e.Case, e.Seq, e.Prev = "XW-ZR-2026-014", int64(i+1), prev
+			e.Hash = e.Sum()
+			prev = e.Hash
+			events = append(events, e)
+		}
+		return events
+	}
+	verify := func(change func([]procedure.Event)) cases.Verification {
+		events := chain()
+		change(events)
+		w.EventRows["XW-ZR-2026-014"] = events
+		return servertest.Read[cases.Verification](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
+	}
+	good := verify(func([]procedure.Event) {})
+	require.True(t, good.OK)
+	require.Equal(t, int64(3), good.Events)
+	bad := verify(func(e []procedure.Event) { e[1].Note = "改过" })
+	require.False(t, bad.OK)
+	require.Equal(t, []cases.Broken{{Seq: 2, Why: "内容与校验值不符"}}, bad.Broken)
+	bad = verify(func(e []procedure.Event) { e[1].Note = "改过"; e[1].Hash = e[1].Sum() })
+	require.Equal(t, []cases.Broken{{Seq: 3, Why: "内容与校验值不符"}}, bad.Broken)
+
+	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events?after_seq=1", nil))
+	require.Len(t, lines, 2)
+	require.Equal(t, "系统·流程 已阅。", lines[0].Text)
+	require.Empty(t, lines[0].About, "no such task")
+	w.EventRows["XW-ZR-2026-014"] = []procedure.Event{procedure.NewEvent(procedure.TaskReminded, w.Now, procedure.SystemClock, "",
+		procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})}
+	lines = servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events", nil))
+	require.Equal(t, "区财政局「会审」", lines[0].About)
+}
+
+// An answer may name to whom the matter goes (派单). The page learns who may be named, and what it sends is checked and travels.
+func TestAnswerNamesSomebody(t *testing.T) {
+	t.Parallel()
+	to := &procedure.Addressee{Role: procedure.CommunityDirector, Levels: []procedure.Level{procedure.Community}}
+	for name, c := range map[string]struct {
+		target map[string]string
+		code   string // empty: it travels
+		want   procedure.Holder
+	}{
+		"the unit alone":     {map[string]string{"unit": "0101"}, "", procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: procedure.CommunityDirector.Title()}},
+		"a person":           {map[string]string{"unit": "0101", "user": "director"}, "", procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, User: "director", UserName: "示例-郑八"}},
+		"nobody":             {nil, "target.choice", procedure.Holder{}},
+		"another post":       {map[string]string{"unit": "0101", "role": "street.office"}, "target.post", procedure.Holder{}},
+		"another level":      {map[string]string{"unit": "XW-01"}, "target.level", procedure.Holder{}},
+		"somebody else's":    {map[string]string{"unit": "XW-01", "user": "street"}, "target.post", procedure.Holder{}},
+		"a person not there": {map[string]string{"unit": "0101", "user": "clerk"}, "target.absent", procedure.Holder{}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := servertest.New(t)
+			w.TaskRows[1].Options = []procedure.Option{{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward, To: to}}
+			client := w.As("member")
+			offers := servertest.Read[cases.TaskDetail](t, client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
+			require.True(t, offers[0].Needs.Target)
+			require.Equal(t, to, offers[0].Needs.To)
+			body := map[string]any{"action": "answer", "answer": "accept"}
+			if c.target != nil {
+				body["target"] = c.target
+			}
+			r := client.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
+			if c.code != "" {
+				servertest.RefusedWith(t, r, 422, c.code)
+				require.Empty(t, w.Sent)
+				return
+			}
+			require.Equal(t, 200, r.Code, r.Body.String())
+			require.Equal(t, c.want, *w.Sent[0].Command.Target)
+			require.Equal(t, procedure.Community, w.Sent[0].Command.Level)
+		})
+	}
+}

@@ -1,0 +1,221 @@
+package cases
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Action is an ActionView with the refusal behind its why_not.
+type Action struct {
+	ActionView
+	refusal *procedure.Error // nil when allowed
+	// says is the opinion that is recorded where nobody writes another.
+	says string
+}
+
+func (o Action) refuse(err *procedure.Error) Action {
+	if o.refusal == nil && err != nil {
+		o.refusal, o.WhyNot = err, err.Message
+	}
+	o.Allowed = o.refusal == nil
+	return o
+}
+
+// ask puts an offer before the rules that the case asks too. Beyond them it says where there would be no use in it.
+func (m Loaded) ask(o Action, by procedure.Actor) Action {
+	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
+	return o.refuse(m.snapshot.May(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
+}
+
+func views(offers []Action) []ActionView {
+	out := make([]ActionView, 0, len(offers))
+	for _, o := range offers {
+		out = append(out, o.ActionView)
+	}
+	return out
+}
+
+// allActions are the offers of the case's page: those of each open task, what one may still do about one's answers, then those of the case.
+func (m Loaded) allActions() []Action {
+	m = m.withSnapshot()
+	var offers []Action
+	for _, t := range m.Tasks {
+		if t.Unfinished() {
+			offers = append(offers, m.TaskActions(t)...)
+			continue
+		}
+		for _, o := range []Action{m.takeBack(t), m.removeSigner(t)} { // what can still be done about an answer
+			if t.State == record.TaskDone && o.Allowed {
+				offers = append(offers, o)
+			}
+		}
+	}
+	return append(offers, m.CaseActions()...)
+}
+
+// place is where a case stands: the tasks that are open.
+func (m Loaded) place() string {
+	var open []string
+	for _, t := range m.Tasks {
+		if t.Unfinished() {
+			open = append(open, t.ID)
+		}
+	}
+	return strings.Join(open, " ")
+}
+
+func (m Loaded) mine(t record.Task) bool {
+	_, ok := m.who.ActorFor(t.Holder, m.Case.Kind)
+	return ok
+}
+
+// as is as whom the person acts on a task: in the holder's post where he can, otherwise in the active one.
+func (m Loaded) as(t record.Task) procedure.Actor {
+	if a, ok := m.who.ActorFor(t.Holder, m.Case.Kind); ok {
+		return a
+	}
+	return m.who.Actor()
+}
+
+// TaskActions are the offers of one task: its answers first, then what else one can do.
+func (m Loaded) TaskActions(t record.Task) []Action {
+	m = m.withSnapshot()
+	var offers []Action
+	main := false
+	for _, option := range t.Answers() {
+		o := m.answer(t, option)
+		if o.Allowed && !main && option.Effect == procedure.Forward && !option.Danger {
+			o.Main, main = true, true
+		}
+		offers = append(offers, o)
+	}
+	return append(offers, m.hand(t, procedure.ActTransfer), m.hand(t, procedure.ActDelegate), m.hand(t, procedure.ActAddBefore),
+		m.hand(t, procedure.ActAddAfter), m.removeSigner(t), m.takeBack(t), m.urge(t), m.read(t), m.escalate(t), m.extend(t), m.sendBack(t))
+}
+
+// shown drops what only an operator is offered from the page of everybody else.
+func shown(offers []Action, who procedure.Role) []Action {
+	if who == procedure.Operator {
+		return offers
+	}
+	return slices.DeleteFunc(offers, func(o Action) bool {
+		return slices.Contains([]procedure.Action{procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack,
+			procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish}, o.Action)
+	})
+}
+
+func (m Loaded) answer(t record.Task, option procedure.Option) Action {
+	m = m.withSnapshot()
+	o := Action{ActionView: ActionView{
+		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
+		Needs: Needs{Opinion: option.Opinion, Told: option.Told && m.Case.InitiatorRole == procedure.Resident, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
+			Form: m.corrects(t) && option.Effect == procedure.Forward}, Next: m.next(option, t),
+	}}
+	o = m.ask(o, m.as(t))
+	stage, _ := m.proc.Stage(t.Stage)
+	o.Many = stage.Many && option.Leads() && t.Added == "" && t.Owner == nil
+	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
+		o.First, o.says = lacks.First, lacks.Says
+		if o = o.refuse(lacks.Why); o.says != "" {
+			o.Next += "记入经过：" + o.says
+		}
+	}
+	if option.Effect == procedure.Back {
+		o.Needs.ReturnTo = m.earlier(t)
+	}
+	return o
+}
+
+// next says what follows from an answer: who comes next, and within what time.
+func (m Loaded) next(option procedure.Option, t record.Task) string {
+	switch {
+	case option.Effect == procedure.Back:
+		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
+	case t.Added != "" || t.Owner != nil:
+		return "下一步：交回原办理人决定。"
+	case option.After != "":
+		return "下一步：" + option.After + "。"
+	case option.Effect == procedure.Stop:
+		return "下一步：本环节到此为止，不再转入后续环节。"
+	}
+	when := ""
+	switch {
+	case t.Sign == procedure.All && option.Answer != procedure.Object:
+		when = "各家都同意后，"
+	case t.Sign == procedure.Collect:
+		when = "各家意见收齐或到期后，"
+	}
+	var who []string
+	within := ""
+	for _, name := range option.Then {
+		stage, ok := m.proc.Stage(name)
+		if !ok {
+			continue
+		}
+		if stage.Seat.Where == procedure.AtTarget && m.proc.Definition != "" { // its post may be one that an answer names
+			who = append(who, stage.Title)
+		} else {
+			who = append(who, stage.Title+"（"+m.post(stage.Seat).Title()+"）")
+		}
+		if within == "" && stage.Within != nil {
+			within = m.within(*stage.Within)
+		}
+	}
+	again := ""
+	if stage, _ := m.proc.Stage(t.Stage); m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+		again = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
+	}
+	if option.Last {
+		return "下一步：办件办结。" + again
+	}
+	if len(who) == 0 {
+		return "下一步：" + when + "转入后续环节。" + again
+	}
+	return "下一步：" + when + strings.Join(who, "、") + within + "。" + again
+}
+
+// post is who sits on a seat of this case. Where several posts may start a procedure, whoever has started it goes on with it.
+func (m Loaded) post(seat procedure.Seat) procedure.Role {
+	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
+		return by
+	}
+	return seat.Role
+}
+
+// within is a period in words.
+func (m Loaded) within(span procedure.Span) string {
+	period, known := m.proc.Period(span)
+	if !known {
+		return ""
+	}
+	return "，" + period.String() + "内"
+}
+
+// earlier are the stages to which the matter can be sent back from a task.
+func (m Loaded) earlier(t record.Task) []StageRef {
+	var refs []StageRef
+	i := slices.IndexFunc(m.snapshot.Turns, func(o procedure.Turn) bool { return o.Task == t.ID })
+	for _, name := range m.snapshot.Turns[i].Back {
+		title := name
+		if n := slices.IndexFunc(m.stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
+			title = m.stages[n].Title
+		}
+		refs = append(refs, StageRef{Stage: name, Title: title})
+	}
+	return refs
+}
+
+// FindAction picks the offer that an action asks for.
+func FindAction(offers []Action, action procedure.Action, answer procedure.Answer) (Action, error) {
+	i := slices.IndexFunc(offers, func(o Action) bool {
+		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)
+	})
+	if i < 0 {
+		return Action{}, rest.Invalid("answer.unknown", "这件待办没有这个选项。")
+	}
+	return offers[i], nil
+}

@@ -1,0 +1,102 @@
+package cases
+
+import (
+	"fmt"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func displayed(n record.Notice) bool { return n.Until != "" }
+
+// CaseActions are the offers of the case itself.
+func (m Loaded) CaseActions() []Action {
+	m = m.withSnapshot()
+	offers := []Action{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
+	return append(offers, m.amendments()...)
+}
+
+// caseAction is one action on the case.
+func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
+	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
+	return m.ask(o, m.who.Actor())
+}
+
+func (m Loaded) suspend() Action {
+	o := m.caseAction(procedure.ActSuspend, Needs{Opinion: true}, "下一步：解除前谁也不能办理，也不再提醒；法定期限照常计算。")
+	o.Danger = true
+	return o
+}
+
+func (m Loaded) proceed() Action {
+	return m.caseAction(procedure.ActContinue, Needs{Opinion: true}, "下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
+}
+
+func (m Loaded) republish() Action {
+	o := m.caseAction(procedure.ActRepublish, Needs{Opinion: true}, "下一步：公告从今天起重新公示，公示当日不计。")
+	for _, n := range m.Notices {
+		if displayed(n) {
+			o.Needs.Notice = append(o.Needs.Notice, NoticeRef{Notice: n.ID, Title: n.Title, Until: n.Until})
+		}
+	}
+	o.Needs.Days, o.Needs.Period = procedure.MostDisplay, fmt.Sprintf("%d 日", procedure.MostDisplay)
+	return o
+}
+
+// initiator is as whom the person withdraws the case: in the post that filed it, or as whoever did. Of old cases the post is not known:
+// then it is any that may file one. Of anybody else it tells who he is.
+func (m Loaded) initiator() (who procedure.Actor, known bool) {
+	roles := []procedure.Role{m.Case.InitiatorRole}
+	if m.Case.InitiatorRole == "" {
+		roles = append([]procedure.Role{m.proc.Initiator}, m.proc.Also...)
+	}
+	for _, r := range roles {
+		if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: r}, m.Case.Kind); ok {
+			return a, true
+		}
+	}
+	if m.Case.Initiator == "" {
+		return m.who.Actor(), false
+	}
+	if a, ok := m.who.ActorFor(procedure.Holder{User: m.Case.Initiator}, m.Case.Kind); ok {
+		return a, true
+	}
+	return m.who.Actor(), false
+}
+
+func (m Loaded) withdraw() Action {
+	o := Action{ActionView: ActionView{Action: procedure.ActWithdraw, Label: "撤销申请", Danger: true, Needs: Needs{Opinion: true}, Next: "下一步：办件结束，各方收到通知。"}}
+	if m.Case.State == procedure.Executing {
+		o.Label = m.proc.Ending(procedure.Cancelled)
+	}
+	by, _ := m.initiator()
+	return m.ask(o, by)
+}
+
+func (m Loaded) terminate() Action {
+	o := m.caseAction(procedure.ActTerminate, Needs{Opinion: true}, "下一步：办件立即结束，理由记入经过。")
+	o.Label, o.Danger = "终止办件", true
+	return o
+}
+
+func (m Loaded) copy() Action {
+	return m.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入经过。")
+}
+
+func (m Loaded) pause() Action {
+	o := m.caseAction(procedure.ActPause, Needs{Opinion: true}, "下一步：期限停止计算，直到恢复。")
+	for _, g := range procedure.PauseGrounds() {
+		o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
+	}
+	return o
+}
+
+func (m Loaded) resume() Action {
+	return m.caseAction(procedure.ActResume, Needs{}, "下一步：期限从今天起接着计算。")
+}
+
+func (m Loaded) complain() Action {
+	o := m.caseAction(procedure.ActComplain, Needs{Opinion: true}, "下一步：交准入办核查，抄送督查。")
+	o.Danger = true
+	return o
+}

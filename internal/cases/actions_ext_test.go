@@ -1,0 +1,86 @@
+package cases_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+// TestSuspended: to a case that an operator has suspended nobody does anything but end it, or tell others of it; each refusal says by
+// whom it was suspended.
+func TestSuspended(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Stock()
+	for _, by := range []string{"member", "office", "clerk", "operator"} {
+		m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
+		require.NoError(t, err)
+		before := m.AllActions()
+		m.Case.Suspended = &procedure.Stillness{By: "示例-白运", Since: w.Now, Why: "核查"}
+		for i, o := range m.AllActions() {
+			allowed := before[i].Allowed
+			switch o.Action {
+			case procedure.ActTerminate, procedure.ActWithdraw, procedure.ActCopy, procedure.ActRead, procedure.ActRepublish:
+				require.Equal(t, allowed, o.Allowed, "%s by %s", o.Action, by)
+			case procedure.ActContinue:
+				require.Equal(t, by == "operator", o.Allowed)
+			default:
+				require.False(t, o.Allowed, "%s by %s", o.Action, by)
+				if allowed {
+					require.Equal(t, "case.suspended", o.Refusal().Code)
+					require.Contains(t, o.WhyNot, "示例-白运")
+				}
+			}
+		}
+	}
+}
+
+// TestOffersAreComplete: a page shows every action there is, one main button at most, and what each needs.
+func TestOffersAreComplete(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Stock()
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期", Amends: &procedure.Amendment{}})
+	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
+	require.NoError(t, err)
+	offers := m.AllActions()
+	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
+		require.True(t, slices.ContainsFunc(offers, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
+	}
+	mains := 0
+	for _, o := range offers {
+		if o.Main {
+			mains++
+			require.Equal(t, procedure.Agree, o.Answer)
+		}
+		if o.Answer == procedure.Return {
+			require.Equal(t, []cases.StageRef{{Stage: "file", Title: "申请"}}, o.Needs.ReturnTo)
+		}
+		if o.Action == procedure.ActPause {
+			require.Len(t, o.Needs.Ground, 4)
+		}
+	}
+	require.Equal(t, 1, mains)
+	_, err = cases.FindAction(offers, procedure.ActAnswer, procedure.Silent)
+	require.ErrorContains(t, err, "answer.unknown")
+}
+
+// TestEveryActionIsJudged holds the rules of who may do what against the actions that the API accepts.
+func TestEveryActionIsJudged(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
+	require.NoError(t, err)
+	for schema, task := range map[string]string{"TaskAction": w.TaskID, "CaseAction": ""} {
+		for _, a := range servertest.APIActions(w, schema) {
+			require.NotEqual(t, string(a), a.Title())
+			no := m.May(a, task)
+			require.True(t, no == nil || no.Code != "action.unknown", "%s is not judged", a)
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// operate is an offer to whoever sets going again what stands still. Each needs a reason.
+func (m Loaded) operate(t record.Task, action procedure.Action, next string) Action {
+	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
+	return m.ask(o, m.as(t))
+}
+
+func (m Loaded) escalate(t record.Task) Action {
+	o := m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+	stage, _ := m.proc.Stage(t.Stage)
+	if h, read := m.superiors[stage.EscalateTo.Role]; read && h == nil {
+		return o.refuse(rest.Conflict("escalate.none", "本区还没有单位设「%s」岗位，无处上报。请管理员任职以后再上报。", stage.EscalateTo.Role.Title()))
+	}
+	return o
+}
+
+// superiors finds the units with the posts to which an operator could report the open tasks. Only a post that is looked for in the whole
+// district can be in no unit.
+func (s *Service) superiors(ctx context.Context, m Loaded) (map[procedure.Role]*procedure.Holder, error) {
+	if m.who.Active.Role != procedure.Operator {
+		return nil, nil
+	}
+	found := map[procedure.Role]*procedure.Holder{}
+	for _, t := range m.Tasks {
+		stage, _ := m.proc.Stage(t.Stage)
+		seat := stage.EscalateTo
+		if _, read := found[seat.Role]; read || !t.Unfinished() || seat.Where != procedure.AtDistrict {
+			continue
+		}
+		holders, err := s.Reader.Holders(ctx, procedure.HolderQuery{District: m.Case.District, Seat: seat, Day: s.Clock.Today()})
+		if err != nil {
+			return nil, err
+		}
+		if found[seat.Role] = nil; len(holders) > 0 {
+			found[seat.Role] = &holders[0]
+		}
+	}
+	return found, nil
+}
+
+func (m Loaded) extend(t record.Task) Action {
+	o := m.operate(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
+	i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "running" })
+	if i >= 0 {
+		period := m.deadlines[i].Deadline.Rule.Period
+		o.Needs.Days, o.Needs.Period = period.N, period.String()
+	}
+	return o
+}
+
+func (m Loaded) sendBack(t record.Task) Action {
+	o := m.operate(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
+	o.Danger, o.Needs.ReturnTo = true, m.earlier(t)
+	return o
+}
+
+var afterHanding = map[procedure.Action]string{
+	procedure.ActTransfer:  "下一步：责任转给对方，您不再办理。",
+	procedure.ActDelegate:  "下一步：对方协办后交回，仍由您决定。",
+	procedure.ActAddBefore: "下一步：对方先签，签完再由您决定。",
+	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
+}
+
+// hand are the offers that give a task to another: 转办, 委派, 前加签, 后加签.
+func (m Loaded) hand(t record.Task, action procedure.Action) Action {
+	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
+	o.Next = afterHanding[action]
+	if action == procedure.ActTransfer && m.who.Active.Role == procedure.Operator && !m.mine(t) {
+		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
+	}
+	o.Next += m.staysPrivate(t, action)
+	return m.ask(o, m.as(t))
+}
+
+func (m Loaded) removeSigner(t record.Task) Action {
+	o := m.ask(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.as(t))
+	for _, other := range m.Tasks {
+		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
+			o.Needs.Removable = append(o.Needs.Removable, TaskRef{Task: other.ID, Title: other.Holder.Title() + " " + other.Title})
+		}
+	}
+	return o
+}
+
+func (m Loaded) takeBack(t record.Task) Action {
+	o := Action{ActionView: ActionView{Action: procedure.ActTakeBack, Task: t.ID, Label: procedure.ActTakeBack.Title(), Next: "下一步：待办回到您这里，重新决定。"}}
+	return m.ask(o, m.as(t))
+}
+
+func (m Loaded) urge(t record.Task) Action {
+	o := Action{ActionView: ActionView{Action: procedure.ActUrge, Task: t.ID, Label: procedure.ActUrge.Title(), Next: "下一步：提醒" + t.Holder.Title() + "，并记录送达。"}}
+	return m.ask(o, m.as(t))
+}
+
+func (m Loaded) read(t record.Task) Action {
+	return m.ask(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.as(t))
+}

@@ -1,0 +1,95 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// withWindows adds what the rules for amendments read beside the tasks: the open waits, the figures of the case and its units.
+func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
+	amendments := m.proc.Amendments()
+	if len(amendments) == 0 || !m.Case.State.Open() {
+		return m, nil
+	}
+	var err error
+	if m.windows.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
+		return m, err
+	}
+	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" }) {
+		filing, err := s.Filed(ctx, m.Case.Number)
+		if err != nil {
+			return m, err
+		}
+		m.windows.figures = filing.Figures
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return m, err
+	}
+	m.windows.units = []string{m.Case.Unit}
+	codes := []string{m.Case.Unit}
+	for _, t := range m.Tasks {
+		codes = append(codes, t.Holder.Unit)
+	}
+	for _, code := range codes {
+		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {
+			if !slices.Contains(m.windows.units, above) {
+				m.windows.units = append(m.windows.units, above)
+			}
+		}
+	}
+	return m, nil
+}
+
+// windows is what decides whether an amendment is possible, and for whom.
+type windows struct {
+	waits   []record.Wait
+	figures map[string]int64
+	units   []string // that have had a part in the case, and those above them
+}
+
+// amendments are the offers to open an amendment.
+func (m Loaded) amendments() (offers []Action) {
+	for _, stage := range m.proc.Amendments() {
+		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
+			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
+		offers = append(offers, o.refuse(m.snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})))
+	}
+	return offers
+}
+
+// amendment is the offer that a request to amend asks for.
+func (m Loaded) amendment(stage string) (Action, error) {
+	offers := m.withSnapshot().amendments()
+	i := slices.IndexFunc(offers, func(o Action) bool { return o.Stage == stage })
+	if i < 0 {
+		return Action{}, procedure.NoAmendment(m.proc)
+	}
+	return offers[i], nil
+}
+
+// decider is as whom the person opens an amendment: in the decider's post where he can, otherwise in the active one.
+func (m Loaded) decider(name string) procedure.Actor {
+	stage, _ := m.proc.Stage(name)
+	role := stage.Decider(m.windows.figures).Role
+	for _, unit := range m.windows.units {
+		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: role}, m.Case.Kind); ok {
+			return a
+		}
+	}
+	return m.who.Actor()
+}
+
+// openTask is the id of the open task of a stage; empty: there is none.
+func (s *Service) openTask(ctx context.Context, number, stage string) (string, error) {
+	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, number)
+	if i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() }); i >= 0 {
+		return desk.Tasks[i].ID, nil
+	}
+	return "", err
+}

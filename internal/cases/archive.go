@@ -1,0 +1,158 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"io"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// ArchivePart is a part of the file of a case (档案): the papers that came in during a part of the matter.
+type ArchivePart struct {
+	Title  string        `json:"title"`
+	Papers []ArchiveFile `json:"papers"`
+}
+
+// ArchiveFile is a paper, or a page of the console that stands for one.
+type ArchiveFile struct {
+	Name string    `json:"name"`
+	What string    `json:"what" doc:"how it came in"`
+	At   time.Time `json:"at"`
+	Link string    `json:"link"`
+	File bool      `json:"file" doc:"the link is a download"`
+
+	Content func(context.Context) ([]byte, error) `json:"-"` // of a file or a notice
+	By      procedure.Actor                       `json:"-"` // whom What names
+}
+
+// Archive collects papers under the titles of their parts.
+type Archive []ArchivePart
+
+func (a *Archive) Add(part string, p ArchiveFile) {
+	i := slices.IndexFunc(*a, func(o ArchivePart) bool { return o.Title == part })
+	if i < 0 {
+		*a, i = append(*a, ArchivePart{Title: part}), len(*a)
+	}
+	(*a)[i].Papers = append((*a)[i].Papers, p)
+}
+
+func CasePage(number, query string) string { return "/cases/" + url.PathEscape(number) + query }
+
+// Archive is every paper of a case in one list, with those of the cases that were filed about it, the offers and the contract: what an
+// auditor asks for. It shows nobody more than the pages from which it is taken.
+func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	var list Archive
+	for _, segment := range m.proc.Segments { // in the order of the matter, whatever comes in first
+		list = append(list, ArchivePart{Title: segment})
+	}
+	for _, part := range []func(context.Context, Loaded, *Archive) error{s.ownFiles, s.moduleFiles, s.linkedFiles} {
+		if err := part(ctx, m, &list); err != nil {
+			return nil, err
+		}
+	}
+	filled := []ArchivePart{}
+	for _, p := range list {
+		if len(p.Papers) > 0 {
+			filled = append(filled, p)
+		}
+	}
+	return filled, nil
+}
+
+// ownFiles are the files of the case by the part of the stage bar in which they came, its notices and its application.
+func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
+	first := "申请"
+	if len(m.proc.Segments) > 0 {
+		first = m.proc.Segments[0]
+	}
+	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: m.Case.StartedAt, Link: CasePage(m.Case.Number, "?tab=materials")})
+	if err := s.filesOf(ctx, m, list, func(stage procedure.Stage) string {
+		return cmp.Or(stage.Segment, first)
+	}); err != nil {
+		return err
+	}
+	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
+	for _, n := range notices {
+		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
+			Content: func(context.Context) ([]byte, error) { return []byte(n.Title + "\n\n" + n.Text + "\n"), nil }})
+	}
+	return err
+}
+
+// filesOf adds the files of one case. part names the part for what came in with an answer at a stage; the zero stage is the filing.
+func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part func(procedure.Stage) string) error {
+	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	if err != nil {
+		return err
+	}
+	hidden, err := m.hidden()
+	if err != nil {
+		return err
+	}
+	for _, e := range events {
+		if len(e.Files) == 0 || len(m.withheld(e, hidden)) > 0 {
+			continue
+		}
+		files, err := s.attachments(ctx, e.Files)
+		if err != nil {
+			return err
+		}
+		var p procedure.Answered
+		if e.Type == procedure.TaskAnswered {
+			if err := json.Unmarshal(e.Data, &p); err != nil {
+				return err
+			}
+		}
+		stage, _ := m.proc.Stage(p.Stage)
+		text, _ := e.Text()
+		for _, f := range files {
+			list.Add(part(stage), ArchiveFile{Name: f.Name, What: text, At: e.At, Link: "/api/v1/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
+				Content: func(ctx context.Context) ([]byte, error) {
+					r, err := s.Blobs.Open(ctx, f.SHA256)
+					if err != nil {
+						return nil, err
+					}
+					defer r.Close()
+					return io.ReadAll(r)
+				}})
+		}
+	}
+	return nil
+}
+
+// moduleFiles are the documents that the procedure's module keeps.
+func (s *Service) moduleFiles(ctx context.Context, m Loaded, list *Archive) error {
+	if add := s.extension(m.proc).Archive; add != nil {
+		return add(ctx, m.Case, list)
+	}
+	return nil
+}
+
+// linkedFiles are the cases that were filed about this one, with their files.
+func (s *Service) linkedFiles(ctx context.Context, m Loaded, list *Archive) error {
+	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	if err != nil || family == nil {
+		return err
+	}
+	for _, c := range family.Children {
+		title := c.KindName + " " + c.Number
+		list.Add(title, ArchiveFile{Name: c.KindName, What: cmp.Or(c.Result, "正在办理"), At: c.StartedAt, Link: CasePage(c.Number, "")})
+		of, err := s.loadForReading(ctx, c.Number)
+		if err != nil {
+			return err
+		}
+		if err := s.filesOf(ctx, of, list, func(procedure.Stage) string { return title }); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,157 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Procedure finds a procedure by its kind.
+func (s *Service) Procedure(kind procedure.Kind) (procedure.Procedure, bool) {
+	all := s.Catalog()
+	i := slices.IndexFunc(all, func(p procedure.Procedure) bool { return p.Kind == kind })
+	if i < 0 {
+		return procedure.Procedure{}, false
+	}
+	return all[i], true
+}
+
+// ProcedureOf is the procedure of a case: of one that is written as data, the version with which it began. A case whose procedure has left
+// the catalogue stays readable.
+func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
+	p, ok := s.Procedure(kind)
+	if ok && (p.Definition == "" || p.Version == version) {
+		return p, nil
+	}
+	published, err := s.Definitions.Published(ctx, kind, version)
+	if published == nil {
+		return procedure.Procedure{}, err
+	}
+	return published.Procedure, nil
+}
+
+// ProcedureAt is the same for a row of a list, which reads nothing: the versions before the one in the catalogue are at hand.
+func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
+	p, _ := s.Procedure(t.Kind)
+	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
+		p, _ = s.ProcedureOf(context.Background(), t.Kind, version)
+	}
+	return p
+}
+
+// IntakeOf is the judge of a procedure's applications.
+func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
+	if intake := s.Intakes[p.Kind]; intake != nil {
+		return intake, nil
+	}
+	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
+	if published == nil {
+		return nil, cmp.Or[error](err, ErrNoProcedure)
+	}
+	return published.Intake(s.FormReads), nil
+}
+
+func ErrRetired(p procedure.Procedure) *procedure.Error {
+	return rest.Conflict("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
+}
+
+// MayStartKind says why a person may not start a procedure, or nil. posts are those that may.
+func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
+	switch {
+	case p.Retired:
+		return ErrRetired(p)
+	case p.Child && !posts(who.Active.Role):
+		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
+	case !posts(who.Active.Role):
+		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, p.Initiator.Title(), who.Active.Role.Title())
+	case who.Disabled:
+		return procedure.Errorf(procedure.Forbidden, "unit.disabled", "您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
+	case who.District == "":
+		return procedure.Errorf(procedure.Forbidden, "case.no_district", "您所在单位不属于任何一个区，不能发起「%s」。", p.Name)
+	}
+	return nil
+}
+
+var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
+
+// CheckFiling judges an application before it is filed. It never writes.
+func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
+	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.Starts)
+	if err != nil {
+		return nil, err
+	}
+	c, err := intake.Check(ctx, form, who, s.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	c.OK = !slices.ContainsFunc(c.Findings, IsBlocking)
+	return &c, nil
+}
+
+// IntakeFor is the judge of applications of a kind, for whoever is in a post that may file one.
+func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
+	p, ok := s.Procedure(kind)
+	who := access.From(ctx)
+	if !ok || p.District != "" && p.District != who.District {
+		return nil, procedure.Filer{}, ErrNoProcedure
+	}
+	intake, err := s.IntakeOf(ctx, p)
+	if err != nil {
+		return nil, procedure.Filer{}, err
+	}
+	if err := MayStartKind(who, p, func(r procedure.Role) bool { return may(p, r) }); err != nil {
+		return nil, procedure.Filer{}, err
+	}
+	return FilingIntake{intake, p}, procedure.Filer{Actor: who.Actor(), District: who.District}, nil
+}
+
+func IsBlocking(f procedure.Finding) bool { return f.Level == procedure.Block }
+
+// Admissible runs the check that the form showed all along once more, and blocks.
+func (s *Service) Admissible(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
+	check, err := intake.Check(ctx, form, who, s.Clock.Now())
+	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
+		return blockedFiling(check)
+	}
+	return err
+}
+
+// blockedFiling is the answer to a filing that the check blocks: each finding is an error of its field.
+func blockedFiling(c procedure.Check) error {
+	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
+	for _, f := range c.Findings {
+		if !IsBlocking(f) {
+			continue
+		}
+		path := "form"
+		if f.Field != "" {
+			path += "." + f.Field
+		}
+		p.Errors = append(p.Errors, rest.ProblemError{Path: path, Code: f.Code, Message: f.Message})
+	}
+	if len(p.Errors) == 1 {
+		p.Detail = procedure.FullStop(p.Errors[0].Message)
+	}
+	return p
+}
+
+// Filed is what a case was started with: its facts, and the figures of the day.
+func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, error) {
+	events, err := s.Reader.Events(ctx, number, 0, 1)
+	if err != nil || len(events) == 0 {
+		return procedure.Filing{}, err
+	}
+	var p procedure.Started
+	if err := json.Unmarshal(events[0].Data, &p); err != nil {
+		return procedure.Filing{}, fmt.Errorf("the filing of %s: %w", number, err)
+	}
+	return p.Filing, nil
+}

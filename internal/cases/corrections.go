@@ -1,0 +1,180 @@
+package cases
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// CheckCorrection judges an application while its applicant corrects it (补正). It never writes.
+func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage) (*procedure.Check, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil {
+		return nil, err
+	}
+	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
+		return nil, no
+	}
+	if !m.corrects(t) {
+		return nil, errNoCorrection
+	}
+	c, err := s.corrected(ctx, m, t, form)
+	return &c.check, err
+}
+
+var errNoCorrection = rest.Invalid("form.unexpected", "只有申请单位在补正时才能更改申请表。")
+
+// corrects tells whether the holder of a task answers it with the application itself.
+func (m Loaded) corrects(t record.Task) bool {
+	stage, _ := m.proc.Stage(t.Stage)
+	return stage.Corrects && t.Added == "" && t.Owner == nil
+}
+
+// disputes tells whether an answer sends the application back to somebody else, to be corrected.
+func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
+	here, _ := m.proc.Stage(t.Stage)
+	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
+		stage, _ := m.proc.Stage(name)
+		return stage.Corrects && stage.Seat != here.Seat
+	})
+}
+
+func (s *Service) filingOf(ctx context.Context, m Loaded) (FilingView, error) {
+	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	if err != nil {
+		return FilingView{}, err
+	}
+	stage := ""
+	if i := slices.IndexFunc(m.Tasks, m.fills); i >= 0 {
+		stage = m.Tasks[i].Stage
+	}
+	layout, err := m.proc.Layout(stage)
+	if err != nil {
+		return FilingView{}, err
+	}
+	attached, err := s.attachments(ctx, filing.Attachments)
+	return FilingView{
+		Form: filing.Form, Schema: m.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
+	}, err
+}
+
+// fills tells whether the person can answer a task with the form now.
+func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(t) && m.mine(t) }
+
+// correction is the form of a case as an answer would leave it.
+type correction struct {
+	form    json.RawMessage
+	check   procedure.Check
+	amended *procedure.Amended // what the case must know of it; nil: nothing was changed, or the check blocks
+}
+
+// written applies the form of an answer to the one in force.
+func (s *Service) written(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (procedure.Written, error) {
+	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	if err != nil {
+		return procedure.Written{}, err
+	}
+	if sent, err = m.keepHidden(filing.Form, sent); err != nil {
+		return procedure.Written{}, err
+	}
+	return m.proc.Write(t.Stage, filing.Form, sent)
+}
+
+// corrected judges a corrected application as a new one is judged. The applicant is the unit that filed it, whoever holds the task.
+func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (correction, error) {
+	intake, err := s.IntakeOf(ctx, m.proc)
+	if err != nil {
+		return correction{}, err
+	}
+	w, err := s.written(ctx, m, t, sent)
+	if err != nil {
+		return correction{}, err
+	}
+	c, who := correction{form: w.Form}, m.applicant(t)
+	check, err := intake.Check(ctx, c.form, who, s.Clock.Now())
+	if c.check, err = withRefused(check, err, w.Refused); err != nil {
+		return correction{}, err
+	}
+	stage, _ := m.proc.Stage(t.Stage)
+	unchanged := !w.Changed && len(stage.Asks) == 0
+	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
+		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.proc.Writable(stage.Name)[0],
+			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
+	}
+	if c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking); unchanged || !c.check.OK {
+		return c, nil
+	}
+	if c.form, err = withDerived(c.form, check.Derived); err != nil {
+		return correction{}, err
+	}
+	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
+	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq}
+	return c, err
+}
+
+// withDerived sets the fields of a form that its intake has computed.
+func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
+	if len(derived) == 0 {
+		return form, nil
+	}
+	var fields map[string]json.RawMessage
+	err := json.Unmarshal(form, &fields)
+	if err != nil {
+		return nil, err
+	}
+	for name, value := range derived {
+		if fields[name], err = json.Marshal(value); err != nil {
+			return nil, err
+		}
+	}
+	return json.Marshal(fields)
+}
+
+// applicant is in whose name an application is corrected: the unit that filed it, whoever holds the task.
+func (m Loaded) applicant(t record.Task) procedure.Filer {
+	stage, _ := m.proc.Stage(t.Stage)
+	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
+	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
+	return procedure.Filer{Actor: by, District: m.Case.District, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage}
+}
+
+// amending reads the application that comes with an answer. An answer without one leaves it as it is.
+func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
+	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
+		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 || stage.Amends != nil && len(stage.Writes) > 0) {
+			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
+		}
+		return correction{}, s.checkUnchanged(ctx, m, t, o)
+	}
+	if !o.Needs.Form {
+		return correction{}, errNoCorrection
+	}
+	c, err := s.corrected(ctx, m, t, form)
+	if err == nil && !c.check.OK {
+		err = blockedFiling(c.check)
+	}
+	return c, err
+}
+
+// checkUnchanged judges the form in force for an answer that brings none, at a stage that settles some fields: leaving the form out is no
+// way round its check.
+func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o Action) error {
+	stage, _ := m.proc.Stage(t.Stage)
+	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {
+		return nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	if err != nil {
+		return err
+	}
+	c, err := s.corrected(ctx, m, t, filing.Form)
+	if err == nil && !c.check.OK {
+		err = blockedFiling(c.check)
+	}
+	return err
+}

@@ -1,0 +1,60 @@
+package cases
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Each seat of a 会签 is signed by a different person, so nobody is given a second one: he could not sign it.
+
+// Cosigned names the 会签 in which a task is a seat; empty: it is none.
+func Cosigned(t record.Task) string {
+	if !t.Sign.Unanimous() || t.Parent != "" {
+		return ""
+	}
+	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)
+}
+
+func SecondSeat(to procedure.Holder, stage string) *procedure.Error {
+	return procedure.Errorf(procedure.Invalid, "target.cosigner",
+		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())
+}
+
+// fitCosigner refuses to transfer a seat to the holder of another, or to a post whose people have all signed or are needed for another.
+func (s *Service) fitCosigner(ctx context.Context, m Loaded, t record.Task, to procedure.Holder) error {
+	round := Cosigned(t)
+	if round == "" {
+		return nil
+	}
+	var taken []string
+	for _, o := range m.Tasks {
+		switch {
+		case o.ID == t.ID || Cosigned(o) != round:
+		case o.State == record.TaskDone:
+			taken = append(taken, o.ActorUser)
+		case o.Unfinished():
+			signer := o.Holder
+			if o.Owner != nil {
+				signer = *o.Owner
+			}
+			people, err := s.Reader.Incumbents(ctx, signer, s.Clock.Today())
+			switch {
+			case err != nil:
+				return err
+			case signer.Same(to):
+				return SecondSeat(to, t.Title)
+			case len(people) == 1:
+				taken = append(taken, people[0].User)
+			}
+		}
+	}
+	people, err := s.Reader.Incumbents(ctx, to, s.Clock.Today())
+	if len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
+		return SecondSeat(to, t.Title)
+	}
+	return err
+}

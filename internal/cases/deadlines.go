@@ -1,0 +1,217 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// known takes the mark 暂定 off a task whose year has been loaded since: its day has stayed.
+func known(cal *calendar.Calendar, t record.Task) record.Task {
+	if d, err := calendar.ParseDate(t.Day); err == nil && cal.Loaded(d.Year) {
+		t.Provisional = false
+	}
+	return t
+}
+
+// settled is a running deadline as the calendar in force has it, where its day has stayed: 暂定 no more, with the ledger of today.
+func settled(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
+	if !d.Deadline.Provisional || d.State != "running" {
+		return d, nil
+	}
+	if procedure.Announced(d.Clock) || d.Deadline.Rule.Period.N == 0 {
+		d.Deadline.Provisional = !cal.Loaded(d.Deadline.Day.Year)
+		return d, nil
+	}
+	next, err := cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses)
+	if err == nil && next.Day == d.Deadline.Day {
+		d.Deadline = next
+	}
+	return d, err
+}
+
+// Deadlines are the clocks of a case. One that stands is reckoned again with its pause: the record has the day from before it,
+// and a reader asks what remains.
+func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadline, error) {
+	deadlines, err := s.Reader.CaseDeadlines(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	for i, d := range deadlines {
+		if d.WaitFor == procedure.Applicant {
+			if deadlines[i].WaitFor, err = s.applicant(ctx, number); err != nil {
+				return nil, err
+			}
+		}
+		if d.State == "running" && d.Deadline.Provisional {
+			cal, err := s.Reader.Calendar(ctx, "")
+			if err != nil {
+				return nil, err
+			}
+			if deadlines[i], err = settled(cal, deadlines[i]); err != nil {
+				return nil, err
+			}
+		}
+		if d.State != "paused" || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 {
+			continue
+		}
+		cal, err := s.Reader.Calendar(ctx, d.Deadline.CalendarVersion)
+		if err != nil {
+			return nil, err
+		}
+		if deadlines[i].Deadline, err = cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses); err != nil {
+			return nil, err
+		}
+	}
+	return deadlines, nil
+}
+
+// applicant is the name of the unit that filed a case which the caller may see.
+func (s *Service) applicant(ctx context.Context, number string) (string, error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	return cmp.Or(kase.UnitName, procedure.Applicant), err
+}
+
+// CaseRow is a case with what is left of its nearest deadline.
+type CaseRow struct {
+	record.Case
+	Left *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
+}
+
+// DeadlineView is a clock of a case with what is left of it.
+type DeadlineView struct {
+	record.Deadline
+	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it runs"`
+}
+
+// WaitView is a wait of a case with what is left of it.
+type WaitView struct {
+	record.Wait
+	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it has an end"`
+}
+
+func waitViews(waits []record.Wait, now time.Time) []WaitView {
+	views := make([]WaitView, len(waits))
+	for i, w := range waits {
+		views[i].Wait = w
+		if w.Closed == nil && w.Until != nil {
+			views[i].Left = procedure.DaysLeft(*w.Until, now)
+		}
+	}
+	return views
+}
+
+// left is what is left of the deadline of an open task: of its day, or of the moment where that is known.
+func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
+	last, err := calendar.ParseDate(day)
+	switch {
+	case err != nil && due == nil:
+		return nil
+	case err != nil:
+		last = calendar.DateOf(due.Add(-1))
+	case due == nil:
+		end := last.End()
+		due = &end
+	}
+	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || unit == calendar.Workday && !cal.Loaded(last.Year),
+		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
+	l := d.Left(cal, s.Clock.Now())
+	return &l
+}
+
+func SayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
+	if l == nil {
+		return nil
+	}
+	said := procedure.SayLeft(*l, card)
+	return &said
+}
+
+// TaskLeft is what is left of a task's deadline.
+func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
+	stage, _ := s.ProcedureAt(t).Stage(t.Stage)
+	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
+}
+
+// delay is how late the stage of a task is that reached its holder after the deadline; nil for any other.
+func (s *Service) delay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
+	if t.Overdue == nil {
+		return nil
+	}
+	t.Due, t.Day = &t.Overdue.Due, t.Overdue.Day
+	return &procedure.Delay{By: t.Overdue.By, Left: s.TaskLeft(t, cal)}
+}
+
+// CaseLeft is what is left of the nearest deadline of a case, whose row names the stage by its title.
+func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
+	var stage procedure.Stage
+	if kind, ok := s.Procedure(c.Kind); ok {
+		if i := slices.IndexFunc(kind.Stages, func(s procedure.Stage) bool { return s.Title == c.NextTitle }); i >= 0 {
+			stage = kind.Stages[i]
+		}
+	}
+	return SayLeft(s.left(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
+}
+
+// Rows are cases as lists show them. While nobody has a task, a case waits for a time to end or for people outside: the row names
+// that, as the page of the case does.
+func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	var idle []string
+	for _, c := range cases {
+		if c.OpenTasks == 0 && c.ClosedAt == nil {
+			idle = append(idle, c.Number)
+		}
+	}
+	waits, err := s.Reader.OpenWaits(ctx, idle)
+	if err != nil {
+		return nil, err
+	}
+	rows := make([]CaseRow, 0, len(cases))
+	for _, c := range cases {
+		kind, _ := s.Procedure(c.Kind)
+		c.StateName = kind.StateName(c.State)
+		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
+		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
+			row.wait(waits[i], s.Clock.Now())
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+func (r *CaseRow) wait(w record.Wait, now time.Time) {
+	if r.NextTitle, r.NextWho = w.For, w.Court; w.Court == procedure.Time {
+		r.NextWho = w.For
+	}
+	if w.Until != nil {
+		r.NextDue, r.NextDay, r.Left = w.Until, calendar.DateOf(w.Until.Add(-1)).String(), procedure.DaysLeft(*w.Until, now)
+	}
+}
+
+// deadlineView is a clock with what is left of it while it runs.
+func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) DeadlineView {
+	v := DeadlineView{Deadline: d}
+	if d.State == "running" && !d.Deadline.Open && !d.Deadline.Day.IsZero() {
+		unit := d.Deadline.Rule.Period.Unit
+		if unit == "" {
+			unit = calendar.Workday
+		}
+		v.Left = SayLeft(s.left(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal), "")
+	}
+	return v
+}
+
+// ClockTime writes a moment as a screen shows it now: «10月12日(周一) 09:00», with the year of another one.
+func ClockTime(t, now time.Time) string {
+	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
+}

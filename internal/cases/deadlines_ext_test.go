@@ -1,0 +1,41 @@
+package cases_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+// While nobody has a task, the list says what a case waits for, with the figure that its page shows.
+func TestAnIdleCaseNamesItsWait(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	const number = "XW-BJ-2026-001"
+	until := w.Now.AddDate(0, 0, 7)
+	w.CaseRows[number] = record.Case{Number: number, Kind: "admission", State: procedure.Running, Unit: "0100"}
+	w.Paths[number] = w.Paths["XW-ZR-2026-014"]
+	w.Waits = []record.Wait{{Case: number, Wait: "opinions", For: "询异届满", Court: "时间", Until: &until}}
+	row := func() cases.CaseRow {
+		page := servertest.Read[record.Page[cases.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
+		i := slices.IndexFunc(page.Items, func(c cases.CaseRow) bool { return c.Number == number })
+		require.GreaterOrEqual(t, i, 0)
+		return page.Items[i]
+	}
+	got := row()
+	require.Equal(t, "询异届满", got.NextWho)
+	require.Equal(t, cases.WaitViews(w.Waits, w.Now)[0].Left, got.Left)
+	require.NotNil(t, got.Left)
+
+	w.Waits[0] = record.Wait{Case: number, Wait: "vote", For: "投票", Court: "业主、居民"}
+	got = row()
+	require.Equal(t, "业主、居民", got.NextWho)
+	require.Equal(t, "投票", got.NextTitle)
+	require.Nil(t, got.Left)
+}

@@ -1,0 +1,24 @@
+package cases
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A wait says what is left of it as long as it has an end and goes on.
+func TestWaitViews(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
+	until := now.AddDate(0, 0, 3)
+	waits := waitViews([]record.Wait{{Wait: "vote", Until: &until}, {Wait: "answer"}, {Wait: "over", Until: &until, Closed: &now}}, now)
+	require.Equal(t, &procedure.TimeLeft{Text: "还剩 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
+	require.Nil(t, waits[1].Left)
+	require.Nil(t, waits[2].Left)
+	require.Equal(t, "今天届满", procedure.DaysLeft(now.Add(time.Minute), now).Text)
+}

@@ -1,0 +1,136 @@
+// Package cases is the case service: it loads a case as a session may see it, lists the actions on it, checks and stores commands, and sends
+// them to the workflow. The API, batches and linked cases all go through it. It has no routes, and knows features only as Extensions.
+package cases
+
+import (
+	"context"
+	"io"
+	"log/slog"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// Service reads cases and acts on them. The principal comes with the context: see access.NewContext.
+type Service struct {
+	Access   *access.Directory
+	Reader   Reader
+	Commands Commands
+	Drafts   Drafts
+	Files    Files
+	Blobs    Blobs
+	Inbox    Inbox
+	Engine   Engine
+
+	Catalog func() []procedure.Procedure
+	Intakes map[procedure.Kind]procedure.Intake
+	// Definitions has every published version of the procedures that districts define; FormReads is what their forms are checked against.
+	Definitions Definitions
+	FormReads   flow.Reads
+	Extensions  []Extension
+
+	Clock  clock.Clock
+	Logger *slog.Logger
+}
+
+// Reader is the part of the store that this package reads. Refusals are *procedure.Error; every other error is a fault. Methods that take
+// only a number are called after Case or CaseDesk has checked the scope.
+type Reader interface {
+	procedure.Staffing
+	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	CaseCopies(ctx context.Context, number string) ([]record.Copy, error)
+	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
+	// CaseDesk is a case with its tasks and stages, as of one moment.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
+	Draft(ctx context.Context, user, id string) (record.Draft, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	// Family gives the cases linked with a case that the scope sees; nil: it has none.
+	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
+	// Filers tells who filed each of some cases.
+	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
+	// OpenDesks gives the cases with open tasks, each with these and with the tasks that stood for a missing post.
+	OpenDesks(ctx context.Context) ([]record.Desk, error)
+	// OpenWaits gives the waits that go on in some cases.
+	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
+	// PostsOf gives the posts that are in force on a day.
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
+	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
+	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
+	VerifyCase(ctx context.Context, number string) (record.Verification, error)
+	// Visible tells which of the cases a scope sees.
+	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+}
+
+// Definitions reads published definitions.
+type Definitions interface {
+	// Published is one version; nil: there is none.
+	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
+}
+
+// Inbox counts a person's unread messages.
+type Inbox interface {
+	UnreadMessages(ctx context.Context, user string) (int, error)
+}
+
+// Filed is what a case starts with: the command, and what stays in the database.
+type Filed struct {
+	Command record.Command // its Filing has no number yet
+	Form    []byte         // JSON
+	Title   string
+	Files   []string
+}
+
+// Commands stores what officials do before it is sent to the engine.
+type Commands interface {
+	// SubmitCommand stores a command once. The same id with the same Request digest gives the stored one, fresh = false;
+	// with another digest it is refused with idempotency.conflict.
+	SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
+	// StartCase also allocates the number of the case and stores the form. It is idempotent in the same way. It refuses with
+	// case.reapplied when the case that the form names has been applied for again already.
+	StartCase(ctx context.Context, f Filed) (stored record.Command, fresh bool, err error)
+	// ReadCopy stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
+	// same way.
+	ReadCopy(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
+	// SettleCommand records the end of a command that is pending; the first end stands.
+	SettleCommand(ctx context.Context, id string, end record.CommandEnd) error
+}
+
+// Drafts stores what is not sent yet. The server gives the ids. A save with an old Version is refused with draft.stale; Version
+// 0 creates.
+type Drafts interface {
+	SaveDraft(ctx context.Context, d record.Draft) (record.Draft, error)
+	// KeepOpinion keeps as a draft what was written with an action that was refused, in place of what was kept of the same task.
+	KeepOpinion(ctx context.Context, c record.Command) error
+	DeleteDraft(ctx context.Context, user, id string) error
+}
+
+// Files stores what is known about an attachment; its content goes to the Blobs.
+type Files interface {
+	SaveAttachment(ctx context.Context, a record.Attachment) error
+}
+
+// Engine passes a stored command on to the case, or starts the case when the command carries a filing. It returns
+// *procedure.Error when the case refuses. Any other error, a time-out included, means that the result is not known yet.
+type Engine interface {
+	Send(ctx context.Context, c record.Command) (procedure.Receipt, error)
+}
+
+// Blobs keeps contents under their hash. A *blob.Bucket needs a few lines to satisfy it.
+type Blobs interface {
+	Put(ctx context.Context, key string, content []byte, contentType string) error
+	Open(ctx context.Context, key string) (io.ReadCloser, error)
+}

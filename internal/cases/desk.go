@@ -1,0 +1,56 @@
+package cases
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+)
+
+// Counts are the numbers of the desk, with the unread messages of the person.
+func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Counts, error) {
+	c, err := s.Reader.Counts(ctx, who.Scope, s.Clock.Today())
+	if err != nil {
+		return c, err
+	}
+	c.Messages, err = s.Inbox.UnreadMessages(ctx, who.User.ID)
+	return c, err
+}
+
+// Desk returns where a case stands for the session: its deadlines, and its open tasks with the answers that are blocked.
+func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
+	m, err := s.Load(ctx, number)
+	m = m.withSnapshot()
+	d := Desk{Deadlines: m.deadlines}
+	for _, t := range m.Tasks {
+		if !t.Unfinished() {
+			continue
+		}
+		stage, _ := m.proc.Stage(t.Stage)
+		open := OpenTask{Task: t, Next: stage.Next, Mine: m.mine(t)}
+		for _, option := range t.Answers() {
+			if !open.Mine {
+				break
+			}
+			if o := m.answer(t, option); o.refusal != nil {
+				open.Refused = append(open.Refused, Blocker{Why: o.refusal, First: o.First})
+			}
+		}
+		d.Tasks = append(d.Tasks, open)
+	}
+	return d, err
+}
+
+// Desk is where a case stands: its deadlines, and its open tasks.
+type Desk struct {
+	Deadlines []record.Deadline
+	Tasks     []OpenTask
+}
+
+// OpenTask is an open task. Refused says of a task that is one's own why answers cannot be given.
+type OpenTask struct {
+	record.Task
+	Next    string // what its holder does next, as a button says it
+	Mine    bool
+	Refused []Blocker
+}

@@ -1,0 +1,262 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Detail returns all that the page of a case shows, as the session may read it.
+func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error) {
+	m, err := s.Load(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	if m.superiors, err = s.superiors(ctx, m); err != nil {
+		return nil, err
+	}
+	m.Case.StateName = m.proc.StateName(m.Case.State)
+	d := CaseDetail{
+		Case: m.Case, Procedure: s.procedureHead(m),
+		Stages: m.stages, Actions: views(shown(m.allActions(), m.who.Active.Role)), Tasks: []TaskView{},
+	}
+	for _, t := range m.Tasks {
+		v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
+		if err != nil {
+			return nil, err
+		}
+		d.Tasks = append(d.Tasks, v)
+	}
+	for _, deadline := range m.deadlines {
+		deadline.Deadline.Ledger = nil
+		d.Deadlines = append(d.Deadlines, s.deadlineView(deadline, cal))
+	}
+	waits, err := s.Reader.CaseWaits(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	d.Waits = waitViews(waits, s.Clock.Now())
+	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
+		return nil, err
+	}
+	notices, err := s.Reader.CaseNotices(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if d.Notices, err = s.NoticeViews(ctx, notices); err != nil {
+		return nil, err
+	}
+	if d.Filing, err = s.filingOf(ctx, m); err != nil {
+		return nil, err
+	}
+	if d.Sentence, err = s.sayCase(ctx, m, waits); err != nil {
+		return nil, err
+	}
+	if d.Head, err = s.head(ctx, m.Case); err != nil {
+		return nil, err
+	}
+	if d.Family, err = s.Reader.Family(ctx, m.who.Scope, number); err != nil {
+		return nil, err
+	}
+	if add := s.extension(m.proc).Detail; add != nil {
+		if err := add(ctx, &d); err != nil {
+			return nil, err
+		}
+	}
+	hidden, err := m.hidden()
+	if err != nil {
+		return nil, err
+	}
+	if len(hidden) > 0 {
+		d.Head.Hash = ""
+	}
+	if slices.ContainsFunc(m.Tasks, m.mine) {
+		hidden = m.proc.Unshared(hidden, d.Filing.Form)
+	}
+	d.Filing, err = s.readable(ctx, m, d.Filing, hidden)
+	return &d, err
+}
+
+// procedureHead is what the page of a case must know of its procedure.
+func (s *Service) procedureHead(m Loaded) ProcedureHead {
+	_, lists := s.Intakes[m.Case.Kind].(procedure.Publisher)
+	_, compares := s.Intakes[m.Case.Kind].(procedure.Comparer)
+	planned := PlansDays(s.Intakes[m.Case.Kind])
+	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board, Lists: lists, Compares: compares,
+		Refuses: m.proc.Refuses, Planned: planned && m.proc.Board == ""}
+}
+
+// head reads the last event of a case.
+func (s *Service) head(ctx context.Context, kase record.Case) (Head, error) {
+	if kase.Seq == 0 {
+		return Head{}, nil
+	}
+	events, err := s.Reader.Events(ctx, kase.Number, kase.Seq-1, 1)
+	if err != nil || len(events) == 0 {
+		return Head{Seq: kase.Seq}, err
+	}
+	return Head{Seq: events[0].Seq, Hash: events[0].Hash}, nil
+}
+
+// Events returns a page of the record of a case, without what the session may not read.
+func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Reader.Events(ctx, number, afterSeq, limit)
+	if err != nil {
+		return nil, err
+	}
+	hidden, err := m.hidden()
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	for i, e := range events {
+		if len(m.withheld(e, hidden)) > 0 {
+			events[i].Files = nil
+		}
+		ids = append(ids, events[i].Files...)
+	}
+	files, err := s.attachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	lines := []EventView{}
+	for _, e := range events {
+		if e, err = eventWithout(e, hidden); err != nil {
+			return nil, err
+		}
+		line := EventView{Event: e}
+		line.Text, line.Icon = e.Text()
+		line.About = m.about(e)
+		for _, f := range files {
+			if slices.Contains(e.Files, f.ID) {
+				line.Attachments = append(line.Attachments, f)
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+// aboutTasks are the events that name a task by its id alone.
+var aboutTasks = []procedure.EventType{
+	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked, procedure.TaskRedated,
+	procedure.TaskReopened, procedure.TaskClosed,
+}
+
+// about is whose task an event concerns, where its own words do not say so: 听雨社区「执行进展」.
+func (m Loaded) about(e procedure.Event) string {
+	var p procedure.Tasked
+	if !slices.Contains(aboutTasks, e.Type) || json.Unmarshal(e.Data, &p) != nil {
+		return ""
+	}
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	if i < 0 {
+		return "" // a copy
+	}
+	return m.Tasks[i].Holder.Title() + "「" + m.Tasks[i].Title + "」"
+}
+
+// Verify recomputes the chain of a case from its first event.
+func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	hidden, err := m.hidden()
+	if err != nil {
+		return nil, err
+	}
+	found, err := s.Reader.VerifyCase(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if len(hidden) > 0 {
+		found.Head = ""
+	}
+	v := VerificationOf(found)
+	return &v, nil
+}
+
+// sayCase says where a case stands.
+func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return procedure.Sentence{}, err
+	}
+	now := s.Clock.Now()
+	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.Result, Closed: m.Case.ClosedAt, Still: m.Case.Suspended,
+		AtOnce: m.proc.AtOnce}
+	for _, t := range m.Tasks {
+		stage, _ := m.proc.Stage(t.Stage)
+		during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
+		if !t.Unfinished() || stage.Optional || slices.ContainsFunc(waits, during) {
+			continue
+		}
+		p := s.pending(t, cal)
+		p.Pause = s.standing(t, m.deadlines, cal)
+		if t.Escalated != "" {
+			if p.EscalatedAt, err = s.escalatedAt(ctx, t); err != nil {
+				return procedure.Sentence{}, err
+			}
+		}
+		sit.Open = append(sit.Open, p)
+	}
+	slices.SortStableFunc(sit.Open, byDue)
+	if i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
+		sit.Pause = standingOf(m.deadlines[i], now, cal)
+		if sit.Pause.Who == "" && len(sit.Open) > 0 {
+			sit.Pause.Who = sit.Open[0].Holder.Title()
+		}
+	}
+	for _, w := range waits {
+		if w.Closed == nil {
+			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis})
+		}
+	}
+	return sit.Say(), nil
+}
+
+func byDue(a, b procedure.Pending) int {
+	switch {
+	case a.Due == nil && b.Due == nil:
+		return 0
+	case a.Due == nil:
+		return 1
+	case b.Due == nil:
+		return -1
+	}
+	return a.Due.Compare(*b.Due)
+}
+
+// pending is an open task as the sentence needs it.
+func (s *Service) pending(t record.Task, cal *calendar.Calendar) procedure.Pending {
+	return procedure.Pending{
+		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
+		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
+		Recused: t.AllRecused, Delay: s.delay(t, cal),
+	}
+}
+
+// standing is the pause of the clock a task runs on, or nil.
+func (s *Service) standing(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
+	if !t.Paused {
+		return nil
+	}
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "paused" })
+	if i < 0 {
+		return nil
+	}
+	return standingOf(deadlines[i], s.Clock.Now(), cal)
+}

@@ -1,0 +1,99 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// KeptAnswer is what the session typed into an answer that was refused.
+type KeptAnswer struct {
+	Opinion     string              `json:"opinion"`
+	Form        json.RawMessage     `json:"form,omitempty"`
+	Attachments []record.Attachment `json:"attachments"`
+}
+
+// formKept tells a person that a form which was refused is not lost.
+const formKept = "已填内容已保存为草稿，再次打开这件待办时还在。"
+
+// keepDraft stores what a person wrote with an action, in place of what was kept of the same task.
+func (s *Service) keepDraft(ctx context.Context, kase record.Case, t *record.Task, w input) error {
+	written := w.command()
+	written.Case, written.Actor, written.At = kase.Number, access.From(ctx).Actor(), s.Clock.Now()
+	if t != nil {
+		written.Task = t.ID
+	}
+	err := s.Drafts.KeepOpinion(ctx, written)
+	if err != nil {
+		s.Logger.ErrorContext(ctx, "opinion could not be kept as a draft", "case", kase.Number, "error", err)
+	}
+	return err
+}
+
+// command is the words as a draft keeps them: with the form as it was typed.
+func (w input) command() record.Command {
+	if len(w.form) > 0 {
+		w.fields = w.form
+	}
+	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
+}
+
+// keepForm keeps an answer with a form that was refused for what it says (422).
+func (s *Service) keepForm(ctx context.Context, kase record.Case, t *record.Task, w input, err error) error {
+	var answered *rest.Problem
+	if len(w.form) == 0 || !errors.As(err, &answered) && procedure.AsError(err) == nil {
+		return err
+	}
+	p := *rest.Explain(ctx, s.Logger, err)
+	if p.Status != http.StatusUnprocessableEntity || s.keepDraft(ctx, kase, t, w) != nil {
+		return err
+	}
+	p.Kept = formKept
+	return &p
+}
+
+// keptAnswer is what was kept of the session's answer to a task; nil: nothing.
+func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, error) {
+	user := access.From(ctx).User.ID
+	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var written record.Command
+	if json.Unmarshal(d.Form, &written) != nil { // its owner has saved something else in its place
+		return nil, nil
+	}
+	files, err := s.UsableFiles(ctx, d.Files)
+	if err != nil && rest.Refusal(err) == "" {
+		return nil, err
+	}
+	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
+}
+
+// withForm adds to the view of a task with which form the session answers it, and what it has typed there before.
+func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
+	v, err := s.withSubject(ctx, v)
+	if err != nil || !m.fills(v.Task) {
+		return v, err
+	}
+	var locked []string
+	if locker, ok := s.Intakes[m.proc.Kind].(procedure.FieldLocker); ok {
+		if locked, err = locker.LockedFields(ctx, m.Case.Number, v.Stage); err != nil {
+			return v, err
+		}
+	}
+	if v.UI, err = m.proc.Layout(v.Stage, locked...); err != nil {
+		return v, err
+	}
+	v.Kept, err = s.keptAnswer(ctx, v.ID)
+	return v, err
+}

@@ -1,0 +1,81 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Extension is what a module adds to the cases of its procedures. Every function but Serves may be nil.
+type Extension struct {
+	// Serves tells whether the extension is for a procedure. A procedure has at most one.
+	Serves func(procedure.Procedure) bool
+	// Blockers returns the answers of an open task that wait for something which the module keeps.
+	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)
+	// Detail adds the module's fields to the page of a case.
+	Detail func(ctx context.Context, d *CaseDetail) error
+	// Archive adds the documents that the module keeps to the archive of a case.
+	Archive func(ctx context.Context, c record.Case, a *Archive) error
+	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
+	MayReadBallotFiles func(ctx context.Context, number string) error
+	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.
+	LastCount func(ctx context.Context, number string) (count *procedure.Counted, names json.RawMessage, err error)
+}
+
+// Blocker says why an answer cannot be given yet.
+type Blocker struct {
+	Why *procedure.Error
+	// First is nil where nothing can be done, or where another answer of the task does it.
+	First *FirstStep
+	// Says is recorded with the answer in place of a typed opinion. With it, Why is nil.
+	Says string
+}
+
+// FirstStep is what has to be done before an answer can be given, and where.
+type FirstStep struct {
+	Label string `json:"label"`
+	Link  string `json:"link" doc:"page of the console"`
+}
+
+// extension returns the extension of a procedure, or the zero value.
+func (s *Service) extension(p procedure.Procedure) Extension {
+	if i := slices.IndexFunc(s.Extensions, func(e Extension) bool { return e.Serves(p) }); i >= 0 {
+		return s.Extensions[i]
+	}
+	return Extension{}
+}
+
+// blockers returns the blocked answers of open tasks, by task id: those of the procedure's extension, and those that its
+// procedure.AnswerGuard refuses. Buttons and actions both read the result.
+func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
+	ofModule := s.extension(p).Blockers
+	guard, guarded := s.Intakes[p.Kind].(procedure.AnswerGuard)
+	all := map[string]map[procedure.Answer]Blocker{}
+	for _, t := range tasks {
+		if !t.Unfinished() || t.Owner != nil || t.Added != "" { // advice decides nothing
+			continue
+		}
+		all[t.ID] = map[procedure.Answer]Blocker{}
+		if ofModule != nil {
+			found, err := ofModule(ctx, p, t)
+			if err != nil {
+				return nil, err
+			}
+			maps.Copy(all[t.ID], found)
+		}
+		if guarded {
+			refused, err := guard.RefusedAnswers(ctx, t.Case, t.Stage, s.Clock.Now())
+			if err != nil {
+				return nil, err
+			}
+			for answer, why := range refused {
+				all[t.ID][answer] = Blocker{Why: why}
+			}
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,122 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// OpenCase files a child and starts it. It may be repeated: the child is filed under a key that its parent gives it, which no request can
+// use. What the person would be refused with is in Refused; any other error is a fault.
+func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
+	kind, _ := s.Procedure(o.Kind)
+	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
+	stored, err := s.childFiling(ctx, o)
+	if why := whole(err); why != "" {
+		child.Refused = why
+		return child, nil
+	}
+	if err != nil {
+		return child, err
+	}
+	if _, err = s.Send(ctx, stored); err != nil {
+		return child, fmt.Errorf("start %s: %w", stored.Case, err) // also when it is refused: that is a fault of ours, for the operators
+	}
+	child.Case = stored.Case
+	return child, nil
+}
+
+// childFiling is the filing of a child: the one that is stored already, or a new one that has been checked.
+func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.Command, error) {
+	key := o.Case + "." + o.Key
+	old, err := s.Reader.Command(ctx, key)
+	if err == nil || rest.Refusal(err) == "" {
+		return old, err
+	}
+	// The parent says what lies above it: its own record may not have begun yet.
+	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
+		return record.Command{}, rest.Conflict("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
+	}
+	who, err := s.opener(ctx, o.By)
+	if err != nil {
+		return record.Command{}, err
+	}
+	form, err := s.childForm(ctx, o)
+	if err != nil {
+		return record.Command{}, err
+	}
+	ctx = access.NewContext(rest.WithCall(ctx, rest.Call{User: who.User.ID, Key: key, Digest: key}), who)
+	c, err := s.file(ctx, CaseInput{Kind: o.Kind, Form: form}, &o.Parent)
+	if err != nil {
+		return record.Command{}, err
+	}
+	return *c, nil
+}
+
+// opener is whoever decided to open a case, in the post in which he did, as he is today. Whoever acted for somebody else starts nothing in
+// that person's name.
+func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
+	account, err := s.Access.Account(ctx, by.User)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(account.Posts, func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role })
+	if i < 0 || account.User.Disabled {
+		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return access.NewPrincipal(account, account.Posts[i], units), nil
+}
+
+// childForm is what the parent's procedure knows, with the fields that are taken from the parent's own form as it is in force.
+func (s *Service) childForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
+	if len(o.Take) == 0 && len(o.Kinds) == 0 {
+		return o.Form, nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, o.Case)
+	if err != nil {
+		return nil, err
+	}
+	var form, from map[string]json.RawMessage
+	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(filing.Form, &from)); err != nil {
+		return nil, fmt.Errorf("form of %s.%s: %w", o.Case, o.Key, err)
+	}
+	if form == nil {
+		form = map[string]json.RawMessage{}
+	}
+	for field, ours := range o.Take {
+		if content, filled := from[ours]; filled {
+			form[field] = content
+		}
+	}
+	child, _ := s.Procedure(o.Kind)
+	for field, content := range form {
+		form[field] = flow.Coded(child, field, content)
+	}
+	return json.Marshal(form)
+}
+
+// whole is what a person is told of a refusal, with everything that is wrong with a form.
+func whole(err error) string {
+	var p *rest.Problem
+	if !errors.As(err, &p) || len(p.Errors) == 0 {
+		return rest.Refusal(err)
+	}
+	var faults []string
+	for _, e := range p.Errors {
+		faults = append(faults, procedure.FullStop(e.Message))
+	}
+	return strings.Join(faults, "")
+}

@@ -1,0 +1,76 @@
+package cases
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
+	if len(ids) == 0 {
+		return []record.Attachment{}, nil
+	}
+	return s.Reader.Attachments(ctx, ids)
+}
+
+// KeepFile stores a file of whoever makes the request.
+func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
+	sum := sha256.Sum256(content)
+	who := access.From(ctx)
+	a := record.Attachment{
+		ID: rest.NewID(), Name: name, Type: kind, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:]),
+		By: who.User.ID, ByName: who.User.Name, Unit: who.Active.Unit, At: s.Clock.Now(),
+	}
+	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
+		return a, fmt.Errorf("content of attachment: %w", err)
+	}
+	return a, s.Files.SaveAttachment(ctx, a)
+}
+
+// UsableFiles proves that every file exists and was uploaded by the person.
+func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	unknown := rest.Invalid("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
+	files, err := s.Reader.Attachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	for _, id := range ids {
+		if !slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
+			return nil, unknown
+		}
+	}
+	return files, nil
+}
+
+// SeesFile refuses a file of a case to whoever may not see it.
+func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
+	m, err := s.loadForReading(ctx, a.Case)
+	if err != nil {
+		return err
+	}
+	if a.Ballot {
+		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
+			return may(ctx, a.Case)
+		}
+		return rest.ErrNotFound
+	}
+	hidden, err := m.hidden()
+	if err != nil {
+		return err
+	}
+	withheld, err := s.withheldFiles(ctx, m, hidden)
+	if slices.Contains(withheld, a.ID) {
+		return rest.ErrNotFound
+	}
+	return err
+}

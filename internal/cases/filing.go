@@ -1,0 +1,140 @@
+package cases
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// FilingIntake adds the rules of all procedures to the check of a filing.
+type FilingIntake struct {
+	procedure.Intake
+	Of procedure.Procedure
+}
+
+// Check implements procedure.Intake.
+func (i FilingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	check, err := i.Intake.Check(ctx, form, who, now)
+	return withRefused(check, err, i.Of.Screen(form))
+}
+
+// withRefused adds what the rules of all procedures refuse to what an intake has found. An intake that fails on a value out of bounds
+// is no fault: the value is refused.
+func withRefused(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
+	if err != nil && len(refused) > 0 {
+		check, err = procedure.Check{}, nil
+	}
+	check.Findings = slices.DeleteFunc(check.Findings, func(f procedure.Finding) bool { // a field is told one range, not two
+		return f.Code == "form.range" && slices.ContainsFunc(refused, func(r procedure.Finding) bool { return r.Field == f.Field })
+	})
+	check.Findings = slices.Insert(check.Findings, 0, refused...)
+	return check, err
+}
+
+// Start files a case: the check that the form showed all along is run once more, and blocks.
+func (s *Service) Start(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
+	if err != nil {
+		return nil, err
+	}
+	return s.Begin(ctx, *stored, in.Draft)
+}
+
+// file checks and stores an application; the store gives it its number. parent is the case that opens it, if one does.
+func (s *Service) file(ctx context.Context, in CaseInput, parent *procedure.Parent) (*record.Command, error) {
+	may := procedure.Procedure.Starts
+	if parent != nil {
+		may = procedure.Procedure.Opens
+	}
+	intake, who, err := s.IntakeFor(ctx, in.Kind, may)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
+		return nil, err
+	}
+	if err := s.Admissible(ctx, intake, in.Form, who); err != nil {
+		return nil, err
+	}
+	return s.StoreFiling(ctx, intake, in, who, parent)
+}
+
+// StoreFiling keeps an application that has been checked.
+func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+	now := s.Clock.Now()
+	filing, title, err := intake.File(ctx, in.Form, who, now)
+	if err != nil {
+		return nil, err
+	}
+	call := rest.CallOf(ctx)
+	if filing.Definition == "" { // otherwise it has the version that has judged it, although another may be in force by now
+		kind, _ := s.Procedure(in.Kind)
+		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, who.District
+	}
+	filing.Initiator, filing.Command, filing.Clock = who.Actor, call.Key, s.Clock.Mapping()
+	if parent != nil { // otherwise the application may name the case that it is about
+		filing.Parent = parent
+	}
+	stored, _, err := s.Commands.StartCase(ctx, Filed{
+		Command: record.Command{
+			Command: procedure.Command{ID: call.Key, Action: procedure.ActStart, Actor: who.Actor, At: now},
+			Filing:  &filing, Files: in.Files, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+		},
+		Form: in.Form, Title: title, Files: in.Files,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &stored, nil
+}
+
+// Begin starts the case of a stored filing.
+func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*rest.StatusReply[FilingResult], error) {
+	if c.Filing == nil {
+		return nil, ErrKeyReused
+	}
+	out := FilingResult{Command: c.ID, State: record.CommandDone, Number: c.Filing.Case}
+	rest.NoteCase(ctx, out.Number)
+	_, err := s.Send(ctx, c)
+	var refusal *procedure.Error
+	var answered *rest.Problem
+	switch {
+	case errors.As(err, &answered):
+		return nil, answered
+	case errors.As(err, &refusal):
+		return nil, s.refuse(ctx, c, nil, refusal)
+	case err != nil:
+		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", c.ID, "case", out.Number, "error", err)
+	}
+	s.dropDraft(ctx, draft)
+	if err == nil {
+		kase, readErr := s.Access.VisibleCase(ctx, out.Number)
+		if readErr == nil {
+			out.Case = &kase
+			return &rest.StatusReply[FilingResult]{Status: http.StatusCreated, Body: out}, nil
+		}
+		if !errors.As(readErr, &refusal) {
+			return nil, readErr
+		}
+	}
+	out.State, out.Where = record.CommandPending, rest.Prefix+"/commands/"+c.ID
+	return &rest.StatusReply[FilingResult]{Status: http.StatusAccepted, Body: out}, nil
+}
+
+// dropDraft removes the draft of a filed application. That it stays is a nuisance, not a failure of the filing.
+func (s *Service) dropDraft(ctx context.Context, id string) {
+	if id == "" {
+		return
+	}
+	var refusal *procedure.Error
+	if err := s.Drafts.DeleteDraft(ctx, access.From(ctx).User.ID, id); err != nil && !errors.As(err, &refusal) {
+		s.Logger.WarnContext(ctx, "draft could not be removed", "error", err)
+	}
+}

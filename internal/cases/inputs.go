@@ -1,0 +1,50 @@
+package cases
+
+import (
+	"encoding/json"
+
+	"gongzhi/procedure"
+)
+
+// CaseInput files a case.
+type CaseInput struct {
+	Kind  procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
+	Form  json.RawMessage `json:"form"`
+	Files []string        `json:"files" maxItems:"50" required:"false"`
+	Draft string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, removed when the case is filed"`
+}
+
+// Target is to whom: a post in a unit, or a person in a unit.
+type Target struct {
+	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
+	Role procedure.Role `json:"role,omitempty" maxLength:"64"`
+	User string         `json:"user,omitempty" maxLength:"64"`
+}
+
+// CaseAction is an action on a case.
+type CaseAction struct {
+	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,amend"`
+	Stage   string           `json:"stage,omitempty" maxLength:"64" doc:"the amendment to open; the result names its task"`
+	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
+	Target  *Target          `json:"target,omitempty"`
+	Ground  string           `json:"ground,omitempty" maxLength:"32"`
+	Notice  string           `json:"notice,omitempty" maxLength:"80" doc:"to be displayed again"`
+	Days    int              `json:"days,omitempty" minimum:"1" maximum:"90" doc:"of that display"`
+	Files   []string         `json:"files,omitempty" maxItems:"50"`
+}
+
+// TaskAction is an action on a task.
+type TaskAction struct {
+	Action   procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back"`
+	Answer   procedure.Answer     `json:"answer,omitempty" maxLength:"32"`
+	Opinion  string               `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
+	Files    []string             `json:"files,omitempty" maxItems:"50"`
+	Fields   json.RawMessage      `json:"fields,omitempty"`
+	Form     json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
+	Disputed []string             `json:"disputed,omitempty" maxItems:"100" doc:"fields of the application that must be corrected, where needs.disputed is set"`
+	Target   *Target              `json:"target,omitempty"`
+	ReturnTo string               `json:"return_to,omitempty" maxLength:"64"`
+	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
+	Removed  string               `json:"removed,omitempty" maxLength:"80"`
+	Days     int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
+}

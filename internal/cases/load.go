@@ -1,0 +1,110 @@
+package cases
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Load reads a case within the scope of the session, with what its offers are computed from.
+func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
+	m, err := s.loadWithoutDeadlines(ctx, number)
+	if err == nil {
+		m.deadlines, err = s.Deadlines(ctx, number)
+	}
+	if err == nil && m.who.Active.Role == procedure.Operator { // only an operator displays one again
+		m.Notices, err = s.Reader.CaseNotices(ctx, number)
+	}
+	return m, err
+}
+
+// loadForReading loads what decides which parts of a case the session may read. It is not enough to list actions.
+func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, error) {
+	who := access.From(ctx)
+	desk, err := s.Reader.CaseDesk(ctx, who.Scope, number)
+	if err != nil {
+		return Loaded{}, err
+	}
+	m, err := s.loadFrom(ctx, desk)
+	m.who = who
+	return m, err
+}
+
+// loadWithoutDeadlines is a matter without its deadlines: what is offered on a task does not depend on them.
+func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return m, err
+	}
+	if m, err = s.withWindows(ctx, m); err != nil {
+		return m, err
+	}
+	m.blockers, err = s.blockers(ctx, m.proc, m.Tasks)
+	return m, err
+}
+
+// Loaded is what the offers of a case are computed from. It is pure data: no reader, no clock.
+type Loaded struct {
+	who       *access.Principal
+	now       time.Time // case time
+	proc      procedure.Procedure
+	Case      record.Case
+	Tasks     []record.Task
+	stages    []record.Stage
+	deadlines []record.Deadline
+	Notices   []record.Notice
+	blockers  map[string]map[procedure.Answer]Blocker // of the tasks of a vote
+	windows   windows
+	parties   []procedure.Party // whom its form names
+	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
+	superiors map[procedure.Role]*procedure.Holder
+	snapshot  *procedure.Docket // the same for the rules of who may do what; nil until somebody asks them
+}
+
+// withSnapshot is the matter with its docket made up. It is made once for all offers of a page.
+func (m Loaded) withSnapshot() Loaded {
+	if m.snapshot == nil {
+		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Docket(m.proc, m.deadlines, m.now)
+		d.Figures, d.Units = m.windows.figures, m.windows.units
+		d.Displayed = slices.ContainsFunc(m.Notices, displayed)
+		m.snapshot = &d
+	}
+	return m
+}
+
+// loadFrom is a case with its parties, as nobody in particular sees it.
+func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
+	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages}
+	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
+		return m, err
+	}
+	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number)
+	return m, err
+}
+
+// alone is the matter of a task of which only the task is known. Its case is open as long as the task is.
+func (s *Service) alone(who *access.Principal, t record.Task) Loaded {
+	kind := s.ProcedureAt(t)
+	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
+}
+
+// loadTask reads a task and its case, without its deadlines, within the scope of the session. The id of a task names its
+// case: «number.seq».
+func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
+	m, err := s.loadWithoutDeadlines(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
+	var refusal *procedure.Error
+	if err != nil && !(errors.As(err, &refusal) && refusal.Kind == procedure.NotFound) {
+		return Loaded{}, record.Task{}, err
+	}
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id })
+	if i < 0 {
+		return Loaded{}, record.Task{}, procedure.NoTask()
+	}
+	return m, m.Tasks[i], nil
+}

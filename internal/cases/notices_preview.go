@@ -1,0 +1,130 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/paper"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// PreviewInput is an answer that somebody is about to give, with the application as he is filling it in.
+type PreviewInput struct {
+	Answer  procedure.Answer `json:"answer" maxLength:"40"`
+	Opinion string           `json:"opinion,omitempty" maxLength:"20000"`
+	Form    json.RawMessage  `json:"form,omitempty"`
+}
+
+// NoticePreview is a notice as it will hang, shown to whoever is about to publish it.
+type NoticePreview struct {
+	Series string        `json:"series,omitempty"`
+	No     string        `json:"no,omitempty"`
+	Title  string        `json:"title"`
+	Body   []paper.Block `json:"body"`
+	Signed string        `json:"signed"`
+	Day    string        `json:"day" doc:"civil day on which it would be published"`
+}
+
+// PreviewNotices are the notices that an answer publishes, in the words of the case and with the names that the recorder will add.
+func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil {
+		return nil, err
+	}
+	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
+		return nil, no
+	}
+	previews := []NoticePreview{}
+	announcer, ok := s.Intakes[m.Case.Kind].(procedure.Announcer)
+	if !ok || t.Added != "" || t.Owner != nil {
+		return previews, nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := filing.Form
+	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.corrects(t) {
+		written, err := m.proc.Write(t.Stage, form, sent)
+		if err != nil || len(written.Refused) > 0 { // the check says where
+			return previews, err
+		}
+		form = written.Form
+	}
+	filed, _, err := s.Intakes[m.Case.Kind].File(ctx, form, m.applicant(t), s.Clock.Now())
+	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) { // it is not filled in far enough: the check says where
+		return previews, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	on := procedure.Hanging{Now: s.Clock.Now()}
+	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
+		return nil, err
+	}
+	before, counted, err := s.wouldBeRecorded(ctx, m.proc, t, in)
+	if err != nil {
+		return nil, err
+	}
+	if counted != nil {
+		on.Counted, on.Tally = *counted, counted.Text()+"。"
+	}
+	running, err := s.Filed(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	on.Figures = running.Figures
+	hung, err := s.Reader.CaseNotices(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	if len(hung) > 0 {
+		on.Signed = hung[len(hung)-1].Signed
+	}
+	posted, err := announcer.Announce(filed.Facts, t.Stage, in.Answer, on)
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range posted {
+		text := n.Text
+		if writer, names := announcer.(procedure.Writer); names {
+			named, err := writer.Names(n, form, before)
+			if err != nil {
+				return nil, err
+			}
+			text = strings.Trim(text+"\n"+named, "\n")
+		}
+		p := NoticePreview{Series: n.Series, No: n.No, Title: n.Title, Body: paper.Blocks(text), Signed: n.Signed, Day: s.Clock.Today()}
+		if n.Subject != "" {
+			p.Title = n.Subject
+		}
+		previews = append(previews, p)
+	}
+	return previews, nil
+}
+
+// wouldBeRecorded is what the record will hold when the notices of an answer are written: the earlier answers, this one with its opinion, and
+// the last count with its names.
+func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
+	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
+	answered.Note = strings.TrimSpace(in.Opinion)
+	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
+		return nil, nil, err
+	}
+	before = append(slices.DeleteFunc(before, func(e procedure.Event) bool { return e.Type != procedure.TaskAnswered }), answered)
+	lastCount := s.extension(p).LastCount
+	if lastCount == nil {
+		return before, nil, nil
+	}
+	last, names, err := lastCount(ctx, t.Case)
+	if err != nil || last == nil {
+		return before, nil, err
+	}
+	counted := procedure.NewEvent(procedure.BallotCounted, s.Clock.Now(), procedure.SystemEngine, "", *last)
+	counted.Fields = names
+	return append(before, counted), last, nil
+}

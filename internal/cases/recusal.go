@@ -1,0 +1,205 @@
+package cases
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// HandedTask is an open task of somebody who leaves.
+type HandedTask struct {
+	Task    string `json:"task"`
+	Case    string `json:"case"`
+	Title   string `json:"title"`
+	Day     string `json:"day,omitempty"`
+	Named   bool   `json:"named,omitempty" doc:"he holds it by name; otherwise it goes with its post"`
+	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
+	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
+}
+
+// Recusal (回避) at the door: who may not act on a task, and to whom it may not be given. cases_seating.go moves the tasks.
+
+// parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
+func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string) ([]procedure.Party, error) {
+	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
+		return nil, nil
+	}
+	intake, err := s.IntakeOf(ctx, kind)
+	namer, names := intake.(procedure.PartyNamer)
+	if err != nil || !names {
+		return nil, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	parties, err := namer.Parties(ctx, filing.Form)
+	if err != nil {
+		return nil, fmt.Errorf("parties of %s: %w", number, err)
+	}
+	return parties, nil
+}
+
+// recusal is who must stay out of a stage of the case.
+func (m Loaded) recusal(name string) procedure.Recusal {
+	stage, known := m.proc.Stage(name)
+	if !known {
+		return procedure.Recusal{}
+	}
+	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
+	for _, confirmed := range stage.Confirms {
+		r.Parties = append(r.Parties, m.authors(confirmed)...)
+	}
+	return r
+}
+
+// authors are the person who last answered a stage, and the one for whom he acted.
+func (m Loaded) authors(stage string) (parties []procedure.Party) {
+	var last record.Task
+	for _, t := range m.Tasks {
+		if t.Stage == stage && t.State == record.TaskDone && t.Added == "" && t.Seq > last.Seq {
+			last = t
+		}
+	}
+	for _, user := range []string{last.ActorUser, last.ActorFor} {
+		if user != "" {
+			parties = append(parties, procedure.Party{User: user, Why: "办理了「" + last.Title + "」"})
+		}
+	}
+	return parties
+}
+
+// postOf is the post whose task it is; that of an added signer belongs to the post that added him.
+func postOf(tasks []record.Task, t record.Task) procedure.Holder {
+	if i := slices.IndexFunc(tasks, func(o record.Task) bool { return o.ID == t.Parent }); i >= 0 {
+		return tasks[i].Post()
+	}
+	return t.Post()
+}
+
+func personIn(user, name string, posts []record.Post) procedure.Person {
+	p := procedure.Person{User: user, Name: name}
+	for _, post := range posts {
+		p.Units = append(p.Units, post.Unit)
+	}
+	return p
+}
+
+// recusedAs refuses the session's person, or the one for whom he acts, where either is excluded. All their posts count, not only the active one.
+func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure.Error {
+	r := m.recusal(stage)
+	s, _ := m.proc.Stage(stage)
+	if why := r.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
+		return procedure.MustRecuse("您", why, s.Title)
+	}
+	for _, d := range m.who.Represents {
+		if why := r.Reason(personIn(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
+			return procedure.MustRecuse("您代理的"+d.FromName, why, s.Title)
+		}
+	}
+	return nil
+}
+
+// recusedFrom says why the session may not work on a task; nil: it may.
+func (m Loaded) recusedFrom(t record.Task) *procedure.Error {
+	return m.recusedAs(m.as(t), t.Stage, postOf(m.Tasks, t).Unit)
+}
+
+// deciding are the actions on a task that decide it, or choose who does.
+var deciding = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+	procedure.ActRemoveSigner, procedure.ActSendBack}
+
+// barred says why the session may not do something that the docket admits. These refusals are the server's alone.
+func (m Loaded) barred(c procedure.Command) *procedure.Error {
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
+	if i < 0 || !slices.Contains(deciding, c.Action) {
+		return nil
+	}
+	t := m.Tasks[i]
+	if c.Action == procedure.ActTransfer && t.Holder.Missing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
+		return rest.Conflict("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
+			t.Title, t.Holder.Role.Title())
+	}
+	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
+	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && stage.Optional && stage.Corrects {
+		return procedure.NoSignerAfter(stage)
+	}
+	return m.recusedFrom(t)
+}
+
+// Recused refuses the session where it must recuse itself from a stage of a case that it sees. It is for routes that do the work of a
+// stage beside its task: count sheets, handing out ballots.
+func (s *Service) Recused(ctx context.Context, number, stage string) error {
+	m, err := s.loadWithoutDeadlines(ctx, number)
+	if err != nil {
+		return err
+	}
+	postUnit := m.who.Active.Unit
+	for _, t := range m.Tasks {
+		if t.Stage == stage {
+			postUnit = postOf(m.Tasks, t).Unit
+		}
+	}
+	if no := m.recusedAs(m.who.Actor(), stage, postUnit); no != nil {
+		return no
+	}
+	return nil
+}
+
+// seating decides who may act on a stage of the case today.
+func (s *Service) seating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
+	stage, _ := m.proc.Stage(name)
+	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.recusal(name),
+		Sign: stage.Sign, Above: stage.EscalateTo}
+}
+
+// fitTarget refuses to give a task to a party, or to a post that only parties hold. An answer that names somebody gives him the stages
+// that are held by whoever is named.
+func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
+	if c.Target == nil {
+		return nil
+	}
+	if c.Action == procedure.ActTransfer {
+		if err := s.fitCosigner(ctx, m, t, *c.Target); err != nil {
+			return err
+		}
+	}
+	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
+	for _, stage := range m.proc.Stages {
+		gets, postUnit := stage.Name == t.Stage, postOf(m.Tasks, t).Unit
+		if c.Action == procedure.ActAnswer {
+			named := option.To != nil && stage.Seat.Role == option.To.Role || slices.Contains(option.Then, stage.Name)
+			gets, postUnit = named && stage.Seat.Where == procedure.AtTarget, c.Target.Unit
+		}
+		if !gets {
+			continue
+		}
+		_, why, err := s.seating(m, stage.Name, s.Reader).Check(ctx, *c.Target, postUnit)
+		if err != nil {
+			return err
+		}
+		if why != "" {
+			return procedure.TargetRecused(*c.Target, why, stage.Title)
+		}
+	}
+	return nil
+}
+
+// FitSuccessor is fitTarget for a task that an administrator hands over (交接). He need not see the case.
+func (s *Service) FitSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
+	if err != nil {
+		return err
+	}
+	m, err := s.loadFrom(ctx, desk)
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == h.Task })
+	if err != nil || i < 0 {
+		return err
+	}
+	return s.fitTarget(ctx, m, m.Tasks[i], procedure.Command{Action: procedure.ActTransfer, Target: &to})
+}

@@ -1,0 +1,122 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// PlansDays tells whether the cases of an intake are planned from one day.
+func PlansDays(intake procedure.Intake) bool {
+	switch intake.(type) {
+	case procedure.RecordPlanner, procedure.DayPlanner:
+		return true
+	}
+	return false
+}
+
+// stagesDone are the days on which stages ended. The last round says whether a stage is done; in an election, one that closed without an
+// answer counts for nothing.
+func stagesDone(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
+	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
+	for _, stage := range stages {
+		switch {
+		case stage.Left == nil:
+			delete(done, stage.Stage)
+		case stage.Text != "" || kind.Board != procedure.Elections:
+			done[stage.Stage] = calendar.DateOf(*stage.Left)
+		}
+	}
+	return done
+}
+
+// DayMark is a day of an election: where the law or the plan puts it, and whether it is over.
+type DayMark struct {
+	procedure.DayStep
+	State string `json:"state" enum:"done,late,today,coming,running,held" doc:"running: somebody has the task; held: a linked case makes it wait, or did"`
+	Risk  string `json:"risk,omitempty" doc:"what the law has against the day as it stands"`
+}
+
+// Schedule is the plan of a case whose days all follow from one, with what it was computed from.
+type Schedule struct {
+	Plan  procedure.DayPlan
+	Line  []DayMark
+	Done  map[string]calendar.Date // the day on which each stage ended
+	Desk  record.Desk
+	Filed procedure.Filing
+	Form  []byte
+}
+
+// Schedule plans a case for the day of its form, or for another unless that is zero. The case's intake must plan days, and the caller must
+// have checked that the session sees the case.
+func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date) (out Schedule, err error) {
+	if out.Desk, err = s.Reader.CaseDesk(ctx, access.Everything, c.Number); err != nil {
+		return out, err
+	}
+	if out.Filed, out.Form, err = s.FiledForm(ctx, c.Number); err != nil {
+		return out, err
+	}
+	kind, _ := s.Procedure(c.Kind)
+	out.Done = stagesDone(kind, c, out.Desk.Stages)
+	today := calendar.DateOf(s.Clock.Now())
+	switch planner := s.Intakes[c.Kind].(type) {
+	case procedure.RecordPlanner:
+		var events []procedure.Event
+		if events, err = s.Reader.Events(ctx, c.Number, 0, 0); err == nil {
+			out.Plan, err = planner.PlanFrom(cal, out.Form, events, other, today)
+		}
+	case procedure.DayPlanner:
+		out.Plan, err = planner.PlanDays(cal, out.Form, out.Filed.Figures, out.Done, other, today)
+	}
+	out.Line = marks(out.Plan, out.Done, today)
+	return out, err
+}
+
+// FiledForm is a case as it was filed, and its form as it is in force.
+func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filing, []byte, error) {
+	filed, err := s.Filed(ctx, number)
+	if err != nil {
+		return filed, nil, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, number)
+	return filed, filing.Form, err
+}
+
+// marks say of each day of a plan whether it is over. What comes before a stage that is finished was not forgotten, and a day on which
+// nobody has to do anything only passes.
+func marks(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
+	steps := plan.Steps
+	last := -1
+	for i, s := range steps {
+		if _, ok := done[s.Stage]; ok && s.Stage != "" {
+			last = i
+		}
+	}
+	line := make([]DayMark, 0, len(steps))
+	for i, s := range steps {
+		_, finished := done[s.Stage]
+		finished = finished && s.Stage != ""
+		if s.Done != nil {
+			finished = *s.Done
+		}
+		m := DayMark{DayStep: s, State: "coming"}
+		switch {
+		case finished || i < last && s.Stage == "" && s.Done == nil || s.Stage == "" && s.Day.Before(today):
+			m.State = "done"
+		case s.Day.Before(today):
+			m.State = "late"
+		case s.Day == today:
+			m.State = "today"
+		}
+		if j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool { return f.Field == s.Key && f.Level != procedure.Fine }); j >= 0 && m.State != "done" {
+			m.Risk = plan.Findings[j].Message
+		}
+		line = append(line, m)
+	}
+	slices.SortStableFunc(line, func(a, b DayMark) int { return a.Day.Compare(b.Day) })
+	return line
+}

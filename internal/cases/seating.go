@@ -1,0 +1,275 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Open tasks follow the people: a post is filled or left, or its holders become parties. The server compares the tasks with the posts
+// of today, and sends a command for each difference. It looks after every change that it makes itself, and once a minute for all others.
+
+// Incumbents implements procedure.Staffing.
+func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
+	return s.Reader.Incumbents(ctx, h, day)
+}
+
+// Parties are those whom the form of a case names. The case need not have begun its record.
+func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error) {
+	p, err := s.ProcedureOf(ctx, kind, version)
+	if err != nil {
+		return nil, err
+	}
+	return s.parties(ctx, p, number)
+}
+
+// StaffChanged follows every request that has changed posts or accounts. What it leaves undone the next sweep does.
+func (s *Service) StaffChanged(ctx context.Context) {
+	s.Access.Forget()
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
+	defer cancel()
+	if err := s.Reseat(ctx); err != nil {
+		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "error", err)
+	}
+}
+
+// formChanged follows an answer that has changed the form of a case, which may name other parties now.
+func (s *Service) formChanged(ctx context.Context, number string) {
+	if err := s.reseatCase(ctx, number, s.Reader); err != nil {
+		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
+	}
+}
+
+// Reseat brings every open task in line with the posts and parties of today. It may be repeated.
+func (s *Service) Reseat(ctx context.Context) error {
+	desks, err := s.Reader.OpenDesks(ctx)
+	if err != nil {
+		return err
+	}
+	// A pass may run out of time: the cases that stand still come first.
+	rank := map[bool]int{false: 1}
+	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
+	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
+	var faults []error
+	for _, desk := range desks {
+		changes, err := s.seatChanges(ctx, desk, staffing)
+		if len(changes) > 0 || s.confirming(desk) { // the tasks that have been answered matter too
+			err = s.reseatCase(ctx, desk.Case.Number, staffing)
+		}
+		if err != nil {
+			faults = append(faults, fmt.Errorf("%s: %w", desk.Case.Number, err))
+		}
+		if ctx.Err() != nil {
+			break
+		}
+	}
+	return errors.Join(append(faults, ctx.Err())...)
+}
+
+// confirming tells whether an open task confirms the work of another stage, and so depends on who answered that.
+func (s *Service) confirming(desk record.Desk) bool {
+	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		stage, _ := s.ProcedureAt(t).Stage(t.Stage)
+		return len(stage.Confirms) > 0 && t.Unfinished()
+	})
+}
+
+// cachedStaffing reads the people of each post once: posts are few and tasks are many.
+type cachedStaffing struct {
+	procedure.Staffing
+	people map[procedure.Holder][]procedure.Person
+}
+
+// Incumbents implements procedure.Staffing.
+func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
+	if people, known := c.people[h]; known {
+		return people, nil
+	}
+	people, err := c.Staffing.Incumbents(ctx, h, day)
+	if err == nil {
+		c.people[h] = people
+	}
+	return people, err
+}
+
+func (s *Service) reseatCase(ctx context.Context, number string, staffing procedure.Staffing) error {
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+	if err != nil {
+		return err
+	}
+	changes, err := s.seatChanges(ctx, desk, staffing)
+	if err != nil {
+		return err
+	}
+	for _, c := range changes {
+		if err := s.sendSeats(ctx, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sendSeats stores and sends a change. Its id follows from what it changes, so that it is carried out once whoever finds it; one that
+// the case refuses is tried again on the next day, or when the case has moved.
+func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
+	seats, err := json.Marshal(c.Seats)
+	if err != nil {
+		return err
+	}
+	c.ID, c.At = "seat."+rest.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats))), s.Clock.Now()
+	stored, _, err := s.Commands.SubmitCommand(ctx, record.Command{Command: c, Request: c.ID, State: record.CommandPending, Stored: s.Clock.Engine()})
+	if err != nil || stored.State != record.CommandPending {
+		return err
+	}
+	budget, cancel := context.WithTimeout(ctx, SendBudget)
+	defer cancel()
+	_, err = s.Engine.Send(budget, stored)
+	if no, refused := errors.AsType[*procedure.Error](err); refused {
+		return s.Commands.SettleCommand(ctx, c.ID, record.Refused(no))
+	}
+	if err != nil {
+		return err
+	}
+	return s.Commands.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone}) // one that only queues a signer has no event
+}
+
+// seatChanges are the commands that bring the tasks of a case in line with the people.
+func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing procedure.Staffing) ([]procedure.Command, error) {
+	m, err := s.loadFrom(ctx, desk)
+	if err != nil {
+		return nil, err
+	}
+	var changes []procedure.Command
+	var substitutes []procedure.Holder
+	for _, t := range m.Tasks {
+		var seats []procedure.Assignment
+		switch seating := s.seating(m, t.Stage, staffing); {
+		case t.Holder.Missing() && (t.Unfinished() || t.WhyClosed == procedure.WhySeated):
+			seats, err = m.newPosts(ctx, seating, t)
+		case t.Unfinished():
+			seats, err = m.changedHolder(ctx, seating, t, substitutes)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if len(seats) == 0 {
+			continue
+		}
+		if r := seats[0].Recused; r != nil && r.To != nil {
+			substitutes = append(substitutes, *r.To)
+		}
+		changes = append(changes, procedure.Command{Case: t.Case, Task: t.ID, Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: seats, Head: m.Case.Seq})
+	}
+	return changes, nil
+}
+
+// round gives the posts that have, or had, a task in the round of another, and tells whether the round is still open.
+func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
+	for _, o := range m.Tasks {
+		if o.Stage != t.Stage || o.Round != t.Round || o.Lane != t.Lane {
+			continue
+		}
+		if open = open || o.Unfinished(); o.Added != "" || o.Holder.Missing() {
+			continue
+		}
+		if posts = append(posts, o.Post()); o.Recused != nil {
+			posts = append(posts, o.Recused.From)
+		}
+	}
+	return posts, open
+}
+
+// newPosts are the units that have got the post of a stage which opened when none had it.
+func (m Loaded) newPosts(ctx context.Context, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+	stage, _ := m.proc.Stage(t.Stage)
+	seated, open := m.round(t)
+	if !open || stage.Seat.Where != procedure.AtDistrict {
+		return nil, nil
+	}
+	holders, err := seating.Staffing.Holders(ctx, procedure.HolderQuery{District: seating.District, Seat: stage.Seat, Day: seating.Day})
+	if err != nil {
+		return nil, err
+	}
+	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.Same) }), seated)
+}
+
+// newcomer tells whether everybody in the post of an overdue task was appointed after its last day.
+func (m Loaded) newcomer(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
+	if stage, _ := m.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
+		return false, nil
+	}
+	people, err := seating.Staffing.Incumbents(ctx, t.Holder, seating.Day)
+	return len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return p.Since <= t.Day }), err
+}
+
+// restored is the recused post whose task a substitute holds, once somebody in that post can act; otherwise nil. A task that the
+// substitute has handed on, or for which he awaits a signer, stays.
+func (m Loaded) restored(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+	if t.Recused == nil || t.State != record.TaskOpen || t.Added != "" || t.Owner != nil || !t.Holder.Same(t.Post()) {
+		return nil, nil
+	}
+	from := t.Recused.From
+	if stage, _ := m.proc.Stage(t.Stage); from.User != "" || from.Role != stage.Seat.Role || from.Role == t.Holder.Role {
+		return nil, nil // the party was a transferee, and the task is with its own post
+	}
+	vacant, why, err := seating.Check(ctx, from, from.Unit)
+	if err != nil || vacant || why != "" {
+		return nil, err
+	}
+	return &from, nil
+}
+
+// changedHolder says what has changed about the holder of an open task; nothing when its row is right.
+func (m Loaded) changedHolder(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+	switch restored, err := m.restored(ctx, seating, t); {
+	case err != nil:
+		return nil, err
+	case restored != nil:
+		return []procedure.Assignment{{Holder: t.Holder, Restored: restored}}, nil
+	}
+	post := postOf(m.Tasks, t)
+	vacant, why, err := seating.Check(ctx, t.Holder, post.Unit)
+	if err != nil {
+		return nil, err
+	}
+	if why == "" {
+		newcomer, err := m.newcomer(ctx, seating, t)
+		if err != nil || vacant == t.Unmanned && !t.AllRecused && !newcomer {
+			return nil, err
+		}
+		return []procedure.Assignment{{Holder: t.Holder, Vacant: vacant, Newcomer: newcomer}}, nil
+	}
+	recused := &procedure.Recused{From: t.Holder, Why: why}
+	for _, back := range []*procedure.Holder{t.Owner, &post} { // what was handed to a party goes back to where it came from
+		if back == nil || recused.To != nil || t.Added != "" {
+			continue
+		}
+		vacant, why, err := seating.Check(ctx, *back, post.Unit)
+		if err != nil {
+			return nil, err
+		}
+		if !vacant && why == "" {
+			recused.To = back
+		}
+	}
+	if recused.To == nil {
+		seated, _ := m.round(t)
+		if stage, _ := m.proc.Stage(t.Stage); post.Role == "" { // a person whom an answer has named
+			post.Role = stage.Seat.Role
+		}
+		if recused.To, err = seating.Substitute(ctx, post, append(seated, taken...)); err != nil {
+			return nil, err
+		}
+	}
+	if recused.To == nil && t.AllRecused {
+		return nil, nil
+	}
+	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
+}

@@ -1,0 +1,204 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Tasks lists the session's tasks, each with its answers.
+func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[TaskRow], error) {
+	who := access.From(ctx)
+	page, err := s.Reader.Tasks(ctx, who.Scope, f)
+	if err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
+	var numbers []string
+	for _, t := range page.Items {
+		if t.Unfinished() {
+			numbers = append(numbers, t.Case)
+		}
+	}
+	filers, err := s.Reader.Filers(ctx, numbers)
+	if err != nil {
+		return nil, err
+	}
+	clocks := map[string][]record.Deadline{} // of cases with a paused task only
+	for _, t := range page.Items {
+		if t.Paused && clocks[t.Case] == nil {
+			if clocks[t.Case], err = s.Deadlines(ctx, t.Case); err != nil {
+				return nil, err
+			}
+		}
+		// A row offers the answers only; the rest of the offers needs the whole case and is on its page.
+		m := s.alone(who, t)
+		if by := filers[t.Case]; t.Unfinished() && m.mine(t) {
+			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
+			if m.parties, err = s.parties(ctx, m.proc, t.Case); err != nil {
+				return nil, err
+			}
+			if m.blockers, err = s.blockers(ctx, m.proc, m.Tasks); err != nil {
+				return nil, err
+			}
+		}
+		row := TaskRow{Sentence: s.sayTask(t, clocks[t.Case], cal)}
+		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
+			return nil, err
+		}
+		if t.Unfinished() {
+			for _, option := range t.Answers() {
+				if o := m.answer(t, option); option.Effect != procedure.Back {
+					row.Actions = append(row.Actions, o.ActionView)
+				}
+			}
+			markMain(row.Actions, t.Answers())
+		}
+		rows.Items = append(rows.Items, row)
+	}
+	return &rows, nil
+}
+
+// taskView is a task as the session sees it: whether it is one's own, and for whom one would answer.
+func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) TaskView {
+	t = known(cal, t)
+	v := TaskView{Task: t}
+	v.Does = t.Asks()
+	var by procedure.Actor
+	if by, v.My = m.who.ActorFor(t.Holder, m.Case.Kind); by.For != "" {
+		v.For = by.ForName + "（" + t.Holder.UnitName + "）"
+	}
+	if t.Unfinished() {
+		v.Left, v.Asked = SayLeft(s.TaskLeft(t, cal), t.Card), m.asked(t)
+	}
+	return v
+}
+
+// asked is what the holder of a task must know first: what he was asked, or why the matter was sent to him.
+func (m Loaded) asked(t record.Task) *Asked {
+	if h := t.Handed; h != nil {
+		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
+	}
+	var last *record.Task // the answer that led here
+	for i, o := range m.Tasks {
+		if o.State == record.TaskDone && o.ClosedAt != nil && !o.ClosedAt.After(t.OpenedAt) && (last == nil || !o.ClosedAt.Before(*last.ClosedAt)) {
+			last = &m.Tasks[i]
+		}
+	}
+	if last == nil || last.Opinion == "" || last.Sign != procedure.Single { // of several who answered together none speaks for all
+		return nil
+	}
+	i := slices.IndexFunc(last.Options, func(o procedure.Option) bool { return o.Answer == last.Answer })
+	if i < 0 || last.Options[i].Effect != procedure.Back && !(last.Options[i].Opinion && slices.Contains(last.Options[i].Then, t.Stage)) {
+		return nil
+	}
+	return &Asked{By: last.ActorName, How: last.Label, Text: last.Opinion, Disputed: last.Disputed}
+}
+
+// markMain marks the one button of a row: the first answer that leads on.
+func markMain(offers []ActionView, options []procedure.Option) {
+	for i := range offers {
+		for _, o := range options {
+			if o.Answer == offers[i].Answer && o.Effect == procedure.Forward && !o.Danger && offers[i].Allowed {
+				offers[i].Main = true
+				return
+			}
+		}
+	}
+}
+
+// Task returns a task with the actions that the session has on it.
+func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
+	m, t, err := s.loadTask(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if m.deadlines, err = s.Deadlines(ctx, t.Case); err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	if m.superiors, err = s.superiors(ctx, m); err != nil {
+		return nil, err
+	}
+	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
+	return &TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who.Active.Role))}, err
+}
+
+// sayTask says in whose court a task is, or how it ended.
+func (s *Service) sayTask(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
+	if t.Unfinished() {
+		p := s.pending(t, cal)
+		p.Pause = s.standing(t, deadlines, cal)
+		return p.Say(s.Clock.Now())
+	}
+	text := t.WhyClosed
+	if t.State == record.TaskDone {
+		text = t.ActorName + "「" + t.Label + "」"
+	}
+	if t.ClosedAt != nil {
+		text += "（" + ClockTime(*t.ClosedAt, s.Clock.Now()) + "）"
+	}
+	text += "。"
+	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneDone}
+}
+
+// standingOf is a paused clock as the sentence needs it.
+func standingOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
+	st := &procedure.Standing{Who: d.WaitFor, For: procedure.GroundTitle(d.Ground), Basis: d.Basis.Text, Left: d.Deadline.Left(cal, now)}
+	if n := len(d.Deadline.Pauses); n > 0 {
+		st.Since = d.Deadline.Pauses[n-1].From
+	}
+	return st
+}
+
+// escalatedAt is when the superior was told about a task: the moment is in the record only.
+func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, error) {
+	var last *time.Time
+	const page = 500
+	for after := int64(0); ; {
+		events, err := s.Reader.Events(ctx, t.Case, after, page)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range events {
+			after = e.Seq
+			if e.Type != procedure.TaskReminded {
+				continue
+			}
+			var p procedure.Reminded
+			if err := json.Unmarshal(e.Data, &p); err == nil && p.Task == t.ID && p.Rung == procedure.RungEscalate {
+				last = &e.At
+			}
+		}
+		if len(events) < page {
+			return last, nil
+		}
+	}
+}
+
+// withSubject names, for its holder, whom an open task is about.
+func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
+	namer, ok := s.Intakes[v.Kind].(procedure.SubjectNamer)
+	if !ok || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {
+		return v, nil
+	}
+	name, err := namer.NameSubject(ctx, v.Case, v.Stage, v.Subject)
+	if name != "" && v.Subject != "" {
+		v.Subject += "："
+	}
+	v.Subject += name
+	return v, err
+}

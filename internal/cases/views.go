@@ -1,0 +1,221 @@
+package cases
+
+import (
+	"encoding/json"
+
+	"gongzhi/internal/paper"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// CaseContract is the contract that a case has led to.
+type CaseContract struct {
+	ID string `json:"id,omitempty" doc:"empty: it is signed, and the session may register it"`
+}
+
+// ProcedureHead is the part of a procedure that the page of a case needs.
+type ProcedureHead struct {
+	Kind     procedure.Kind    `json:"kind"`
+	Name     string            `json:"name"`
+	Stages   []procedure.Stage `json:"stages"`
+	Board    string            `json:"board,omitempty" enum:"polls,elections" doc:"the page that belongs to each of its cases"`
+	Lists    bool              `json:"lists,omitempty" doc:"its cases change the district's list"`
+	Compares bool              `json:"compares,omitempty" doc:"other departments may ask for the same work"`
+	Refuses  bool              `json:"refuses,omitempty" doc:"with it a community refuses work; its paper is the receipt"`
+	Planned  bool              `json:"planned,omitempty" doc:"the page of its cases shows every day of them: /cases/{number}/days"`
+	Tenders  bool              `json:"tenders,omitempty" doc:"suppliers hand in offers for its cases: /cases/{number}/offers"`
+}
+
+// TaskView is a task, whether the session may act on it, and for whom.
+type TaskView struct {
+	record.Task
+	My    bool                `json:"my"`
+	For   string              `json:"for,omitempty" doc:"whom the session represents on it (代理): 示例-魏街（望潮街道办事处）"`
+	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
+	Asked *Asked              `json:"asked,omitempty"`
+	UI    json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
+	Kept  *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
+}
+
+// Asked is who brought a task to its holder, and what he said: the question of a 加签, the reason of a return.
+type Asked struct {
+	By   string `json:"by"`
+	How  string `json:"how" doc:"前加签, or the answer that led here"`
+	Text string `json:"text"`
+	// Disputed are the fields of the application that he wants corrected.
+	Disputed []string `json:"disputed,omitempty"`
+}
+
+// FilingView is what was filed.
+type FilingView struct {
+	Form        json.RawMessage     `json:"form"`
+	Schema      json.RawMessage     `json:"schema"`
+	UI          json.RawMessage     `json:"ui"`
+	Attachments []record.Attachment `json:"attachments"`
+	FormHash    string              `json:"form_hash"`
+	// Versions are all wordings of an application that was corrected, from the first; the form is the last.
+	Versions []record.FormVersion `json:"versions,omitempty"`
+}
+
+// Head is the end of a case's chain.
+type Head struct {
+	Seq  int64  `json:"seq"`
+	Hash string `json:"hash"`
+}
+
+// CaseDetail is all that the page of a case shows.
+type CaseDetail struct {
+	Case      record.Case        `json:"case"`
+	Procedure ProcedureHead      `json:"procedure"`
+	Sentence  procedure.Sentence `json:"sentence"`
+	Stages    []record.Stage     `json:"stages"`
+	Tasks     []TaskView         `json:"tasks"`
+	Waits     []WaitView         `json:"waits"`
+	Deadlines []DeadlineView     `json:"deadlines"`
+	Copies    []record.Copy      `json:"copies"`
+	Notices   []NoticeView       `json:"notices"`
+	Filing    FilingView         `json:"filing"`
+	Actions   []ActionView       `json:"actions"`
+	Head      Head               `json:"head"`
+	Family    *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
+	Contract  *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
+}
+
+// ActionView is one action on a page: every action is shown, also one that may not be used, with the reason.
+type ActionView struct {
+	Action  procedure.Action `json:"action"`
+	Task    string           `json:"task,omitempty"`
+	Stage   string           `json:"stage,omitempty" doc:"the amendment that it opens"`
+	Answer  procedure.Answer `json:"answer,omitempty"`
+	Label   string           `json:"label"`
+	Main    bool             `json:"main"`
+	Danger  bool             `json:"danger"`
+	Allowed bool             `json:"allowed"`
+	WhyNot  string           `json:"why_not,omitempty"`
+	First   *FirstStep       `json:"first,omitempty" doc:"what has to be done before"`
+	Needs   Needs            `json:"needs"`
+	Next    string           `json:"next,omitempty"`
+	// Many: the same answer may be given to several such matters at once.
+	Many bool `json:"many,omitempty"`
+}
+
+// Needs is what an action asks of the person.
+type Needs struct {
+	Opinion    bool        `json:"opinion"`
+	Attachment bool        `json:"attachment"`
+	Target     bool        `json:"target"`
+	ReturnTo   []StageRef  `json:"return_to,omitempty"`
+	Ground     []Ground    `json:"ground,omitempty"`
+	Removable  []TaskRef   `json:"removable,omitempty"`
+	Days       int         `json:"days,omitempty"`     // of an extension: at most so many
+	Period     string      `json:"period,omitempty"`   // which is the period itself: 5 个工作日
+	Notice     []NoticeRef `json:"notice,omitempty"`   // one of which is displayed again, for at most so many days
+	Form       bool        `json:"form,omitempty"`     // the application itself can be corrected with the answer
+	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
+	Least      int         `json:"least,omitempty"`    // days of a display: fewer do not mend what it is for
+	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
+	// To limits the target of an answer (派单): the post, and the levels of the units that have it.
+	To *procedure.Addressee `json:"to,omitempty"`
+}
+
+// NoticeRef names a notice of the case.
+type NoticeRef struct {
+	Notice string `json:"notice"`
+	Title  string `json:"title"`
+	Until  string `json:"until"` // last day of the display
+}
+
+// StageRef names a stage.
+type StageRef struct {
+	Stage string `json:"stage"`
+	Title string `json:"title"`
+}
+
+// TaskRef names a task.
+type TaskRef struct {
+	Task  string `json:"task"`
+	Title string `json:"title"`
+}
+
+// Ground is a reason for which a clock may stand still.
+type Ground struct {
+	Ground string `json:"ground"`
+	Title  string `json:"title"`
+}
+
+// TaskRow is one line of the desk (工作台).
+type TaskRow struct {
+	Task     TaskView           `json:"task"`
+	Sentence procedure.Sentence `json:"sentence"`
+	Actions  []ActionView       `json:"actions"`
+}
+
+// TaskDetail is a task with everything one can do to it.
+type TaskDetail struct {
+	Task     TaskView           `json:"task"`
+	Sentence procedure.Sentence `json:"sentence"`
+	Actions  []ActionView       `json:"actions"`
+}
+
+// EventView is one line of the record with its sentence.
+type EventView struct {
+	procedure.Event
+	Text        string              `json:"text"`
+	About       string              `json:"about,omitempty"` // whose task it concerns, where the sentence does not say so
+	Icon        string              `json:"icon"`
+	Attachments []record.Attachment `json:"attachments"`
+}
+
+// Verification is the result of recomputing the chain of a case.
+type Verification struct {
+	OK     bool     `json:"ok"`
+	Events int64    `json:"events"`
+	Head   string   `json:"head"`
+	Broken []Broken `json:"broken"`
+}
+
+func VerificationOf(found record.Verification) Verification {
+	v := Verification{OK: found.Whole(), Events: found.Events, Head: found.Head, Broken: []Broken{}}
+	for _, b := range found.Broken {
+		v.Broken = append(v.Broken, Broken{Seq: b.Seq, Why: b.Why})
+	}
+	return v
+}
+
+// Broken is one event that does not fit the chain.
+type Broken struct {
+	Seq int64  `json:"seq"`
+	Why string `json:"why"`
+}
+
+// ActionResult is the answer to an action. With status 202 the engine has not answered yet: Where says where to look.
+type ActionResult struct {
+	Command string              `json:"command"`
+	State   record.CommandState `json:"state" enum:"pending,done,refused"`
+	Seq     int64               `json:"seq,omitempty"`
+	Task    string              `json:"task,omitempty" doc:"of the amendment that was opened"`
+	Case    *record.Case        `json:"case,omitempty"`
+	Where   string              `json:"where,omitempty"`
+}
+
+// FilingResult is the answer to a filing. With status 202 the engine has not answered yet: Where says where to look.
+type FilingResult struct {
+	Command string              `json:"command"`
+	State   record.CommandState `json:"state" enum:"pending,done"`
+	Number  string              `json:"number"`
+	Case    *record.Case        `json:"case,omitempty"`
+	Where   string              `json:"where,omitempty"`
+}
+
+// NoticeView is a notice, and what it means today to whoever reads it.
+type NoticeView struct {
+	record.Notice
+	DistrictName string              `json:"district_name"`
+	Open         bool                `json:"open" doc:"still displayed and in force, or objections are still taken"`
+	MayObject    bool                `json:"may_object"`
+	ObjectLeft   *procedure.TimeLeft `json:"object_left,omitempty" doc:"how long one may still object"`
+	CaseVisible  bool                `json:"case_visible" doc:"the session may open the case"`
+	PublicPage   string              `json:"public_page,omitempty" doc:"where everybody reads the vote or the election that the notice belongs to; empty: it belongs to none"`
+	PublicLink   string              `json:"public_link,omitempty" doc:"the same as a whole address, for a code on paper; only of a single notice"`
+	Body         []paper.Block       `json:"body" doc:"the text as it is laid out"`
+}

@@ -1,0 +1,25 @@
+// Package clock gives services the two times of the platform. They differ in a demonstration and in the simulator, where cases run faster.
+package clock
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// Clock reads the time.
+type Clock struct {
+	// Engine is real time, by which sessions, lockouts and stored commands expire.
+	Engine func() time.Time
+	// Mapping converts the engine's time to the time of cases.
+	Mapping func() procedure.Clock
+	// Wall is for the deadlines of connections. It differs from Engine only in tests.
+	Wall func() time.Time
+}
+
+// Now returns the time of cases.
+func (c Clock) Now() time.Time { return c.Mapping().Case(c.Engine()) }
+
+// Today returns the civil day of cases, as 2026-09-28.
+func (c Clock) Today() string { return calendar.DateOf(c.Now()).String() }

@@ -1,0 +1,317 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/count"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// plannedElection is an election with its days, and what the law says against them.
+type plannedElection struct {
+	row      ElectionRow // without its case
+	findings []procedure.Finding
+	plan     procedure.DayPlan
+	done     map[string]calendar.Date
+	unit     string // whose people vote
+	profiles map[string]procedure.Profile
+	left     string // who has left the committee, where that is what the case is about
+}
+
+// plannedElections keeps what was reckoned last: the days of an election are the same until something happens in it, or the day ends.
+type plannedElections struct {
+	mu  sync.Mutex
+	all map[string]keptElection
+}
+
+type keptElection struct {
+	seq      int64
+	today    calendar.Date
+	calendar string
+	plannedElection
+}
+
+// mostPlanned bounds what is kept: a city has fewer communities that elect at the same time.
+const mostPlanned = 5000
+
+func (k *plannedElections) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	old, known := k.all[number]
+	return old.plannedElection, known && old.seq == seq && old.today == today && old.calendar == version
+}
+
+func (k *plannedElections) keep(number string, e keptElection) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.all == nil || len(k.all) >= mostPlanned {
+		k.all = map[string]keptElection{}
+	}
+	k.all[number] = e
+}
+
+// electionCases are all elections that the session may see, in pieces of the store's size.
+func (s *Service) electionCases(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
+	for _, p := range s.Cases.Catalog() {
+		if p.Board == procedure.Elections {
+			f.Kinds = append(f.Kinds, p.Kind)
+		}
+	}
+	return s.everyCase(ctx, f)
+}
+
+// everyCase are all cases of some kinds that the session may see.
+func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
+	if f.Limit = 200; len(f.Kinds) == 0 {
+		return nil, nil
+	}
+	var all []record.Case
+	for first := true; first || f.After != ""; first = false {
+		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+		if err != nil {
+			return nil, err
+		}
+		all, f.After = append(all, page.Items...), page.Next
+	}
+	return all, nil
+}
+
+// listElections is the board of whoever follows many elections. What is late stands first, then what is due first.
+func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
+	open := true
+	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	type line struct {
+		of record.Case
+		plannedElection
+	}
+	planned, err := s.plannedAll(ctx, cases)
+	if err != nil {
+		return nil, err
+	}
+	lines := make([]line, len(cases))
+	for i, c := range cases {
+		lines[i] = line{c, planned[i]}
+	}
+	slices.SortStableFunc(lines, func(a, b line) int {
+		return cmp.Or(cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
+	})
+	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
+	to := min(from+in.Limit, len(lines))
+	page := make([]record.Case, 0, to-from)
+	for _, l := range lines[from:to] {
+		page = append(page, l.of)
+	}
+	rows, err := s.Cases.Rows(ctx, page)
+	if err != nil {
+		return nil, err
+	}
+	held, err := s.Counting.LastBallots(ctx, numbersOf(page))
+	if err != nil {
+		return nil, err
+	}
+	out := record.Page[ElectionRow]{Items: make([]ElectionRow, 0, len(rows))}
+	for i, l := range lines[from:to] {
+		l.row.Case, l.row.Turnout = rows[i], turnout(held, l.of.Number)
+		out.Items = append(out.Items, l.row)
+	}
+	if to < len(lines) {
+		out.Next = lines[to-1].of.Number
+	}
+	return rest.Answer(out), nil
+}
+
+func numbersOf(cases []record.Case) []string {
+	numbers := make([]string, len(cases))
+	for i, c := range cases {
+		numbers[i] = c.Number
+	}
+	return numbers
+}
+
+func turnout(all map[string]count.Held, number string) *TurnoutView {
+	h, voted := all[number]
+	if !voted {
+		return nil
+	}
+	v := &TurnoutView{Day: h.Ballot.Day.String(), Voters: h.Ballot.Election.Voters, Stations: len(h.Ballot.Stations)}
+	v.Issued, v.Returned, v.Counted = h.Turnout()
+	return v
+}
+
+// planned reckons the days of an election.
+func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, error) {
+	all, err := s.plannedAll(ctx, []record.Case{c})
+	if err != nil {
+		return plannedElection{}, err
+	}
+	return all[0], nil
+}
+
+// plannedAll reckons the days of many elections by one calendar.
+func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	all := make([]plannedElection, len(cases))
+	for i, c := range cases {
+		if all[i], err = s.plannedBy(ctx, cal, c); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// plannedBy reckons the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
+func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
+	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
+	planner := s.Cases.Intakes[c.Kind]
+	if !cases.PlansDays(planner) {
+		return empty, nil
+	}
+	today := calendar.DateOf(s.Clock.Now())
+	if known, same := s.elections.find(c.Number, c.Seq, today, cal.Version()); same {
+		return known, nil
+	}
+	days, err := s.Cases.Schedule(ctx, cal, c, calendar.Date{})
+	if err != nil {
+		return empty, err
+	}
+	kind, _ := s.Cases.Procedure(c.Kind)
+	p := plannedElection{row: empty.row, plan: days.Plan, done: days.Done}
+	if who, ok := planner.(procedure.Profiler); ok {
+		if p.profiles, err = who.Profiles(days.Form); err != nil {
+			return empty, err
+		}
+	}
+	p.findings, p.row.Line = p.plan.Findings, days.Line
+	p.row.Parts = parts(kind, p.row.Line)
+	for _, m := range p.row.Line {
+		if m.State == "late" {
+			p.row.Late++
+		}
+	}
+	if day, ok := planner.(procedure.Elector); ok {
+		if on := day.ElectionDay(p.plan); !on.IsZero() { // that of a by-election is still to be chosen when it opens by itself
+			p.row.Day, p.row.Left = on.String(), today.DaysUntil(on)
+		}
+		p.unit = day.Electorate(days.Filed.Facts)
+	}
+	s.elections.keep(c.Number, keptElection{days.Desk.Case.Seq, today, cal.Version(), p})
+	return p, nil
+}
+
+// parts sum the days up by the parts of the stage bar. A day on which nobody has to do anything belongs to the part of the step after it.
+func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
+	all := []ElectionPart{}
+	of := make([]string, len(line))
+	segment := ""
+	for i := len(line) - 1; i >= 0; i-- {
+		if stage, ok := kind.Stage(line[i].Stage); ok {
+			segment = stage.Segment
+		}
+		of[i] = cmp.Or(segment, kind.Segments[len(kind.Segments)-1])
+	}
+	now := true // until the first part that is not over
+	for _, title := range kind.Segments {
+		part := ElectionPart{Title: title, State: "done"}
+		for i, m := range line {
+			if of[i] != title {
+				continue
+			}
+			if part.Day = m.Day.String(); m.State == "done" {
+				continue
+			}
+			if part.Next == "" {
+				part.Next = m.Title
+			}
+			switch {
+			case m.State == "late" || part.State == "late":
+				part.State = "late"
+			case m.State == "today" || part.State == "today":
+				part.State = "today"
+			default:
+				part.State = "coming"
+			}
+		}
+		if part.Day == "" {
+			continue
+		}
+		if part.State == "coming" && now {
+			part.State = "next"
+		}
+		now = now && part.State == "done"
+		all = append(all, part)
+	}
+	return all
+}
+
+type trialInput struct {
+	rest.CasePath
+	Day string `query:"day" required:"true" maxLength:"10" doc:"the election day to try: 2026-12-06"`
+}
+
+// ElectionTrial is what another election day would change. Nothing is stored.
+type ElectionTrial struct {
+	Day      string              `json:"day"`
+	Line     []cases.DayMark     `json:"line"`
+	Moves    []procedure.DayMove `json:"moves" doc:"the days that change"`
+	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they would be"`
+}
+
+// tryDay plans an election for another day.
+func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
+	if err := calendar.CheckTyped(in.Day); err != nil {
+		return nil, rest.Invalid("election.day", "%s。", err)
+	}
+	day, err := calendar.ParseDate(in.Day)
+	if err != nil {
+		return nil, rest.Invalid("election.day", "选举日无效：请选择一个真实存在的日期。")
+	}
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !cases.PlansDays(s.Cases.Intakes[kase.Kind]) {
+		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
+	}
+	now, err := s.planned(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	then, err := s.Cases.Schedule(ctx, cal, kase, day)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(ElectionTrial{Day: day.String(), Line: then.Line, Moves: now.plan.Moves(then.Plan), Findings: then.Plan.Findings}), nil
+}
+
+// overdue refuses a stage whose last day by law has passed.
+func (s *Service) overdue(ctx context.Context, number, stage string) (procedure.Hindrance, error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return procedure.Hindrance{}, err
+	}
+	p, err := s.planned(ctx, kase)
+	for _, f := range p.findings {
+		if step, _ := p.plan.Step(f.Field); f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
+			return procedure.Hindrance{Code: f.Code, Why: f.Message}, nil
+		}
+	}
+	return procedure.Hindrance{}, err
+}

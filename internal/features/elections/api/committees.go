@@ -1,0 +1,194 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/count"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Committees are the committees that were elected last, in numbers (统计).
+type Committees struct {
+	Total CommitteeFigures `json:"total"`
+	Items []CommitteeView  `json:"items"`
+}
+
+// CommitteeView is the committee of one community.
+type CommitteeView struct {
+	Number string `json:"number" doc:"of its election"`
+	Title  string `json:"title"`
+	Day    string `json:"day" doc:"of the election"`
+	CommitteeFigures
+}
+
+// CommitteeFigures count people. What nobody has said of somebody is counted apart: it is no zero.
+type CommitteeFigures struct {
+	Committees int `json:"committees"`
+	People     int `json:"people"`
+	Women      int `json:"women"`
+	Party      int `json:"party" doc:"Party members"`
+	PartyOpen  int `json:"party_open" doc:"people of whom nobody has said whether they are"`
+	Both       int `json:"both" doc:"chairs who are also secretary of the Party organisation (一肩挑)"`
+	Elsewhere  int `json:"elsewhere" doc:"people registered elsewhere (外地户籍)"`
+	HukouOpen  int `json:"hukou_open" doc:"people of whom nobody has said where they are registered"`
+}
+
+func (f *CommitteeFigures) add(o CommitteeFigures) {
+	f.Committees += o.Committees
+	f.People += o.People
+	f.Women += o.Women
+	f.Party += o.Party
+	f.PartyOpen += o.PartyOpen
+	f.Both += o.Both
+	f.Elsewhere += o.Elsewhere
+	f.HukouOpen += o.HukouOpen
+}
+
+type committeesInput struct {
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+func (s *Service) listCommittees(ctx context.Context, in *committeesInput) (*rest.Reply[Committees], error) {
+	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.committees(ctx, cases, in.Unit)
+	return rest.Answer(all), err
+}
+
+// leaving is somebody who has left the committee of a unit.
+type leaving struct {
+	unit, name string
+	at         time.Time
+}
+
+// committees are those that sit now in a unit and below it: of each community the one that was elected last, without those who have been
+// recalled or have gone since. cases are the elections there.
+func (s *Service) committees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
+	all := Committees{Items: []CommitteeView{}}
+	held, err := s.Counting.LastBallots(ctx, numbersOf(cases))
+	if err != nil {
+		return all, err
+	}
+	gone, err := s.departures(ctx, unit)
+	if err != nil {
+		return all, err
+	}
+	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return held[c.Number].Result == nil })
+	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
+	type sitting struct {
+		of       record.Case
+		day      string
+		elected  count.Result
+		profiles map[string]procedure.Profile
+		whole    bool // profiles has everybody
+	}
+	var now []*sitting
+	of := map[string]*sitting{}
+	planned, err := s.plannedAll(ctx, newest)
+	if err != nil {
+		return all, err
+	}
+	for i, c := range newest {
+		r, p := held[c.Number].Result, planned[i]
+		for _, o := range r.Result.Offices {
+			if o.Office == rules.Recalled {
+				for _, name := range o.Elected {
+					gone = append(gone, leaving{p.unit, name, r.At})
+				}
+			}
+		}
+		if len(r.Result.Seated) == 0 {
+			continue
+		}
+		if of[p.unit] == nil {
+			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]procedure.Profile{}}
+			now = append(now, of[p.unit])
+		}
+		if sits := of[p.unit]; !sits.whole { // who stayed at a by-election is described where he was elected
+			for name, profile := range p.profiles {
+				if _, known := sits.profiles[name]; !known {
+					sits.profiles[name] = profile
+				}
+			}
+			sits.whole = !slices.ContainsFunc(r.Result.Seated, func(m rules.Seated) bool { return m.Sitting })
+		}
+	}
+	for _, g := range gone {
+		if c := of[g.unit]; c != nil && g.at.After(c.elected.At) {
+			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated), func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
+		}
+	}
+	for _, c := range now {
+		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
+		for _, member := range c.elected.Result.Seated {
+			v.count(c.profiles[member.Name], member.Office, slices.Contains(c.elected.Women, member.Name))
+		}
+		all.Items = append(all.Items, v)
+		all.Total.add(v.CommitteeFigures)
+	}
+	return all, nil
+}
+
+// departures are those whose office has ended by resignation or by law.
+func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error) {
+	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
+	for kind, intake := range s.Cases.Intakes {
+		if _, ends := intake.(procedure.Leaver); ends {
+			f.Kinds = append(f.Kinds, kind)
+		}
+	}
+	cases, err := s.everyCase(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]leaving, 0, len(cases))
+	for _, c := range cases {
+		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // nothing that has ended changes
+		if !known {
+			filing, err := s.Reader.CaseFiling(ctx, c.Number)
+			if err != nil {
+				return nil, err
+			}
+			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(procedure.Leaver).Leaves(filing.Form); err != nil {
+				return nil, err
+			}
+			s.elections.keep(c.Number, keptElection{seq: c.Seq, plannedElection: p})
+		}
+		if c.ClosedAt != nil {
+			all = append(all, leaving{p.unit, p.left, *c.ClosedAt})
+		}
+	}
+	return all, nil
+}
+
+func (f *CommitteeFigures) count(is procedure.Profile, office rules.Office, woman bool) {
+	f.People++
+	if woman || is.Woman {
+		f.Women++
+	}
+	switch is.Party {
+	case "secretary":
+		if f.Party++; office == rules.Chair {
+			f.Both++
+		}
+	case "member":
+		f.Party++
+	case "":
+		f.PartyOpen++
+	}
+	switch is.Hukou {
+	case "elsewhere":
+		f.Elsewhere++
+	case "":
+		f.HukouOpen++
+	}
+}

@@ -1,0 +1,71 @@
+// Package api has the routes of elections: the board, the voters' roll, the polling table, count sheets, terms, and the public notice board.
+package api
+
+import (
+	"context"
+	"log/slog"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/internal/roll"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access       *access.Directory
+	Cases        *cases.Service
+	Reader       Reader
+	Counting     Counting
+	Electorates  Electorates
+	Terms        Terms
+	TableAnswers roll.TableAnswers
+	Readings     roll.Readings
+	// PeopleKey returns the key under which the people of a scope are recognised on two rolls.
+	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)
+	Clock     clock.Clock
+	Logger    *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	elections plannedElections
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "elections", Routes: s.routes(),
+		Pages: []rest.Page{rest.PublicPages(s.Access.Proxies, s.noticeBoard, s.isNoticeBoard)},
+		Cases: &cases.Extension{
+			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
+			Blockers: s.electionBlockers, LastCount: s.lastCount,
+		},
+		Menu: func(role procedure.Role) []string {
+			return module.Entry("elections", s.Access.Follows(role, procedure.Elections))
+		},
+	}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// CaseDesk is a case with its tasks and stages, as of one moment.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+}

@@ -1,0 +1,309 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/count"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Counting keeps what is counted on paper.
+type Counting interface {
+	count.Reader
+	// LastBallots tells of many cases how far their voting has come. Those without a ballot are left out.
+	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
+	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
+}
+
+// ElectionRow is the election of one community on the board of those who follow many.
+type ElectionRow struct {
+	Case    cases.CaseRow   `json:"case"`
+	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
+	Left    int             `json:"left" doc:"days until the election day; negative once it has passed"`
+	Line    []cases.DayMark `json:"line"`
+	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
+	Parts   []ElectionPart  `json:"parts" doc:"the same, by the parts of the stage bar"`
+	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"of the last ballot, once people count"`
+}
+
+// ElectionPart is a part of an election as one cell of the board.
+type ElectionPart struct {
+	Title string `json:"title"`
+	Day   string `json:"day" doc:"the last day of the part; once it is over, of its last step"`
+	State string `json:"state" enum:"done,late,today,next,coming" doc:"next: the part in which the election is"`
+	Next  string `json:"next,omitempty" doc:"what is to be done there next"`
+}
+
+// TurnoutView is how many people have taken part.
+type TurnoutView struct {
+	Day      string `json:"day"`
+	Voters   int64  `json:"voters" doc:"on the roll"`
+	Issued   int64  `json:"issued"`
+	Returned int64  `json:"returned"`
+	Stations int    `json:"stations"`
+	Counted  int    `json:"counted" doc:"stations whose sheets are agreed on"`
+}
+
+// ElectionBoard is the election of one community.
+type ElectionBoard struct {
+	ElectionRow
+	Roll     bool                `json:"roll" doc:"it has a voters' roll: a recall has none"`
+	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
+	Contests []ContestView       `json:"contests" doc:"who stands, as the application has it now"`
+	Ballots  []ElectionBallot    `json:"ballots"`
+	May      ElectionRights      `json:"may"`
+}
+
+// ElectionRights is what the session may do.
+type ElectionRights struct {
+	Enter bool `json:"enter" doc:"count sheets of the last ballot"`
+}
+
+// ElectionBallot is one time that people vote.
+type ElectionBallot struct {
+	N        int                    `json:"n"`
+	Title    string                 `json:"title"`
+	Day      string                 `json:"day"`
+	Voters   int64                  `json:"voters" doc:"on the roll"`
+	Contests []ContestView          `json:"contests"`
+	Sheets   []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	Result   *CountedView           `json:"result,omitempty"`
+	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
+}
+
+// ContestView is an office on the paper.
+type ContestView struct {
+	rules.Contest
+	Label string `json:"label"`
+}
+
+// CountedView is what a ballot came to.
+type CountedView struct {
+	Text     string        `json:"text"`
+	Issued   int64         `json:"issued"`
+	Returned int64         `json:"returned"`
+	Offices  []OfficeVotes `json:"offices"`
+	Void     []string      `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
+	Seated   []SeatView    `json:"seated" doc:"who has been elected so far, from the highest office down"`
+	Signed   []string      `json:"signed" doc:"who entered the sheets"`
+	At       time.Time     `json:"at"`
+}
+
+// SeatView is who has a seat on the committee.
+type SeatView struct {
+	Name  string `json:"name"`
+	Label string `json:"label" doc:"office"`
+}
+
+// OfficeVotes are the votes for an office, the most first.
+type OfficeVotes struct {
+	Office rules.Office `json:"office" doc:"recalled: it was voted on a recall, and elected are those who are recalled"`
+	Label  string       `json:"label"`
+	Seats  int64        `json:"seats"`
+	Votes  []PersonVote `json:"votes"`
+}
+
+// PersonVote is what somebody was given.
+type PersonVote struct {
+	rules.Votes
+	Elected bool `json:"elected"`
+}
+
+// electionBlockers checks the precondition of each answer of a task, as the workflow will.
+func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	blocked := map[procedure.Answer]cases.Blocker{}
+	stage, _ := p.Stage(t.Stage)
+	for _, option := range stage.Options {
+		hindrance, first, err := s.hindrance(ctx, t.Case, t.Stage, option.Stands)
+		if err != nil {
+			return nil, err
+		}
+		if hindrance.Why != "" {
+			blocked[option.Answer] = cases.Blocker{Why: rest.Conflict(hindrance.Code, "%s", hindrance.Why), First: first}
+		}
+	}
+	return blocked, nil
+}
+
+// lastCount returns the result of an election's last ballot, or nil before it is counted.
+func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Counted, json.RawMessage, error) {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
+		return nil, nil, err
+	}
+	last := ballots[len(ballots)-1]
+	counted := last.Counted()
+	names, err := json.Marshal(last.Result)
+	return &counted, names, err
+}
+
+// hindrance is why an answer that stands on something cannot be given yet, and where people do that first.
+func (s *Service) hindrance(ctx context.Context, number, stage string, on procedure.Stand) (h procedure.Hindrance, first *cases.FirstStep, err error) {
+	switch on {
+	case procedure.OnSheets:
+		h, err = procedure.Mendable(count.Ready(ctx, s.Counting, number))
+		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
+	case procedure.OnDays:
+		h, err = s.overdue(ctx, number, stage)
+		return h, &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}, err
+	case procedure.OnElectorate:
+		f, err := s.franchise(ctx, number)
+		if err != nil {
+			return h, nil, err
+		}
+		h, err = procedure.Mendable(electorate.Ready(ctx, s.Electorates, number, f.at))
+		return h, &cases.FirstStep{Label: "核对选民名单", Link: electionLink(number) + "/roll"}, err
+	}
+	return h, nil, nil
+}
+
+func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectionBoard], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
+	if err != nil {
+		return nil, err
+	}
+	b := ElectionBoard{Ballots: []ElectionBallot{}}
+	franchise, err := s.enrols(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	b.Roll = franchise.Community != ""
+	p, err := s.planned(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	if b.ElectionRow, b.Findings = p.row, p.findings; b.Findings == nil {
+		b.Findings = []procedure.Finding{}
+	}
+	b.Case = cases[0]
+	if b.Contests, err = s.candidates(ctx, kase); err != nil {
+		return nil, err
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	who, enters, err := s.counter(ctx, kase)
+	if err == nil && enters && len(ballots) > 0 {
+		enters, err = s.unrecused(ctx, kase, procedure.OnSheets)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, ballot := range ballots {
+		sheets, err := s.Counting.CountSheets(ctx, in.Number, ballot.N)
+		if err != nil {
+			return nil, err
+		}
+		view := electionBallot(ballot, sheets, who.User, enters)
+		if b.Roll {
+			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
+				return nil, err
+			}
+		}
+		view.Result.markVoided(ballots)
+		b.Ballots = append(b.Ballots, view)
+		b.May.Enter = enters && ballot.Result == nil
+	}
+	return rest.Answer(b), nil
+}
+
+// candidates are those who stand now.
+func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestView, error) {
+	elector, ok := s.Cases.Intakes[kase.Kind].(procedure.Elector)
+	if !ok {
+		return nil, nil
+	}
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	e, _, err := elector.Elect(filing.Form, filed.Figures)
+	return contestViews(e.Contests), err
+}
+
+func contestViews(contests []rules.Contest) []ContestView {
+	views := make([]ContestView, 0, len(contests))
+	for _, c := range contests {
+		views = append(views, ContestView{c, c.Office.Label()})
+	}
+	return views
+}
+
+func electionBallot(b count.Ballot, sheets []count.Sheet, who string, enters bool) ElectionBallot {
+	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
+	for _, station := range b.Stations {
+		sheet := count.Sheet{Station: station.Name}
+		if i := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name }); i >= 0 {
+			sheet = sheets[i]
+		}
+		v.Sheets = append(v.Sheets, sheetView(sheet, station.Mobile, who, enters))
+	}
+	if b.Result != nil {
+		v.Result = countedView(*b.Result)
+		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
+			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
+				v.Result.Offices[i].Seats = b.Contests()[at].Seats
+			}
+		}
+	}
+	return v
+}
+
+// markVoided shows that somebody whom a ballot elected has lost the seat to a ruling after a later one. v is nil before the count.
+func (v *CountedView) markVoided(ballots []count.Ballot) {
+	if v == nil {
+		return
+	}
+	for _, o := range v.Offices {
+		for i, p := range o.Votes {
+			if p.Elected && slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.Result != nil && slices.Contains(b.Result.Barred, p.Name) }) {
+				o.Votes[i].Elected = false
+				v.Text += p.Name + "的当选后来公告无效。"
+			}
+		}
+	}
+}
+
+func countedView(r count.Result) *CountedView {
+	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Signed: r.Signed, At: r.At}
+	if len(r.Unlisted) > 0 {
+		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
+	}
+	for _, seat := range r.Result.Seated {
+		if !seat.Sitting {
+			v.Seated = append(v.Seated, SeatView{seat.Name, seat.Office.Label()})
+		}
+	}
+	for _, o := range r.Sheet.Offices {
+		votes := OfficeVotes{Office: o.Office, Label: o.Office.Label()}
+		var elected []string
+		if i := slices.IndexFunc(r.Result.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office }); i >= 0 {
+			votes.Seats, elected = r.Result.Offices[i].Seats, r.Result.Offices[i].Elected
+		}
+		for _, p := range o.Votes {
+			votes.Votes = append(votes.Votes, PersonVote{p, slices.Contains(elected, p.Name)})
+		}
+		slices.SortStableFunc(votes.Votes, func(a, b PersonVote) int { return cmp.Compare(b.For, a.For) })
+		v.Offices = append(v.Offices, votes)
+	}
+	return v
+}

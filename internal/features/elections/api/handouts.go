@@ -1,0 +1,264 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/count"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// TableVoter is a voter as the table of a polling station looks for him: whether he has a ballot paper already, and who may collect it for him.
+type TableVoter struct {
+	No      string              `json:"no"`
+	Name    string              `json:"name"`
+	ID      string              `json:"id" doc:"masked"`
+	Group   string              `json:"group"`
+	Home    string              `json:"home,omitempty"`
+	Agent   string              `json:"agent,omitempty" doc:"who votes for him, by the list that was published"`
+	For     []string            `json:"for,omitempty" doc:"for whom he votes, by the same list"`
+	Handout *electorate.Handout `json:"handout,omitempty"`
+}
+
+// mostAtTable is how many voters a search at a table lists: whoever sees more types another letter.
+const mostAtTable = 20
+
+type tableVotersInput struct {
+	BallotPath
+	Text string `query:"text" maxLength:"50" doc:"a number on the roll, or part of a name or a home"`
+}
+
+type handoutPath struct {
+	BallotPath
+	No string `path:"no" maxLength:"10" doc:"of the voter"`
+}
+
+type handoutInput struct {
+	BallotPath
+	No   string `path:"no" maxLength:"10" doc:"of the voter"`
+	Body HandoutInput
+}
+
+// HandoutInput is where a voter has collected his ballot paper.
+type HandoutInput struct {
+	Station string `json:"station" minLength:"1" maxLength:"30"`
+}
+
+var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请切换到相应的岗位。")
+
+// atTable is the ballot at whose tables the session hands out papers, and as whom it does.
+func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by procedure.Actor, b count.Ballot, err error) {
+	if f, err = s.franchise(ctx, in.Number); err != nil {
+		return f, by, b, err
+	}
+	by, enters, err := s.counter(ctx, f.kase)
+	if err != nil {
+		return f, by, b, err
+	}
+	if !enters {
+		return f, by, b, errNotAtTable
+	}
+	if err := s.recusedOn(ctx, f.kase, procedure.OnSheets); err != nil {
+		return f, by, b, err
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
+	if err != nil {
+		return f, by, b, err
+	}
+	i := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == in.Ballot })
+	if i < 0 {
+		return f, by, b, procedure.Errorf(procedure.NotFound, count.CodeBallot, "还没有到投票日，不能登记领票。")
+	}
+	return f, by, ballots[i], nil
+}
+
+// tableVoters finds voters at a table. A number comes first: people bring it on their notice.
+func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
+	f, _, _, err := s.atTable(ctx, in.BallotPath)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Readings.Read(ctx, f.kase); err != nil {
+		return nil, err
+	}
+	found := []electorate.Elector{}
+	for _, text := range searched(in.Text) {
+		more, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: text}, "", mostAtTable)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range more {
+			if !slices.ContainsFunc(found, func(o electorate.Elector) bool { return o.No == v.No }) {
+				found = append(found, v)
+			}
+		}
+	}
+	found = found[:min(len(found), mostAtTable)]
+	numbers, names := make([]string, len(found)), make([]string, len(found))
+	for i, v := range found {
+		numbers[i], names[i] = v.No, v.Name
+	}
+	namesakes, err := s.Electorates.Namesakes(ctx, in.Number, names)
+	if err != nil {
+		return nil, err
+	}
+	roll := procedure.IndexRoll(namesakes)
+	papers, err := s.Electorates.Handouts(ctx, in.Number, in.Ballot, numbers)
+	if err != nil {
+		return nil, err
+	}
+	list := make([]TableVoter, len(found))
+	for i, v := range found {
+		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home}
+		list[i].Agent, list[i].For = proxiesOf(v, f.of.Proxies, roll)
+		if h, came := papers[v.No]; came {
+			list[i].Handout = &h
+		}
+	}
+	return rest.Answer(list), nil
+}
+
+// proxiesOf finds a voter in the published list of proxies: who votes for him, and for whom he votes. roll has his namesakes.
+func proxiesOf(v electorate.Elector, proxies []procedure.Proxy, roll procedure.RollIndex) (agent string, principals []string) {
+	means := func(name, no string) bool {
+		return slices.ContainsFunc(roll.Find(name, no), func(l procedure.RollLine) bool { return l.No == v.No })
+	}
+	for _, p := range proxies {
+		switch {
+		case means(p.Voter, p.VoterNo):
+			agent = procedure.WithRollNumber(p.Agent, p.AgentNo)
+		case means(p.Agent, p.AgentNo):
+			principals = append(principals, procedure.WithRollNumber(p.Voter, p.VoterNo))
+		}
+	}
+	return agent, principals
+}
+
+// searched are the texts to look for, the surest first: 12 is number 00012 before it is a part of anything else.
+func searched(text string) []string {
+	if n, err := strconv.Atoi(text); err == nil && n > 0 {
+		return []string{electorate.No(n), text}
+	}
+	return []string{text}
+}
+
+// handOut notes that a voter has collected his ballot paper.
+func (s *Service) handOut(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
+	_, by, b, err := s.atTable(ctx, in.BallotPath)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.pollOpen(ctx, in.Number, b, in.Body.Station); err != nil {
+		return nil, err
+	}
+	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Station: in.Body.Station, By: by.User, Name: by.Name, At: s.Clock.Now()})
+	return rest.Answer(h), err
+}
+
+// takeBackHandout takes a mistake back.
+func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.Done, error) {
+	_, by, b, err := s.atTable(ctx, in.BallotPath)
+	if err != nil {
+		return nil, err
+	}
+	papers, err := s.Electorates.Handouts(ctx, in.Number, b.N, []string{in.No})
+	if err != nil {
+		return nil, err
+	}
+	h, came := papers[in.No]
+	if !came {
+		return &rest.Done{}, nil
+	}
+	if err := s.pollOpen(ctx, in.Number, b, h.Station); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Name: by.Name, At: s.Clock.Now()})
+}
+
+func (s *Service) pollOpen(ctx context.Context, number string, b count.Ballot, station string) error {
+	sheets, err := s.Counting.CountSheets(ctx, number, b.N)
+	if err != nil {
+		return err
+	}
+	return b.HandsOut(station, sheets)
+}
+
+// addAttendance adds to a ballot who has come, by group, and names every sheet that says another number of papers. Where nobody has noted who
+// came there is nothing to compare.
+func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot) error {
+	t, err := s.Electorates.Attendance(ctx, number, b.N)
+	if err != nil || t.Voters == 0 || t.Came == 0 && b.Result != nil {
+		return err
+	}
+	b.Came = &t
+	for i := range b.Sheets {
+		sheet := &b.Sheets[i]
+		sheet.Came = t.Stations[sheet.Station]
+		if t.Came > 0 && sheet.Agreed {
+			sheet.Mismatch = strings.Trim(mismatch(int64(sheet.Came), sheet.Issued)+"；"+sheet.Mismatch, "；")
+		}
+	}
+	return nil
+}
+
+// mismatch says how the list of those who came differs from the count sheet; empty: it does not.
+func mismatch(came, issued int64) string {
+	if came == issued {
+		return ""
+	}
+	return fmt.Sprintf("领票登记 %d 人，计票单上发出选票 %d 张，相差 %d", came, issued, max(came-issued, issued-came))
+}
+
+// VotingNow is who has come to vote in the communities that vote now.
+type VotingNow struct {
+	Voters      int                   `json:"voters"`
+	Came        int                   `json:"came"`
+	Communities []CommunityAttendance `json:"communities" doc:"the lowest share first"`
+}
+
+// CommunityAttendance is that of one community.
+type CommunityAttendance struct {
+	Number string `json:"number" doc:"of the case"`
+	Title  string `json:"title"`
+	Voters int    `json:"voters"`
+	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
+}
+
+// votingNow sums up who has come, for whoever follows many elections on their day.
+func (s *Service) votingNow(ctx context.Context, in *electionsFileInput) (*rest.Reply[VotingNow], error) {
+	open := true
+	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	held, err := s.Counting.LastBallots(ctx, numbersOf(cases))
+	if err != nil {
+		return nil, err
+	}
+	cases = slices.DeleteFunc(cases, func(c record.Case) bool {
+		h, voted := held[c.Number]
+		return !voted || h.Ballot.Result != nil
+	})
+	came, err := s.Electorates.Came(ctx, numbersOf(cases))
+	if err != nil {
+		return nil, err
+	}
+	now := VotingNow{Communities: []CommunityAttendance{}}
+	for _, c := range cases {
+		b := held[c.Number].Ballot
+		one := CommunityAttendance{Number: c.Number, Title: c.Title, Voters: int(b.Election.Voters), Came: came[c.Number][b.N]}
+		now.Voters, now.Came = now.Voters+one.Voters, now.Came+one.Came
+		now.Communities = append(now.Communities, one)
+	}
+	slices.SortFunc(now.Communities, func(a, b CommunityAttendance) int {
+		return cmp.Or(electorate.Lower(a.Came, a.Voters, b.Came, b.Voters), cmp.Compare(a.Number, b.Number))
+	})
+	return rest.Answer(now), nil
+}

@@ -1,0 +1,170 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"html/template"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/gin-gonic/gin"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/paper"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+//go:embed noticeboard.html
+var boardText string
+
+var boardTemplate = template.Must(template.New("board").Parse(boardText))
+
+// boardPage is the notice board of an election, for residents without an account.
+type boardPage struct {
+	Title   string
+	Now     string
+	Voting  *votingDay // nil: nobody votes today, and nobody is called to
+	Notices []boardNotice
+}
+
+// votingDay is what brings a resident here: when and where people vote, as it was published.
+type votingDay struct {
+	Today bool
+	Day   string
+	Rows  []paper.Row
+}
+
+type boardNotice struct {
+	record.Notice
+	Anchor string // its place on the page
+	Body   []paper.Block
+	Day    string
+	Object string // last day on which one may object; empty: one may not
+	Masked bool   // names are shortened to the surname
+}
+
+// isNoticeBoard tells whether a request asks for the public page of an election. Votes have their pages under the same path.
+func (s *Service) isNoticeBoard(r *http.Request) bool {
+	_, err := s.boardCase(r)
+	return err == nil
+}
+
+// boardCase returns the election that the path of a request names.
+func (s *Service) boardCase(r *http.Request) (record.Case, error) {
+	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), rest.PublicPath))
+	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
+		return record.Case{}, rest.ErrNotFound
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), rest.RequestTimeout)
+	defer cancel()
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if kind, _ := s.Cases.Procedure(kase.Kind); err == nil && kind.Board != procedure.Elections {
+		err = rest.ErrNotFound
+	}
+	return kase, err
+}
+
+// noticeBoard serves the notices of an election, the newest first.
+func (s *Service) noticeBoard(g *gin.Context) {
+	if err := s.writeBoard(g); err != nil {
+		rest.Explain(g.Request.Context(), s.Logger, err).Write(g.Writer)
+	}
+}
+
+func (s *Service) writeBoard(g *gin.Context) error {
+	ctx := g.Request.Context()
+	kase, err := s.boardCase(g.Request)
+	if err != nil {
+		return err
+	}
+	notices, err := s.Reader.CaseNotices(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	day, err := s.pollingDay(ctx, kase)
+	if err != nil {
+		return err
+	}
+	return boardFor(g, kase, notices, day, calendar.DateOf(s.Clock.Now()))
+}
+
+// pollingDay is the day on which people vote next; zero where they have voted, or nobody knows the day.
+func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Date, error) {
+	held, err := s.Counting.LastBallots(ctx, []string{kase.Number})
+	if err != nil || !kase.State.Open() {
+		return calendar.Date{}, err
+	}
+	if last, voted := held[kase.Number]; voted {
+		if last.Ballot.Result != nil {
+			return calendar.Date{}, nil
+		}
+		return last.Ballot.Day, nil
+	}
+	p, err := s.planned(ctx, kase)
+	if err != nil || p.row.Day == "" {
+		return calendar.Date{}, err
+	}
+	return calendar.ParseDate(p.row.Day)
+}
+
+// calls is when and where people vote, by the last notice that says so.
+func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
+	if day.Before(today) {
+		return nil
+	}
+	for _, n := range slices.Backward(notices) {
+		for _, b := range paper.Blocks(n.Text) {
+			if i := slices.IndexFunc(b.Rows, func(r paper.Row) bool { return r.Head == procedure.PollingHours }); i >= 0 {
+				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows[i:]}
+			}
+		}
+	}
+	return nil
+}
+
+func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, today calendar.Date) error {
+	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: calls(notices, day, today)}
+	for _, n := range slices.Backward(notices) {
+		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Body: paper.Blocks(n.Text), Day: calendar.DateOf(n.From).Long()}
+		if shown.Subject == "" {
+			shown.Subject = n.Title
+		}
+		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
+			shown.Object = last.Long()
+		}
+		if n.Local {
+			shown.Masked = mask(shown.Body)
+		}
+		page.Notices = append(page.Notices, shown)
+	}
+	var out bytes.Buffer
+	if err := boardTemplate.Execute(&out, page); err != nil {
+		return err
+	}
+	g.Header("Cache-Control", "no-store")
+	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
+	return nil
+}
+
+// mask hides the given names of residents, and tells whether there were any. The first row of a table says what its columns are.
+func mask(body []paper.Block) (hid bool) {
+	for _, b := range body {
+		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
+		for i := range b.Names {
+			b.Names[i] = identity.MaskName(b.Names[i])
+		}
+		for i := range b.Rows {
+			if i > 0 {
+				b.Rows[i] = paper.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
+			}
+		}
+	}
+	return hid
+}

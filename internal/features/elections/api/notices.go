@@ -1,0 +1,69 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// SeriesNotice is one notice of the numbered set of an election.
+type SeriesNotice struct {
+	procedure.Issue
+	Day    string `json:"day,omitempty" doc:"on which it is planned"`
+	Notice string `json:"notice,omitempty" doc:"id, once it is published"`
+	Over   bool   `json:"over,omitempty" doc:"its stage has passed without it"`
+}
+
+// noticeSeries is the whole set: what hangs, and what is still to come on which day.
+func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SeriesNotice], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	set := []SeriesNotice{}
+	numbered, ok := s.Cases.Intakes[kase.Kind].(procedure.Numbered)
+	if !ok {
+		return rest.Answer(set), nil
+	}
+	filed, err := s.Cases.Filed(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	issues, err := numbered.Series(filed.Facts)
+	if err != nil {
+		return nil, err
+	}
+	notices, err := s.Reader.CaseNotices(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	planned, err := s.planned(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	left := map[string]bool{}
+	for _, stage := range desk.Stages {
+		left[stage.Stage] = stage.Left != nil
+	}
+	for _, issue := range issues {
+		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}
+		for _, d := range planned.row.Line {
+			if d.Key == issue.Step {
+				n.Day = d.Day.String()
+			}
+		}
+		for _, posted := range notices {
+			if posted.What == issue.What {
+				n.Notice, n.No, n.Over = posted.ID, posted.No, false
+			}
+		}
+		set = append(set, n)
+	}
+	return rest.Answer(set), nil
+}

@@ -1,0 +1,62 @@
+package api_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+	"gongzhi/server/servertest"
+)
+
+// chosenBy is the intake of an election with another kind of voters.
+type chosenBy struct {
+	procedure.Intake
+	change func(*procedure.Franchise)
+}
+
+func (c chosenBy) Franchise(form []byte, figures map[string]int64) (procedure.Franchise, error) {
+	f, err := c.Intake.(procedure.Enroller).Franchise(form, figures)
+	c.change(&f)
+	return f, err
+}
+
+func TestVotersRollsThatAreNotTaken(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	c, roll := w.As("committee"), "/elections/"+electionstest.ElectionNumber+"/roll"
+	bring := func(file string, more ...string) *httptest.ResponseRecorder {
+		return c.Brings(roll, file, append(more, "accept", "true")...)
+	}
+	servertest.RefusedWith(t, c.Do(http.MethodPost, roll+"/former", nil), 404, electorate.CodeFormer)
+	servertest.RefusedWith(t, c.Brings(roll, electionstest.VotersFile), 422, "electorate.accept")
+	require.Equal(t, 4, bring(electionstest.VotersFile, "answers", "{").Code/100)
+	require.Equal(t, 400, bring(electionstest.VotersFile, "why", "一\n二").Code)
+	servertest.RefusedWith(t, bring("姓名,"+strings.ReplaceAll(electionstest.VotersFile, "示例-", "别名,示例-")), 422, "electorate.questions")
+	servertest.RefusedWith(t, bring(electionstest.VotersFile+",990101196103020023,1组,3-1-203,本地户籍,是\n"), 422, "electorate.bad_rows")
+	require.Equal(t, 200, bring(electionstest.VotersFile).Code)
+
+	correct := func(what string) *httptest.ResponseRecorder {
+		return c.Do(http.MethodPost, roll+"/corrections", `{`+what+`"why":"本人申诉"}`)
+	}
+	servertest.RefusedWith(t, correct(""), 422, "electorate.correction")
+	own := w.App.Cases.Intakes[election.Kind]
+	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *procedure.Franchise) { f.Mode = rules.HouseholdReps }}
+	r := correct(`"strike":["00002"],"add":[{"name":"示例-林二","id":"99010119881120002X","group":"1组","home":"3-1-201","kind":"local"}],`)
+	require.Contains(t, servertest.RefusedWith(t, r, 409, electorate.CodePerson).Detail, "每户只有一名")
+	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *procedure.Franchise) { f.Mode = "" }}
+	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
+	w.App.Cases.Intakes[election.Kind] = own
+	end := procedure.NewEvent(procedure.CaseClosed, servertest.Monday, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Lapsed, Result: "失效"}})
+	end.Case, end.Seq = electionstest.ElectionNumber, 3
+	_, err := w.Store.Append(t.Context(), electionstest.ElectionNumber, []procedure.Event{end})
+	require.NoError(t, err)
+	require.Contains(t, servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
+}

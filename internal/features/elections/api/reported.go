@@ -1,0 +1,86 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+)
+
+// reported has a row for each election of a whole committee: how it was prepared, who could vote, what there was to vote on.
+func (s *Service) reported(ctx context.Context, cases []record.Case, planned []plannedElection) (table.Sheet, error) {
+	all := table.Sheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
+	voters, err := s.Electorates.Compositions(ctx, numbersOf(cases))
+	if err != nil {
+		return all, err
+	}
+	for i, c := range cases {
+		reporter, ok := s.Cases.Intakes[c.Kind].(procedure.Reporter)
+		if !ok {
+			continue
+		}
+		_, form, err := s.Cases.FiledForm(ctx, c.Number)
+		if err != nil {
+			return all, err
+		}
+		figures, err := reporter.Reported(form, planned[i].done, int64(voters[c.Number].Voters))
+		if err != nil {
+			return all, err
+		}
+		row := []any{c.Title, c.Number, planned[i].row.Day}
+		for _, f := range figures {
+			row = append(row, f.Value)
+		}
+		if len(all.Rows) == 0 {
+			for _, f := range figures {
+				all.Heads, all.Texts = append(all.Heads, f.Title), append(all.Texts, 12)
+			}
+			all.Heads = append(all.Heads, "选民中妇女", "性别未登记", "选民中党员", "政治面貌未登记", "选民中少数民族", "民族未登记")
+		}
+		all.Rows = append(all.Rows, append(row, voterCells(voters[c.Number])...))
+	}
+	return all, nil
+}
+
+// voterCells are what the voters' roll says of its people, with how many it says nothing about. Where it says nothing of anybody, there is no number.
+func voterCells(c electorate.Composition) (cells []any) {
+	for _, f := range [][2]int{{c.Women, c.SexOpen}, {c.Party, c.PartyOpen}, {c.Minority, c.PeopleOpen}} {
+		if f[1] == c.Voters {
+			cells = append(cells, "", "")
+			continue
+		}
+		cells = append(cells, f[0], f[1])
+	}
+	return cells
+}
+
+// meetings are those of residents and their representatives on which elections and resignations stand.
+func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error) {
+	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
+	f := record.CaseFilter{Unit: unit}
+	for kind, intake := range s.Cases.Intakes {
+		if _, convenes := intake.(procedure.Convener); convenes {
+			f.Kinds = append(f.Kinds, kind)
+		}
+	}
+	cases, err := s.everyCase(ctx, f)
+	if err != nil {
+		return all, err
+	}
+	for _, c := range cases {
+		filing, err := s.Reader.CaseFiling(ctx, c.Number)
+		if err != nil {
+			return all, err
+		}
+		held, err := s.Cases.Intakes[c.Kind].(procedure.Convener).Meetings(filing.Form)
+		if err != nil {
+			return all, err
+		}
+		for _, m := range held {
+			all.Rows = append(all.Rows, []any{c.Title, c.Number, m.About, m.Body.Name(), m.Held.String(), m.Eligible, m.Present, m.Yes})
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,319 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/internal/roll"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// ElectorateView is the voters' roll of an election: how it stands, how it came to be, and what was said against it.
+type ElectorateView struct {
+	electorate.Roll
+	Groups     []electorate.ResidentGroup `json:"groups"`
+	Versions   []electorate.Edition       `json:"versions" doc:"newest first"`
+	Objections []electorate.Appeal        `json:"objections"`
+	Twice      []TwiceView                `json:"twice" doc:"who is on the roll of another community too; it is settled only when nobody is"`
+	Readings   []roll.Reading             `json:"readings" doc:"who has seen who is on it, newest first, at most 50; empty for whoever may not know it"`
+	May        ElectorateRights           `json:"may"`
+	Former     *electorate.Former         `json:"former,omitempty" doc:"the last roll of the community, which a by-election can take over"`
+}
+
+// TwiceView is somebody on two rolls.
+type TwiceView struct {
+	No        string `json:"no"`
+	Name      string `json:"name"`
+	Community string `json:"community" doc:"name of the other one"`
+}
+
+// ElectorateRights is what the session may do.
+type ElectorateRights struct {
+	People bool `json:"people" doc:"see who is on the roll"`
+	Change bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
+}
+
+// franchise is the roll of an election that the session sees.
+type franchise struct {
+	kase record.Case
+	of   procedure.Franchise
+	at   electorate.Place
+	by   procedure.Actor
+	may  ElectorateRights
+}
+
+// enrols is what the voters' roll of a case is judged by; the zero value: it has none.
+func (s *Service) enrols(ctx context.Context, kase record.Case) (procedure.Franchise, error) {
+	enroller, ok := s.Cases.Intakes[kase.Kind].(procedure.Enroller)
+	if !ok {
+		return procedure.Franchise{}, nil
+	}
+	filed, form, err := s.Cases.FiledForm(ctx, kase.Number)
+	if err != nil {
+		return procedure.Franchise{}, err
+	}
+	return enroller.Franchise(form, filed.Figures)
+}
+
+var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
+
+// franchise reads what a roll is judged by, and what the session may do with it.
+func (s *Service) franchise(ctx context.Context, number string) (f franchise, err error) {
+	if f.kase, err = s.Access.VisibleCase(ctx, number); err != nil {
+		return f, err
+	}
+	if f.of, err = s.enrols(ctx, f.kase); err != nil {
+		return f, err
+	}
+	if f.of.Community == "" {
+		return f, errNoElectorate
+	}
+	f.at = electorate.Place{District: f.kase.District, Community: f.of.Community, Day: f.of.Day.String()}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return f, err
+	}
+	kind, _ := s.Cases.Procedure(f.kase.Kind)
+	seats := access.From(ctx).Seats(f.kase.Kind)
+	if f.by, f.may.Change = access.Acting(seats, append(kind.Organisers[:len(kind.Organisers):len(kind.Organisers)], procedure.StreetOffice), f.of.Community, units); f.may.Change {
+		f.may.People = true
+		return f, nil
+	}
+	f.by, f.may.People = access.Acting(seats, access.Enterers(kind), f.of.Community, units)
+	f.may.People = f.may.People || access.From(ctx).Active.Role == procedure.Auditor
+	return f, nil
+}
+
+var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请切换到相应的岗位。")
+
+// changing reads the roll for whoever may change it.
+func (s *Service) changing(ctx context.Context, number string) (franchise, error) {
+	f, err := s.franchise(ctx, number)
+	switch {
+	case err != nil:
+		return f, err
+	case !f.may.Change:
+		return f, errElectorate
+	case !f.kase.State.Open():
+		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已经办结，选民名单不能再改。")
+	case f.of.Mode == "":
+		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone, "还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
+	}
+	return f, s.recusedOn(ctx, f.kase, procedure.OnElectorate)
+}
+
+func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectorateView], error) {
+	f, err := s.franchise(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if f.may.Change {
+		if f.may.Change, err = s.unrecused(ctx, f.kase, procedure.OnElectorate); err != nil {
+			return nil, err
+		}
+	}
+	v := ElectorateView{May: f.may, Twice: []TwiceView{}}
+	if v.Roll, err = s.Electorates.Electorate(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	if v.Versions, err = s.Electorates.ElectorateVersions(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	if v.Groups, err = s.Electorates.ElectorateGroups(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	if v.Version == 0 && f.may.Change {
+		if v.Former, err = s.formerRoll(ctx, f); err != nil {
+			return nil, err
+		}
+	}
+	if v.May.People = f.may.People && !v.Anonymous; !v.May.People {
+		return rest.Answer(v), nil // objections and doubles name people
+	}
+	if v.Readings, err = s.Readings.Of(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	if v.Objections, err = s.Electorates.RollObjections(ctx, in.Number); err != nil || v.Settled || v.Version == 0 {
+		return rest.Answer(v), err
+	}
+	twice, err := electorate.OnOthers(ctx, s.Electorates, in.Number, f.at)
+	if err != nil {
+		return nil, err
+	}
+	v.Twice, err = s.twice(ctx, twice)
+	return rest.Answer(v), err
+}
+
+// twice names the communities.
+func (s *Service) twice(ctx context.Context, found []electorate.Twice) ([]TwiceView, error) {
+	units, err := s.Access.Units(ctx)
+	views := make([]TwiceView, len(found))
+	for i, t := range found {
+		views[i] = TwiceView{t.No, t.Name, units[t.Community].Name}
+	}
+	return views, err
+}
+
+type rollVotersInput struct {
+	rest.CasePath
+	rest.Paging
+	Group string `query:"group" maxLength:"30"`
+	Text  string `query:"text" maxLength:"50" doc:"part of a name, a home or a number"`
+	Print bool   `query:"print" doc:"the list is printed, which is put on record each time"`
+}
+
+func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*rest.Reply[record.Page[electorate.Elector]], error) {
+	f, err := s.franchise(ctx, in.Number)
+	switch {
+	case err != nil:
+		return nil, err
+	case !f.may.People:
+		return nil, procedure.Errorf(procedure.Forbidden, "electorate.persons", "选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+	}
+	voters, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Group: in.Group, Text: in.Text}, in.After, in.Limit+1)
+	if err != nil {
+		return nil, err
+	}
+	if in.Print {
+		err = s.Readings.Print(ctx, f.kase, "选民名单", in.After)
+	} else {
+		err = s.Readings.Read(ctx, f.kase)
+	}
+	if err != nil {
+		return nil, err
+	}
+	page := record.Page[electorate.Elector]{Items: voters}
+	if len(voters) > in.Limit {
+		page.Items = voters[:in.Limit]
+		page.Next = voters[in.Limit-1].No
+	}
+	for i := range page.Items {
+		page.Items[i].Prints = electorate.Prints{} // are for comparing; nobody is to recognise people by them
+		page.Items[i].Traits = electorate.Traits{} // are counted, and nobody's business one by one
+	}
+	return rest.Answer(page), nil
+}
+
+// CorrectionInput corrects a roll person by person.
+type CorrectionInput struct {
+	Strike []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
+	Add    []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
+	Why    string                 `json:"why" minLength:"1" maxLength:"200"`
+}
+
+// CorrectionView is the version of a roll that a correction has made.
+type CorrectionView struct {
+	electorate.Edition
+	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
+}
+
+type correctRollInput struct {
+	rest.CasePath
+	Body CorrectionInput
+}
+
+func (s *Service) correctElectorate(ctx context.Context, in *correctRollInput) (*rest.Reply[CorrectionView], error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
+		return nil, rest.Invalid("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
+	}
+	o, err := s.occasion(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	var add []electorate.Elector
+	for _, e := range in.Body.Add {
+		voter, err := e.Voter(o)
+		if err != nil {
+			return nil, err
+		}
+		add = append(add, voter)
+	}
+	if f.of.Mode == rules.HouseholdReps {
+		if err := electorate.Represented(ctx, s.Electorates, in.Number, in.Body.Strike, add); err != nil {
+			return nil, err
+		}
+	}
+	var v CorrectionView
+	if v.Warnings, err = s.struckNominees(ctx, f, in.Body.Strike); err != nil {
+		return nil, err
+	}
+	v.Edition, err = s.Electorates.CorrectElectorate(ctx, in.Number, in.Body.Strike, add, electorate.Edition{Why: in.Body.Why, By: f.by.Title(), At: s.Clock.Now()})
+	return rest.Answer(v), err
+}
+
+// struckNominees warns of the nominees among the lines that are about to be struck off.
+func (s *Service) struckNominees(ctx context.Context, f franchise, strike []string) (warnings []string, err error) {
+	var names []string
+	for _, p := range f.of.Nominees {
+		names = append(names, p.Name)
+	}
+	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
+	roll := procedure.IndexRoll(lines)
+	for _, p := range f.of.Nominees {
+		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
+			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请办理「候选人退出」。")
+		}
+	}
+	return warnings, err
+}
+
+// RollObjectionInput is what somebody says against the roll, at the counter or in writing.
+type RollObjectionInput struct {
+	Who   string `json:"who" minLength:"1" maxLength:"50"`
+	Voter string `json:"voter,omitempty" maxLength:"10" doc:"number on the roll; empty: somebody who is missing"`
+	Text  string `json:"text" minLength:"1" maxLength:"2000" text:"lines"`
+}
+
+type rollObjectionInput struct {
+	rest.CasePath
+	Body RollObjectionInput
+}
+
+func (s *Service) objectToRoll(ctx context.Context, in *rollObjectionInput) (*rest.Reply[electorate.Appeal], error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	filed, err := s.Cases.Filed(ctx, f.kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	within := calendar.Within(calendar.Period{N: int(filed.Figures["objection_decision"]), Unit: calendar.Day})
+	due, err := cal.Deadline(s.Clock.Now(), within, nil)
+	if err != nil {
+		return nil, err
+	}
+	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{ID: rest.NewID(), Who: in.Body.Who, Voter: in.Body.Voter, Text: in.Body.Text,
+		At: s.Clock.Now(), Due: due.Day.String()})
+	return rest.Answer(o), err
+}
+
+type answerRollObjectionInput struct {
+	rest.CasePath
+	ID   string `path:"id" maxLength:"80"`
+	Body roll.ObjectionAnswer
+}
+
+func (s *Service) answerRollObjection(ctx context.Context, in *answerRollObjectionInput) (*rest.Done, error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	now := s.Clock.Now()
+	return &rest.Done{}, s.Electorates.AnswerRollObjection(ctx, in.Number,
+		electorate.Appeal{ID: in.ID, Answer: in.Body.Answer, Upheld: in.Body.Upheld, Answered: &now, By: f.by.Title()})
+}

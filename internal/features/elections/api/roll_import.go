@@ -1,0 +1,223 @@
+package api
+
+import (
+	"context"
+	"io"
+	"maps"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Electorates keeps the voters' rolls of elections.
+type Electorates interface {
+	electorate.Reader
+	BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	CorrectElectorate(ctx context.Context, number string, strike []string, add []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error)
+	AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error
+	HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error)
+	TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error
+}
+
+type electorateTemplateInput struct {
+	Format string `query:"format" enum:"xlsx,csv" default:"xlsx"`
+}
+
+func (s *Service) electorateTemplate(_ context.Context, in *electorateTemplateInput) (*rest.Stream, error) {
+	content, err := electorate.Template(in.Format)
+	if err != nil {
+		return nil, err
+	}
+	kind := "text/csv; charset=utf-8"
+	if in.Format == "xlsx" {
+		kind = rest.XLSX
+	}
+	return rest.File("选民名单模板."+in.Format, kind, content), nil
+}
+
+type electorateCheckInput struct {
+	rest.CasePath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+	}]
+}
+
+type electorateImportInput struct {
+	rest.CasePath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Accept  bool          `form:"accept" required:"false" doc:"true: the report was read and the voters are to be stored"`
+		SkipBad bool          `form:"skip_bad" required:"false" doc:"true: leave out the rows that cannot be used"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what is corrected; needed from the second version on"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
+	}]
+}
+
+// ElectorateReport is what a file would make of the roll. Nothing is stored.
+type ElectorateReport struct {
+	electorate.Report
+	Good        int                        `json:"good"`
+	Groups      []electorate.ResidentGroup `json:"groups"`
+	Twice       []TwiceView                `json:"twice" doc:"who is on the roll of another community too"`
+	Fingerprint string                     `json:"fingerprint"`
+}
+
+// occasion is what a roll is judged by. People are found on two rolls only under one key, so it is that of no case.
+func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasion, error) {
+	key, err := s.PeopleKey(ctx, "elections of "+f.at.District)
+	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: key}, err
+}
+
+// mostReported is how many people of a kind a report lists.
+const mostReported = 500
+
+// readElectorate reads a file. What the community has answered before about the same headings need not be answered again.
+func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.FormFile, answered string) (electorate.Report, error) {
+	defer file.Close()
+	given := map[string]string{}
+	if answered != "" {
+		if err := rest.ReadJSON(answered, &given); err != nil {
+			return electorate.Report{}, err
+		}
+	}
+	name, err := rest.FileName(file.Filename)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, electorate.MostBytes+1))
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	o, err := s.occasion(ctx, f)
+	if err != nil {
+		return electorate.Report{}, err
+	}
+	if o.Answers, err = s.TableAnswers.TableAnswers(ctx, f.at.Community); err != nil {
+		return electorate.Report{}, err
+	}
+	maps.Copy(o.Answers, given)
+	return electorate.Read(name, content, o)
+}
+
+func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	r, err := s.readElectorate(ctx, f, form.File, form.Answers)
+	if err != nil {
+		return nil, err
+	}
+	v := ElectorateReport{Report: r, Good: len(r.Voters), Groups: []electorate.ResidentGroup{}, Fingerprint: electorate.Fingerprint(r.Voters)}
+	v.Left, v.Questions = r.Left[:min(len(r.Left), mostReported)], append([]table.Question{}, r.Questions[:min(len(r.Questions), mostReported)]...)
+	for _, voter := range r.Voters {
+		if n := len(v.Groups); n == 0 || v.Groups[n-1].Name != voter.Group {
+			v.Groups = append(v.Groups, electorate.ResidentGroup{Name: voter.Group})
+		}
+		v.Groups[len(v.Groups)-1].Voters++
+	}
+	twice, err := s.Electorates.OnRolls(ctx, in.Number, f.at, r.Voters)
+	if err != nil {
+		return nil, err
+	}
+	v.Twice, err = s.twice(ctx, twice[:min(len(twice), mostReported)])
+	return rest.Answer(v), err
+}
+
+// importElectorate stores a roll anew. Nothing is stored unless the person has accepted the report.
+func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	if !form.Accept {
+		return nil, rest.Invalid("electorate.accept", "请先核对导入报告，确认后再导入。")
+	}
+	roll, err := s.Electorates.Electorate(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	why := form.Why
+	switch err := rest.OneLine("why", why); {
+	case err != nil:
+		return nil, err
+	case why == "" && roll.Version > 0:
+		return nil, rest.Invalid("electorate.why", "选民名单已有第 %d 版。再次导入是更正，请写明更正了什么。", roll.Version)
+	case why == "":
+		why = "导入"
+	}
+	r, err := s.readElectorate(ctx, f, form.File, form.Answers)
+	switch {
+	case err != nil:
+		return nil, err
+	case table.Open(r.Questions) > 0:
+		return nil, rest.Invalid("electorate.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
+	case r.BadRows > 0 && !form.SkipBad:
+		return nil, rest.Invalid("electorate.bad_rows", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", r.BadRows)
+	}
+	if err := s.TableAnswers.KeepTableAnswers(ctx, f.at.Community, table.Kept(r.Questions), f.by.Title(), s.Clock.Now()); err != nil {
+		return nil, err
+	}
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.at, r.Voters, electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()})
+	return rest.Answer(v), err
+}
+
+// formerRoll is the roll that a by-election can take over; nil: there is none. Other people vote by it where the mode is another.
+func (s *Service) formerRoll(ctx context.Context, f franchise) (*electorate.Former, error) {
+	if !f.of.Partial || f.of.Mode == "" {
+		return nil, nil
+	}
+	former, err := s.Electorates.FormerRoll(ctx, f.kase.Number, f.at)
+	if err != nil || former.Case == "" {
+		return nil, err
+	}
+	kase, err := s.Reader.Case(ctx, access.Everything, former.Case)
+	if err != nil {
+		return nil, err
+	}
+	if of, err := s.enrols(ctx, kase); err != nil || of.Mode != f.of.Mode {
+		return nil, err
+	}
+	return &former, nil
+}
+
+// takeOverRoll begins the roll of a by-election with everybody who could vote last time. It is checked and corrected like any other.
+func (s *Service) takeOverRoll(ctx context.Context, in *rest.CasePath) (*rest.Reply[electorate.Edition], error) {
+	f, err := s.changing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	roll, err := s.Electorates.Electorate(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if roll.Version > 0 {
+		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeFormer, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
+	}
+	former, err := s.formerRoll(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	if former == nil {
+		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeFormer, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
+	}
+	var voters []electorate.Elector
+	for page, err := range electorate.Pages(ctx, s.Electorates, former.Case) {
+		if err != nil {
+			return nil, err
+		}
+		voters = append(voters, page...)
+	}
+	electorate.Number(voters)
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.at, voters, electorate.Edition{Why: "沿用 " + former.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
+	return rest.Answer(v), err
+}

@@ -1,0 +1,171 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/count"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+type electionsInput struct {
+	rest.Paging
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+// BallotPath names a ballot of an election.
+type BallotPath struct {
+	rest.CasePath
+	Ballot int `path:"ballot" minimum:"1" maximum:"99"`
+}
+
+type countInput struct {
+	BallotPath
+	Body CountInput
+}
+
+// CountInput is what somebody read from the count sheet of a polling station.
+type CountInput struct {
+	Station string           `json:"station" minLength:"1" maxLength:"30"`
+	Count   rules.CountSheet `json:"count"`
+	Women   []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
+}
+
+// CountSheetView is the count sheet of a polling station. What others have entered is not in it until two people have.
+type CountSheetView struct {
+	Station     string             `json:"station"`
+	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
+	Entered     []EnteredBy        `json:"entered"`
+	Mine        *CountInput        `json:"mine,omitempty" doc:"what the session's person has entered"`
+	Agreed      bool               `json:"agreed"`
+	Issued      int64              `json:"issued,omitempty" doc:"ballots, once two people agree"`
+	Returned    int64              `json:"returned,omitempty"`
+	Differences []count.Difference `json:"differences,omitempty"`
+	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
+	Mismatch    string             `json:"mismatch,omitempty" doc:"how that number differs from the ballots issued, once two people agree on the sheet"`
+}
+
+// EnteredBy is who entered a sheet.
+type EnteredBy struct {
+	Name string    `json:"name"`
+	At   time.Time `json:"at"`
+}
+
+func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
+
+// counter is as whom the session may enter count sheets: in a post that organises or watches the election, at the community or above it.
+func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return procedure.Actor{}, false, err
+	}
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	if err != nil {
+		return procedure.Actor{}, false, err
+	}
+	elector, ok := s.Cases.Intakes[kase.Kind].(procedure.Elector)
+	if !ok {
+		return procedure.Actor{}, false, nil
+	}
+	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), access.Enterers(kind), elector.Electorate(filed.Facts), units)
+	return by, enters, nil
+}
+
+// recusedOn refuses the session where it must recuse itself from the stage that stands on some work: the count sheets, or the roll.
+func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Stand) error {
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	for _, stage := range kind.Stages {
+		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Stands == work }) {
+			return s.Cases.Recused(ctx, kase.Number, stage.Name)
+		}
+	}
+	return nil
+}
+
+// unrecused tells whether the session may do some work, for the buttons of a page.
+func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Stand) (bool, error) {
+	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
+	return h.Why == "", err
+}
+
+func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
+	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
+	for _, e := range []*count.Entry{s.First, s.Second} {
+		if e == nil {
+			continue
+		}
+		v.Entered = append(v.Entered, EnteredBy{e.Name, e.At})
+		if e.By == who && enters {
+			v.Mine = &CountInput{Station: s.Station, Count: e.Count, Women: e.Women}
+		}
+	}
+	if v.Agreed {
+		if v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned; v.Returned > v.Issued {
+			v.Mismatch = fmt.Sprintf("收回选票比发出的多 %d 张", v.Returned-v.Issued)
+		}
+	}
+	if enters {
+		v.Differences = s.Differences()
+	}
+	return v
+}
+
+var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请切换到相应的岗位。")
+
+// enterCount takes one person's reading of a count sheet.
+func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	by, enters, err := s.counter(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	if !enters {
+		return nil, errNotCounting
+	}
+	if err := s.recusedOn(ctx, kase, procedure.OnSheets); err != nil {
+		return nil, err
+	}
+	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)
+	if err != nil {
+		return nil, err
+	}
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women}
+	sheet, err := s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(sheetView(sheet, 0, by.User, true)), nil
+}
+
+// resolveWriteIns finds the names under which the write-ins on a sheet of the n-th ballot are counted.
+func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
+	resolver, ok := s.Cases.Intakes[kase.Kind].(procedure.WriteInResolver)
+	if !ok {
+		return nil, nil
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == n })
+	if err != nil || at < 0 {
+		return nil, err
+	}
+	names := ballots[at].RemarkedWriteIns(sheet)
+	if len(names) == 0 {
+		return nil, nil
+	}
+	_, form, err := s.Cases.FiledForm(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	return resolver.ResolveWriteIns(ctx, kase.Number, form, names)
+}

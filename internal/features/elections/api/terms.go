@@ -1,0 +1,134 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Terms keeps when the terms of committees end (届满).
+type Terms interface {
+	Terms(ctx context.Context) ([]procedure.Term, error)
+	TermRules() (procedure.TermRules, error)
+	EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error
+}
+
+// TermList is the present terms of the committees that the session may see, the first to end in front.
+type TermList struct {
+	Items []TermView `json:"items"`
+	Years int        `json:"years" doc:"of a term"`
+}
+
+// TermView is the term of one community's committee.
+type TermView struct {
+	Community string `json:"community" doc:"unit code"`
+	Name      string `json:"name"`
+	Street    string `json:"street" doc:"name of the street above it"`
+	Ends      string `json:"ends,omitempty" doc:"the last day; empty: nobody knows"`
+	Elected   string `json:"elected,omitempty" doc:"when people voted here last"`
+	EnteredBy string `json:"entered_by,omitempty" doc:"who entered the day; empty: it is reckoned from the last election"`
+	Case      string `json:"case,omitempty" doc:"the election that is under way"`
+	Soon      bool   `json:"soon,omitempty" doc:"it ends soon, or has ended, and nobody elects yet"`
+	May       bool   `json:"may,omitempty" doc:"the session may enter the day"`
+}
+
+type termsInput struct {
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+// TermsInput are the last days of terms as somebody knows them.
+type TermsInput struct {
+	Items []TermInput `json:"items" minItems:"1" maxItems:"2000"`
+}
+
+// TermInput is one of them.
+type TermInput struct {
+	Community string `json:"community" minLength:"1" maxLength:"32"`
+	Ends      string `json:"ends" maxLength:"10" doc:"2027-03-01; empty takes back what was entered"`
+}
+
+// enters are the paths below which the session may enter the ends of terms.
+func (s *Service) enters(ctx context.Context) ([]string, error) {
+	who := access.From(ctx)
+	units, err := s.Access.Units(ctx)
+	if err != nil || !slices.Contains(keepTerms.Roles, who.Active.Role) {
+		return nil, err
+	}
+	return access.Widen(record.Grant{}, who.Active, "", "", units).Paths, nil
+}
+
+func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[TermList], error) {
+	rules, err := s.Terms.TermRules()
+	if err != nil {
+		return nil, err
+	}
+	terms, err := s.Terms.Terms(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	enters, err := s.enters(ctx)
+	if err != nil {
+		return nil, err
+	}
+	today := calendar.DateOf(s.Clock.Now())
+	procedure.ByEnd(terms)
+	list := TermList{Items: []TermView{}, Years: rules.Years}
+	for _, t := range terms {
+		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.BelowAny(t.Path, g.Paths) })
+		if !seen || in.Unit != "" && !access.BelowAny(t.Path, []string{units[in.Unit].Path}) {
+			continue
+		}
+		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Soon: t.Listed(rules, today), May: access.BelowAny(t.Path, enters)}
+		if !t.Ends.IsZero() {
+			v.Ends = t.Ends.String()
+		}
+		if !t.Elected.IsZero() {
+			v.Elected = t.Elected.String()
+		}
+		if !t.Entry.Ends.IsZero() {
+			v.EnteredBy = t.Entry.By
+		}
+		list.Items = append(list.Items, v)
+	}
+	return rest.Answer(list), nil
+}
+
+// enterTerms keeps all days or none.
+func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*rest.Done, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	enters, err := s.enters(ctx)
+	if err != nil {
+		return nil, err
+	}
+	on := calendar.DateOf(s.Clock.Now())
+	entries := map[string]procedure.TermEntry{}
+	for _, item := range in.Body.Items {
+		u, known := units[item.Community]
+		if !known || u.Level != procedure.Community || !access.BelowAny(u.Path, enters) {
+			return nil, procedure.Errorf(procedure.NotFound, "term.community", "没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
+		}
+		entry := procedure.TermEntry{On: on, By: access.From(ctx).User.Name}
+		if item.Ends != "" {
+			if err := calendar.CheckTyped(item.Ends); err != nil {
+				return nil, rest.Invalid("term.day", "%s的届满%s。", u.Name, err)
+			}
+			if entry.Ends, err = calendar.ParseDate(item.Ends); err != nil {
+				return nil, rest.Invalid("term.day", "%s的届满日期无效：请选择一个真实存在的日期。", u.Name)
+			}
+		}
+		entries[item.Community] = entry
+	}
+	return &rest.Done{}, s.Terms.EnterTerms(ctx, entries)
+}

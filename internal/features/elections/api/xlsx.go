@@ -1,0 +1,160 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/count"
+	"gongzhi/internal/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+type electionsFileInput struct {
+	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+}
+
+// electionsXLSX is the board as a workbook: the days of the elections that go on, and every count, also of those that have ended, with what
+// is reported of them.
+func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*rest.Stream, error) {
+	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
+	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选"}}
+	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
+	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记"}}
+	groups := table.Sheet{Name: "小组领票", Texts: []float64{36, 16, 12, 16, 12}, Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"}}
+	var steps []string // those of all elections, by their keys
+	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	planned, err := s.plannedAll(ctx, cases)
+	if err != nil {
+		return nil, err
+	}
+	came, err := s.Electorates.Came(ctx, numbersOf(cases))
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range cases {
+		if p := planned[i]; c.State.Open() {
+			p.row.Case.Case = c
+			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
+		}
+		ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
+		if err != nil {
+			return nil, err
+		}
+		for _, b := range ballots {
+			sheets, err := s.Counting.CountSheets(ctx, c.Number, b.N)
+			if err != nil {
+				return nil, err
+			}
+			var papers electorate.Attendance
+			if came[c.Number][b.N] > 0 {
+				if papers, err = s.Electorates.Attendance(ctx, c.Number, b.N); err != nil {
+					return nil, err
+				}
+			}
+			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, sheets, papers)...)
+			for _, g := range papers.Groups {
+				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
+			}
+			if b.Result != nil {
+				votes.Rows = append(votes.Rows, countCells(c, electionBallot(b, nil, "", false))...)
+			}
+		}
+	}
+	figures, err := s.reported(ctx, cases, planned)
+	if err != nil {
+		return nil, err
+	}
+	meetings, err := s.meetings(ctx, in.Unit)
+	if err != nil {
+		return nil, err
+	}
+	committees, err := s.committees(ctx, cases, in.Unit)
+	if err != nil {
+		return nil, err
+	}
+	for _, v := range committees.Items {
+		people.Rows = append(people.Rows, append([]any{v.Title, v.Number, v.Day}, v.cells()...))
+	}
+	people.Rows = append(people.Rows, append([]any{"合计", "", ""}, committees.Total.cells()...))
+	for range steps {
+		days.Texts = append(days.Texts, 16)
+	}
+	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
+	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天"}
+
+// dayCells is one election: each step in its column, which it adds where no election before had it.
+func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
+	named := len(*heads) - len(*steps)
+	cells := []any{row.Case.Title, row.Case.Number, row.Day, row.Late}
+	for _, d := range row.Line {
+		i := slices.Index(*steps, d.Key)
+		if i < 0 {
+			i = len(*steps)
+			*steps, *heads = append(*steps, d.Key), append(*heads, d.Title)
+		}
+		for len(cells) <= named+i {
+			cells = append(cells, "")
+		}
+		cells[named+i] = d.Day.String() + dayStates[d.State]
+	}
+	return cells
+}
+
+// cells are the figures in the order of their headings.
+func (f CommitteeFigures) cells() []any {
+	return []any{f.People, f.Women, f.Party, f.PartyOpen, f.Both, f.Elsewhere, f.HukouOpen}
+}
+
+// turnoutCells has a row for every polling station whose sheet is agreed on, and one for all of them. Where nobody has noted who collected a
+// ballot paper, the last cell is empty.
+func turnoutCells(c record.Case, b count.Ballot, sheets []count.Sheet, papers electorate.Attendance) [][]any {
+	about := []any{c.Title, c.Number, b.Day.String()}
+	noted := func(came int) any {
+		if papers.Came == 0 {
+			return ""
+		}
+		return came
+	}
+	var rows [][]any
+	for _, s := range sheets {
+		if s.Agreed() {
+			rows = append(rows, append(slices.Clone(about), s.Station, "", s.First.Count.Issued, s.First.Count.Returned, noted(papers.Stations[s.Station])))
+		}
+	}
+	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()
+	return append(rows, append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came)))
+}
+
+// countCells is a ballot with a row for everybody who was given a vote; one to which too few came has one row.
+func countCells(c record.Case, b ElectionBallot) (rows [][]any) {
+	about := []any{c.Title, c.Number, b.Day, b.Title, b.Result.Issued, b.Result.Returned}
+	for _, o := range b.Result.Offices {
+		for _, v := range o.Votes {
+			elected := ""
+			if v.Elected && o.Office == rules.Recalled {
+				elected = "罢免通过"
+			} else if v.Elected {
+				elected = "当选"
+			}
+			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected))
+		}
+	}
+	if len(rows) == 0 {
+		return [][]any{about}
+	}
+	return rows
+}

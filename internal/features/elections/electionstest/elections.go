@@ -1,0 +1,170 @@
+// Package electionstest adds elections to the worlds of servertest.
+package electionstest
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/count"
+	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/internal/roll"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
+	"gongzhi/rules"
+	"gongzhi/server/servertest"
+	"gongzhi/store"
+)
+
+const (
+	AtStation    = `{"station":"第一投票站"}`
+	RefillNumber = "XW-BX-2026-001"
+)
+
+// OnTheDay is an election on its day: who may vote is settled, and nobody has come yet.
+func OnTheDay(t *testing.T) *servertest.Stored {
+	t.Helper()
+	w := Enrolled(t)
+	_, err := w.Store.SettleElectorate(t.Context(), ElectionNumber)
+	require.NoError(t, err)
+	return w
+}
+
+// Refilling is a by-election after that election, whose roll has not begun.
+func Refilling(t *testing.T) *servertest.Stored {
+	t.Helper()
+	w := OnTheDay(t)
+	form := byelection.Form{Size: 5, Stay: []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}}}
+	form.Community, form.Mode, form.Members, form.Day = "0101", rules.AllVoters, 4, calendar.Date{Year: 2027, Month: 5, Day: 30}
+	facts, err := form.Facts(calendar.Official(), "槐荫社区", "梧桐里街道")
+	require.NoError(t, err)
+	require.Equal(t, RefillNumber, Files(w, t, byelection.Kind, "BX", form, facts))
+	return w
+}
+
+const VotersFile = "姓名,证件号码,居民小组,房号,类别,登记参选\n示例-陈一,990101196103020015,1组,3-1-201,本地户籍,是\n示例-林二,99010119881120002X,1组,3-1-202,非户籍常住,是\n" +
+	"示例-吴四,990101200811230046,2组,5-2-102,本地户籍,是\n"
+
+// Enrolled is an election whose voters' roll was brought.
+func Enrolled(t *testing.T) *servertest.Stored {
+	t.Helper()
+	w := Electing(t)
+	Bring(w, t, "committee", ElectionNumber, VotersFile, map[string]string{"accept": "true"})
+	return w
+}
+
+func Bring(v *servertest.Stored, t *testing.T, login, number, file string, fields map[string]string) {
+	t.Helper()
+	r := v.As(login).Roll("/elections/"+number+"/roll", "名单.csv", []byte(file), fields)
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+}
+
+const ElectionNumber = "XW-XJ-2026-001"
+
+// Electing is a world in which the residents of 槐荫 have voted, and nobody has entered a count sheet yet.
+func Electing(t *testing.T) *servertest.Stored {
+	t.Helper()
+	v := servertest.NewStored(t, With)
+	day, err := calendar.ParseDate("2026-11-22")
+	require.NoError(t, err)
+	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,
+		Chairs: 1, Members: 4, Stations: []election.Station{{Name: "第一投票站", Place: "居委会"}},
+		People: []election.Person{{Name: "甲", Office: rules.Chair}, {Name: "乙", Office: rules.Chair}}}
+	facts, err := form.Facts(calendar.Official(), "槐荫社区", "梧桐里街道")
+	require.NoError(t, err)
+	require.Equal(t, ElectionNumber, Files(v, t, election.Kind, "XJ", form, facts))
+	told := procedure.NewEvent(procedure.CaseCopied, servertest.Monday, procedure.SystemEngine, "", procedure.Copied{Copy: ElectionNumber + ".2", Why: "请做好准备",
+		To: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}})
+	told.Case, told.Seq = ElectionNumber, 2
+	_, err = v.Store.Append(t.Context(), ElectionNumber, []procedure.Event{told})
+	require.NoError(t, err)
+	conductor, opening := Tallying(v, t)
+	require.NoError(t, conductor.OpenBallot(t.Context(), opening))
+	return v
+}
+
+// Files has the street begin a case about elections, and returns its number.
+func Files(v *servertest.Stored, t *testing.T, kind procedure.Kind, prefix string, form, facts any) string {
+	t.Helper()
+	pack, err := rules.Load(election.PackID)
+	require.NoError(t, err)
+	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
+	c := record.Command{Request: "digest"}
+	c.ID, c.Action, c.Actor, c.At = "file-"+string(kind), procedure.ActStart, by, servertest.Monday
+	c.Filing = &procedure.Filing{Kind: kind, Version: 1, District: "XW", Initiator: by, Pack: pack.ID, Clock: procedure.RealClock(), Figures: procedure.Figures(pack)}
+	c.Filing.Facts, err = json.Marshal(facts)
+	require.NoError(t, err)
+	raw, err := json.Marshal(form)
+	require.NoError(t, err)
+	stored, _, err := v.Store.StartCase(t.Context(), record.StartCase{Command: c, Prefix: prefix, Title: string(kind), Form: raw})
+	require.NoError(t, err)
+	started := procedure.NewEvent(procedure.CaseStarted, servertest.Monday, by, "", procedure.Started{Filing: *stored.Filing, Title: string(kind)})
+	started.Case, started.Seq = stored.Case, 1
+	_, err = v.Store.Append(t.Context(), stored.Case, []procedure.Event{started})
+	require.NoError(t, err)
+	return stored.Case
+}
+
+// Tallying is who opens and counts the first ballot, as the workflow would.
+func Tallying(v *servertest.Stored, t *testing.T) (*count.Conductor, count.Opening) {
+	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
+	require.NoError(t, err)
+	pack, err := rules.Load(election.PackID)
+	require.NoError(t, err)
+	conductor := &count.Conductor{Store: v.Store, Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
+		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
+	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) {
+		return struct{ procedure.Elector }{catalog.Intakes(storedRolls{store: v.Store})[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
+	}}
+	return conductor, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
+}
+
+// CountSheet is a count sheet of the only station. Somebody who was no candidate has votes too.
+func CountSheet(returned int) string {
+	raw, _ := json.Marshal(electionapi.CountInput{Station: "第一投票站", Women: []string{"丙"}, Count: rules.CountSheet{Issued: 80, Returned: int64(returned), Offices: []rules.OfficeCount{
+		{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: 50}, {Name: "乙", For: 20}}},
+		{Office: rules.Member, Votes: []rules.Votes{{Name: "丙", For: 60}}},
+	}}})
+	return string(raw)
+}
+
+// With adds elections to a world.
+func With(c *servertest.Config) {
+	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
+		a := w.App
+		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: w.Store, Electorates: w.Store, Terms: w.Store,
+			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Clock: a.Clock, Logger: a.Logger,
+			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
+	})
+}
+
+// storedRolls lets an intake read the voters' rolls of the store, and nothing else.
+type storedRolls struct {
+	procedure.Reads
+	store *store.Store
+}
+
+// VotersOn implements procedure.Electorates.
+func (r storedRolls) VotersOn(ctx context.Context, number string) (int64, error) {
+	roll, err := r.store.Electorate(ctx, number)
+	return int64(roll.Voters), err
+}
+
+// Namesakes implements procedure.Electorates.
+func (r storedRolls) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.store.Namesakes(ctx, number, names)
+}
+
+// StruckOff implements procedure.Electorates.
+func (r storedRolls) StruckOff(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.store.StruckOff(ctx, number, names)
+}

@@ -1,0 +1,125 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// readers may read who is on a roll and how they voted, without organising: who checks afterwards needs the persons.
+var readers = []procedure.Role{procedure.Auditor}
+
+// loadedPoll is a poll of a case that the session sees.
+type loadedPoll struct {
+	kase  record.Case
+	of    procedure.Procedure
+	poll  ballot.Poll
+	who   procedure.Actor // the session's person in the active post
+	actor procedure.Actor // in which post, and for whom, the person acts
+	mine  bool            // the person organises the vote
+	enter bool            // the person may enter what came in on paper or at the door
+}
+
+// load reads the poll of a case within the scope of the session. A poll of a case that is not visible does not exist.
+func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) {
+	kase, err := h.Access.VisibleCase(ctx, number)
+	if err != nil {
+		return loadedPoll{}, err
+	}
+	of, _ := h.procedure(kase.Kind)
+	m := loadedPoll{kase: kase, of: of}
+	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
+		return loadedPoll{}, err
+	}
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return loadedPoll{}, err
+	}
+	seats := access.From(ctx).Seats(kase.Kind)
+	m.who = seats[0].Actor
+	if m.actor, m.mine = access.Acting(seats, of.Organisers, m.poll.Unit, units); m.mine {
+		m.enter = true
+		return m, nil
+	}
+	m.actor, m.enter = access.Acting(seats, access.Enterers(of), m.poll.Unit, units)
+	return m, nil
+}
+
+var errOrganiser = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位可以这样做。请切换到该单位的岗位，或联系组织单位。")
+
+// organised reads a poll for whoever organises it.
+func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.load(ctx, number)
+	if err == nil && !m.mine {
+		err = errOrganiser
+	}
+	return m, err
+}
+
+// entering reads a poll for whoever may enter paper.
+func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.load(ctx, number)
+	if err == nil && !m.enter {
+		err = errOrganiser
+	}
+	return m, err
+}
+
+// persons reads a poll for whoever may know who is on its roll.
+func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.load(ctx, number)
+	switch {
+	case err != nil:
+		return m, err
+	case m.poll.Anonymous:
+		return m, errErased
+	case !m.knows():
+		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
+	}
+	return m, nil
+}
+
+// errErased is what everybody hears who asks for the people on a roll whose period is over.
+var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
+
+// knows tells whether the person may know who is on the roll.
+func (m loadedPoll) knows() bool { return m.enter || slices.Contains(readers, m.who.Role) }
+
+// MaySeePapers refuses the files that came in with ballots to whoever may not see them. The photo of a ballot shows how a person voted:
+// while the results are hidden it stays with who took it.
+func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
+	m, err := h.persons(ctx, number)
+	if err == nil && hidden(m.poll) {
+		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "过程结果在截止前不公开，票的照片到截止以后才能查看。")
+	}
+	return err
+}
+
+// running tells whether the ballots of a poll may still change.
+func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.State == ballot.Open }
+
+// hidden tells whether nobody may learn how anybody voted: until the close, and for ever where a vote ended before it. Otherwise
+// whoever can end a vote could look into it.
+func hidden(p ballot.Poll) bool {
+	return p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
+}
+
+// printable tells whether letters and ballot sheets have a use: the roll is certain, and the vote is held here and not over.
+func printable(p ballot.Poll) bool { return p.Frozen && running(p) && p.Platform == "" }
+
+// rights is what the session may do to a vote now. The store may still refuse.
+func (m loadedPoll) rights() PollRights {
+	p := m.poll
+	open := p.State == ballot.Open
+	return PollRights{
+		People: m.knows() && !p.Anonymous,
+		Import: m.mine && p.State == ballot.Preparing && !p.Frozen, Letters: m.mine && printable(p),
+		Enter: m.enter && open, Remind: m.mine && open,
+		Resume:     p.Held && m.who.Role == procedure.Admin,
+		Objections: m.mine && p.State != ballot.Void, Certify: m.mine && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
+	}
+}

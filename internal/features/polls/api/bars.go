@@ -1,0 +1,103 @@
+package api
+
+import (
+	"fmt"
+
+	"gongzhi/rules"
+)
+
+// ResultBar draws one measure of a result as the organiser's board does: who voted how, over the length of the whole roll, and a
+// line at what each test asked for. Lengths and places are shares of the bar: 56.25%.
+type ResultBar struct {
+	Name  string    `json:"name" doc:"业主人数, 户数, 居民人数 or 专有部分面积（平方米）"`
+	Parts []BarPart `json:"parts" doc:"from left to right, the whole roll"`
+	Tests []BarTest `json:"tests"`
+}
+
+// BarPart is one stretch of a bar.
+type BarPart struct {
+	Part   string `json:"part" enum:"yes,follows,no,abstain,signed,silent"`
+	Name   string `json:"name"`
+	Amount string `json:"amount"`
+	From   string `json:"from"`
+	Length string `json:"length"`
+}
+
+// fills are colours, and patterns of the page: they tell the parts apart on paper and without colour.
+var fills = map[string]string{
+	"yes": "#12565c", "follows": "url(#follows)", "no": "url(#no)", "abstain": "url(#abstain)", "signed": "url(#signed)", "silent": "#fff",
+}
+
+// Fill is how the public page draws p.
+func (p BarPart) Fill() string { return fills[p.Part] }
+
+// BarTest is one test with the place of its line.
+type BarTest struct {
+	Words  string `json:"words" doc:"同意 45/59 人，至少要 45 人"`
+	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
+	Met    bool   `json:"met"`
+	At     string `json:"at,omitempty" doc:"empty: nothing would have been enough"`
+}
+
+// resultBars are the heads, and the area where the rule asks for it.
+func resultBars(v rules.Verdict) []ResultBar {
+	bars := []ResultBar{newBar(v, rules.Heads)}
+	for _, t := range v.Tests {
+		if t.Measure == rules.Area {
+			return append(bars, newBar(v, rules.Area))
+		}
+	}
+	return bars
+}
+
+func newBar(v rules.Verdict, m rules.Measure) ResultBar {
+	t := v.Totals
+	b := ResultBar{Name: measureTitle(t.Counting, m)}
+	amount := grouped
+	if m == rules.Area {
+		b.Name, amount = b.Name+"（平方米）", squareMetres
+	}
+	all, drawn := m.In(t.All), int64(0)
+	add := func(part, name string, n int64) {
+		b.Parts = append(b.Parts, BarPart{part, name, amount(n), along(drawn, all), along(n, all)})
+		drawn += n
+	}
+	add("yes", "同意", m.In(t.Yes))
+	followers := int64(0) // who has not voted, and counts as agreeing
+	for _, test := range v.Tests {
+		if test.Measure != m || !test.Decides {
+			continue
+		}
+		if !test.Quorum() {
+			followers = max(followers, test.Left-m.In(t.Yes))
+		}
+		words := test.Fraction(t.Counting)
+		line := BarTest{Quorum: test.Quorum(), Met: test.Met}
+		if needed := test.Needed(t.Counting); needed != "" {
+			words += "，至少要 " + needed
+			line.At = along(test.Ratio.Least(test.Right), all)
+		}
+		line.Words = words
+		b.Tests = append(b.Tests, line)
+	}
+	if followers > 0 {
+		add("follows", "未表决，按多数计入同意", followers)
+	}
+	add("no", "不同意", m.In(t.No))
+	add("abstain", "弃权", m.In(t.Abstain))
+	if signed := m.In(t.Signed); signed > 0 && followers == 0 && v.Silent == rules.SilentAbstains {
+		add("signed", "已签收未表决，计入弃权", signed)
+	}
+	if all > drawn {
+		add("silent", "未表决", all-drawn)
+	}
+	return b
+}
+
+// along is a length on the bar.
+func along(n, all int64) string {
+	if all <= 0 {
+		return "0%"
+	}
+	return fmt.Sprintf("%.2f%%", min(100, 100*float64(n)/float64(all)))
+}

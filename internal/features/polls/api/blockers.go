@@ -1,0 +1,71 @@
+package api
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// blockers checks the precondition of each answer of a task, as the workflow will.
+func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	blocked := map[procedure.Answer]cases.Blocker{}
+	stage, _ := p.Stage(t.Stage)
+	for _, option := range stage.Options {
+		shown := time.Time{}
+		if option.Stands == procedure.OnShownRoll {
+			var err error
+			if shown, err = h.shownSince(ctx, t.Case); err != nil {
+				return nil, err
+			}
+		}
+		err := ballot.Ready(ctx, h.Store, t.Case, option.Stands, shown)
+		if refusal := procedure.AsError(err); refusal != nil {
+			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStep(t.Case, option.Stands, refusal.Code)}
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return blocked, nil
+}
+
+// firstStep is where people bring what is missing; nil where another answer of the same task does.
+func firstStep(number string, on procedure.Stand, code string) *cases.FirstStep {
+	board := "/polls/" + url.PathEscape(number)
+	switch code {
+	case ballot.CodeRoll:
+		return &cases.FirstStep{Label: "导入清册", Link: board + "?tab=roll"}
+	case ballot.CodeResult:
+		return &cases.FirstStep{Label: "登记认证结果", Link: board + "?enter=result"}
+	case ballot.CodeObjection:
+		if on == procedure.OnShownRoll {
+			return &cases.FirstStep{Label: "答复异议", Link: board + "?tab=roll"}
+		}
+		return &cases.FirstStep{Label: "答复异议", Link: board + "?tab=objections"}
+	}
+	return nil
+}
+
+// shownSince is since when the roll is on display.
+func (h *Handlers) shownSince(ctx context.Context, number string) (time.Time, error) {
+	shown, err := h.rollShown(ctx, number)
+	if err != nil || shown == nil {
+		return time.Time{}, err
+	}
+	return shown.Deadline.Anchor, nil
+}
+
+// rollShown is the period in which the roll is or was on display, the last one; nil before.
+func (h *Handlers) rollShown(ctx context.Context, number string) (*record.Deadline, error) {
+	deadlines, err := h.Reader.CaseDeadlines(ctx, number)
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "roll" })
+	if err != nil || i < 0 {
+		return nil, err
+	}
+	return &deadlines[i], nil
+}

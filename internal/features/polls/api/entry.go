@@ -1,0 +1,185 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Sheets lists the paper ballots that were entered. Nobody reads in it what another person entered before the two agree: a
+// second reading that knows the first is none.
+func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
+	m, err := h.persons(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	sheets, err := h.Store.Sheets(ctx, in.Number, in.State, in.After, in.Limit+1)
+	if err != nil {
+		return nil, err
+	}
+	out := page(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
+	out.Items = slices.Clone(out.Items)
+	for i, sheet := range out.Items {
+		out.Items[i] = blind(sheet, m.who.User, hidden(m.poll))
+	}
+	return rest.Answer(out), nil
+}
+
+// blind leaves out of a sheet what a person may not know: the other's reading before both agree, and every choice while results
+// are hidden.
+func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
+	cover := func(e *ballot.Entry) *ballot.Entry {
+		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
+			return e
+		}
+		covered := *e
+		covered.Choice, covered.Proxy = "", ""
+		return &covered
+	}
+	s.First, s.Second = cover(s.First), cover(s.Second)
+	s.Past = slices.Clone(s.Past)
+	for i := range s.Past {
+		s.Past[i] = *cover(&s.Past[i])
+	}
+	return s
+}
+
+// EnterSheet takes one person's reading of a paper ballot. It is accepted when a second person has read the same.
+func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[SheetResult], error) {
+	m, err := h.entering(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed)); err != nil {
+		return nil, err
+	}
+	sheet, receipt, err := h.Store.EnterSheet(ctx, ballot.Cast{
+		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
+		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
+	}, h.Clock.Mapping().Case)
+	if err != nil {
+		return nil, err
+	}
+	out := SheetResult{Sheet: blind(sheet, m.actor.User, false)}
+	if receipt != nil {
+		view := h.receiptView(ctx, *receipt)
+		out.Receipt = &view
+	}
+	return rest.Answer(out), nil
+}
+
+// papers are the files of a ballot with the signed list, if there is one.
+func papers(files []string, signed string) []string {
+	if signed == "" {
+		return files
+	}
+	return append(slices.Clone(files), signed)
+}
+
+// CastAtDoor takes a ballot at the door: a photo of the signed sheet, and a witness, who confirms it with an account of his own before
+// it counts. Whoever votes for somebody else does so with a second person, as on paper.
+func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[DoorResult], error) {
+	m, err := h.entering(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	files, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed))
+	if err != nil {
+		return nil, err
+	}
+	if in.Body.Witness != "" { // otherwise it is the witness who confirms
+		if !slices.ContainsFunc(files, isPicture) {
+			return nil, rest.Invalid("poll.photo", "入户表决须附签名表决票的照片（png 或 jpg）。")
+		}
+		if err := h.mayWitness(ctx, m, in.Body.Witness); err != nil {
+			return nil, err
+		}
+	}
+	sheet, receipt, err := h.Store.EnterSheet(ctx, ballot.Cast{
+		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Door, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
+		By: m.actor, Second: procedure.Actor{Name: in.Body.Witness}, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
+	}, h.Clock.Mapping().Case)
+	if err != nil {
+		return nil, err
+	}
+	out := DoorResult{Sheet: blind(sheet, m.actor.User, false)}
+	if receipt != nil {
+		out.ReceiptView = h.receiptView(ctx, *receipt)
+	}
+	return rest.Answer(out), nil
+}
+
+// mayWitness proves that a witness is another person, who can confirm the ballot.
+func (h *Handlers) mayWitness(ctx context.Context, m loadedPoll, name string) error {
+	if name == m.actor.Name {
+		return rest.Invalid("poll.witness", "见证人不能是录入人自己。")
+	}
+	users, err := h.Reader.Users(ctx, record.UserFilter{Text: name, InUse: true})
+	if err != nil {
+		return err
+	}
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	for _, u := range users {
+		if u.Name == name && slices.ContainsFunc(u.Posts, func(p record.Post) bool { return access.Serves(p, access.Enterers(m.of), m.poll.Unit, units) }) {
+			return nil
+		}
+	}
+	return rest.Invalid("poll.witness", "见证人须用自己的账号确认这张票，请填写本社区或街道能录入表决票的同事。没有「%s」这样一位。", name)
+}
+
+func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
+
+func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {
+	if _, err := h.entering(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, h.Store.MarkSigned(ctx, in.Number, in.Body.Voter, h.Clock.Mapping().Case)
+}
+
+// SaveCertified keeps the result of an official platform. One person enters it, and a second reads the same certificate and enters the
+// same again: nothing is counted from it before.
+func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest.Reply[ballot.Certified], error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if in.Body.Totals.Counting != m.poll.Options.Counting {
+		return nil, rest.Invalid("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。", m.poll.Options.Counting.Label())
+	}
+	c := ballot.Certified{Platform: in.Body.Platform, Document: in.Body.Document, File: in.Body.File, Totals: in.Body.Totals, By: m.actor.User}
+	if err := m.poll.Certify(&c); err != nil {
+		return nil, err
+	}
+	if old := m.poll.Imported; old == nil || old.File != c.File {
+		if _, err := h.Cases.UsableFiles(ctx, []string{c.File}); err != nil {
+			return nil, err
+		}
+	}
+	if old := m.poll.Imported; old != nil && old.By != c.By {
+		if old.Platform != c.Platform || old.Document != c.Document || old.Totals != c.Totals {
+			return nil, procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。")
+		}
+		c.File = old.File // one certificate
+	}
+	if err := h.Store.SaveCertified(ctx, in.Number, c); err != nil {
+		return nil, err
+	}
+	p, err := h.Store.Poll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(*p.Imported), nil
+}
+
+// receiptView adds to a receipt the place where anybody checks it.
+func (h *Handlers) receiptView(ctx context.Context, r ballot.Receipt) ReceiptView {
+	return ReceiptView{Receipt: r, Link: h.publicLink(ctx, r.Number) + "?receipt=" + r.Tracker}
+}

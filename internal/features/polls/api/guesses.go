@@ -1,0 +1,92 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"net/netip"
+	"sync"
+	"time"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/server/rest"
+)
+
+// The limit of wrong personal codes. A code has 80 bits, which nobody guesses, and is found by one read of an index: so a right one is
+// let in at any time, from everywhere. Many people share an address, in an estate or behind a carrier, and the errors of one must not
+// keep out the others. Only the answer to wrong codes changes: an address may be wrong guessBurst times at once and then once every
+// guessEvery.
+const (
+	guessBurst     = 10
+	guessEvery     = time.Minute
+	guessAddresses = 100_000 // remembered at most
+)
+
+// guesses counts wrong codes in this process.
+type guesses struct {
+	mu sync.Mutex
+	by map[netip.Prefix]time.Time // when the errors of an address are forgotten: each one moves that moment by one step
+}
+
+func newGuesses() *guesses { return &guesses{by: map[netip.Prefix]time.Time{}} }
+
+// wrong counts a wrong code. A positive wait means that the address has been wrong too often, until then.
+func (g *guesses) wrong(from netip.Prefix, now time.Time) (wait time.Duration) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	forgotten, known := g.by[from]
+	if forgotten.Before(now) {
+		forgotten = now
+	}
+	if wait = forgotten.Sub(now) - (guessBurst-1)*guessEvery; wait > 0 {
+		return wait
+	}
+	if !known && len(g.by) >= guessAddresses {
+		g.sweep(now)
+	}
+	g.by[from] = forgotten.Add(guessEvery)
+	return 0
+}
+
+// sweep forgets the addresses whose errors are over, and all of them when that is not enough.
+func (g *guesses) sweep(now time.Time) {
+	for from, forgotten := range g.by {
+		if !forgotten.After(now) {
+			delete(g.by, from)
+		}
+	}
+	if len(g.by) >= guessAddresses {
+		clear(g.by)
+	}
+}
+
+// guesser is the network from which a code comes: an IPv4 address, or the /64 that one IPv6 customer has.
+func (h *Handlers) guesser(r *http.Request) netip.Prefix {
+	a, err := netip.ParseAddr(h.Proxies.Client(r))
+	if err != nil {
+		return netip.Prefix{}
+	}
+	a = a.Unmap().WithZone("")
+	bits := a.BitLen()
+	if a.Is6() {
+		bits = 64
+	}
+	p, err := a.Prefix(bits)
+	if err != nil {
+		return netip.Prefix{}
+	}
+	return p
+}
+
+// errCode is the one answer to every code that is not one, so that the answer tells nothing about codes.
+var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode, "没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
+
+// wrongCode counts a wrong code, and says what its sender is told.
+func (h *Handlers) wrongCode(ctx context.Context) error {
+	wait := h.guesses.wrong(h.guesser(rest.RequestOf(ctx)), h.Clock.Engine())
+	if wait <= 0 {
+		return errCode
+	}
+	return rest.NewProblem(http.StatusTooManyRequests, "vote.too_many",
+		"这个投票口令还是不对，已经输错很多次。请对照信上的 16 位字符慢慢输，输对了随时可以打开；也可以扫信上的二维码，或者改用纸质表决票。").
+		RetryIn(int(wait.Seconds()) + 1)
+}

@@ -1,0 +1,60 @@
+// Package api has the routes of votes (表决): the organiser's board, the roll, ballots on paper and at the door, personal codes, and the
+// public pages. Ballots are written to the store directly, without the engine.
+package api
+
+import (
+	"context"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/module"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Handlers answers the routes of votes.
+type Handlers struct {
+	Deps
+
+	guesses *guesses
+	exports chan struct{} // a slot for each export that is being written
+}
+
+// New returns the handlers.
+func New(d Deps) *Handlers {
+	return &Handlers{Deps: d, guesses: newGuesses(), exports: make(chan struct{}, maxExports)}
+}
+
+// Module returns what the handlers add to the program.
+func (h *Handlers) Module() module.Module {
+	return module.Module{Name: "polls", Routes: h.routes(),
+		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
+		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.AliasOf[ballot.PollState, pollState]()}},
+		Cases: &cases.Extension{
+			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
+			Blockers: h.blockers, MayReadBallotFiles: h.MaySeePapers,
+		},
+		Menu: func(role procedure.Role) []string {
+			return module.Entry("votes", h.Access.Follows(role, procedure.Polls))
+		},
+		Checks: []module.Check{
+			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) { return h.Store.HeldPolls(ctx) }, heldPolls),
+			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, unwitnessed),
+		},
+	}
+}
+
+// procedure returns a procedure with what writes the notices of its votes, which may be nil.
+func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, procedure.Papers) {
+	p, _ := h.Cases.Procedure(kind)
+	papers, _ := h.Cases.Intakes[kind].(procedure.Papers)
+	return p, papers
+}
+
+// pollState lists the values of ballot.PollState in the OpenAPI document.
+type pollState string
+
+// Schema implements huma.SchemaProvider.
+func (pollState) Schema(huma.Registry) *huma.Schema { return rest.OneOf(ballot.States()) }

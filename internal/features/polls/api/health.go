@@ -1,0 +1,30 @@
+package api
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/module"
+)
+
+// heldPolls: an older copy of the data was opened, and ballots that were taken are missing.
+func heldPolls(numbers []string) []module.Condition {
+	var all []module.Condition
+	for _, number := range numbers {
+		all = append(all, module.Condition{Level: module.LevelDown, Text: "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定"})
+	}
+	return all
+}
+
+// unwitnessed: somebody outside does not get the checkpoints of a vote, and could not show later that it was changed.
+func unwitnessed(failed map[string][]ballot.Sent) []module.Condition {
+	var all []module.Condition
+	for _, number := range slices.Sorted(maps.Keys(failed)) {
+		for _, s := range failed[number] {
+			all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("表决 %s 的检查点送不到见证人 %s：%s（试了 %d 次，还在重试）", number, s.Witness, s.Reason, s.Failures)})
+		}
+	}
+	return all
+}

@@ -1,0 +1,90 @@
+package api
+
+import "gongzhi/rules"
+
+// MeasureView is one measure of a vote, with the tests on it as the ballots that are in make them stand.
+type MeasureView struct {
+	Measure rules.Measure `json:"measure" enum:"heads,area"`
+	Title   string        `json:"title" doc:"业主人数, 户数, 居民人数 or 专有部分面积"`
+	Unit    string        `json:"unit" doc:"人, 户 or 平方米"`
+	Tests   []TestView    `json:"tests" doc:"those of consent are left out while results are hidden"`
+}
+
+// TestView is one test of the rule in words.
+type TestView struct {
+	Key    string `json:"key"`
+	Title  string `json:"title" doc:"what is compared: 同意／参与"`
+	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
+	Shown  string `json:"shown" doc:"45/59，76.27%: the fraction first, the percentage is rounded down"`
+	Ratio  string `json:"ratio" doc:"3/4 以上"`
+	Needed string `json:"needed,omitempty" doc:"the least that is enough now: 45 人. Empty: there is nobody to compare with yet"`
+	Least  int64  `json:"least,omitempty" doc:"the same as a number; an area is in 0.01 m²"`
+	Met    bool   `json:"met"`
+}
+
+var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}
+
+// measures are the heads, and the area where the rule asks for it.
+func (v standing) measures() ([]MeasureView, error) {
+	p := v.poll
+	rule := p.Rule
+	if running(p) && rule.Silent == rules.SilentFollows {
+		rule.Silent = rules.SilentAbsent // whom the silent follow is known at the close
+	}
+	verdict, err := rules.Judge(rule, v.totals)
+	if err != nil {
+		return nil, err
+	}
+	c := p.Options.Counting
+	views := []MeasureView{{Measure: rules.Heads, Title: measureTitle(c, rules.Heads), Unit: headUnit(c)}}
+	for _, t := range verdict.Tests {
+		if t.Measure == rules.Area && len(views) == 1 {
+			views = append(views, MeasureView{Measure: rules.Area, Title: measureTitle(c, rules.Area), Unit: "平方米"})
+		}
+		if hidden(p) && !t.Quorum() {
+			continue
+		}
+		i := 0
+		if t.Measure == rules.Area {
+			i = 1
+		}
+		views[i].Tests = append(views[i].Tests, testView(t, c))
+	}
+	return views, nil
+}
+
+func testView(t rules.TestResult, c rules.Counting) TestView {
+	amount := grouped
+	if t.Measure == rules.Area {
+		amount = squareMetres
+	}
+	v := TestView{
+		Key: t.Key, Title: groupTitles[t.Part] + "／" + groupTitles[t.Whole], Quorum: t.Quorum(), Met: t.Met, Ratio: t.Ratio.String(),
+		Shown: amount(t.Left) + "/" + amount(t.Right) + "，" + rules.PercentFloor(t.Left, t.Right), Needed: t.Needed(c),
+	}
+	if least := t.Ratio.Least(t.Right); least != rules.Unreachable {
+		v.Least = least
+	}
+	return v
+}
+
+// measureTitle names what is counted.
+func measureTitle(c rules.Counting, m rules.Measure) string {
+	switch {
+	case m == rules.Area:
+		return "专有部分面积"
+	case c == rules.ByOwner:
+		return "业主人数"
+	case c == rules.ByHousehold:
+		return "户数"
+	}
+	return "居民人数"
+}
+
+// headUnit is what one of them is called.
+func headUnit(c rules.Counting) string {
+	if c == rules.ByHousehold {
+		return "户"
+	}
+	return "人"
+}

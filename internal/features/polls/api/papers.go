@@ -1,0 +1,100 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Paper is a notice of a vote as it will hang, shown to whoever is about to publish it.
+type Paper struct {
+	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
+	Title  string           `json:"title"`
+	Text   string           `json:"text"`
+	Signed string           `json:"signed,omitempty"`
+	Day    string           `json:"day" doc:"civil day on which it would be published"`
+}
+
+// paper is what the next answer of an open task publishes; nil where it publishes nothing. Texts and dates come from where the case
+// takes them. versions are those of the roll, the newest first.
+func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
+	_, papers := h.procedure(kind)
+	if papers == nil || len(tasks) == 0 {
+		return nil, nil
+	}
+	f, err := h.Cases.Filed(ctx, p.Number)
+	if err != nil || len(f.Facts) == 0 {
+		return nil, err
+	}
+	on := procedure.Hanging{Now: h.Clock.Now()}
+	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
+		return nil, err
+	}
+	if len(versions) > 0 {
+		head := versions[0].Head()
+		on.Roll = &head
+	}
+	if p.Result != nil {
+		on.Tally = p.Result.Tally().Text
+	}
+	for _, t := range tasks {
+		posted, answer, err := papers.Paper(f, t.Stage, on)
+		if err != nil {
+			return nil, err
+		}
+		if posted != nil {
+			return &Paper{Answer: answer, Title: posted.Title, Text: posted.Text, Signed: posted.Signed, Day: h.Clock.Today()}, nil
+		}
+	}
+	return nil, nil
+}
+
+// dated fills in when a vote will be open whose notice was published before notices named it: the window follows the notice.
+func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
+	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
+		return p, nil
+	}
+	deadlines, err := h.Reader.CaseDeadlines(ctx, p.Number)
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "notice" && d.State == "running" })
+	if err != nil || i < 0 {
+		return p, err
+	}
+	_, papers := h.procedure(kind)
+	f, err := h.Cases.Filed(ctx, p.Number)
+	if err != nil || papers == nil || len(f.Facts) == 0 {
+		return p, err
+	}
+	schedule, err := papers.Schedule(f)
+	if err != nil {
+		return p, err
+	}
+	cal, err := h.Reader.Calendar(ctx, "")
+	if err != nil {
+		return p, err
+	}
+	opens := deadlines[i].Deadline.Due
+	voting, err := cal.Deadline(opens, calendar.Within(schedule.Voting), nil)
+	if err != nil {
+		return p, err
+	}
+	p.Opens, p.Closes = &opens, &voting.Due
+	return p, nil
+}
+
+// signalRoll tells the case that a new version of its roll has come. Should it not hear, it still refuses to freeze what was not shown.
+func (h *Handlers) signalRoll(ctx context.Context, number string) {
+	if h.Signal == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	if err := h.Signal(ctx, []string{number}, procedure.RollSignal, nil); err != nil {
+		h.Logger.WarnContext(ctx, "the case does not know of its new roll", "case", number, "error", err)
+	}
+}

@@ -1,0 +1,142 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humagin"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+const (
+	shownCheckpoints = 20
+	maxExports       = 2 // written at the same time: each reads the whole poll
+)
+
+func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
+	p, err := h.publicView(ctx, in.Number)
+	return rest.Answer(p), err
+}
+
+// publicView is what everybody may know of a vote: its terms, its roll by the fingerprint, its checkpoints, its result.
+func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, error) {
+	polls := h.Store
+	p, err := polls.Poll(ctx, number)
+	if err != nil {
+		return PublicPoll{}, err
+	}
+	v := PublicPoll{LegalKind: p.LegalKind, State: p.State, Extended: p.Extended, Hidden: p.Hidden, Proxies: p.Proxies, Rule: p.Rule, Frozen: p.Frozen,
+		Result: p.Result, Now: h.Clock.Now(), counting: p.Options.Counting, Listed: listed(p)}
+	if v.PollHead, err = h.pollHead(ctx, p); err != nil {
+		return v, err
+	}
+	versions, err := polls.RollVersions(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	if len(versions) > 0 {
+		roll := versions[0]
+		roll.By = "" // an official's name is nobody's business here
+		v.Roll = &roll
+	}
+	if v.Checkpoints, err = polls.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
+		return v, err
+	}
+	if v.Gaps, err = h.gaps(ctx, p); err != nil {
+		return v, err
+	}
+	for i := range v.Gaps {
+		v.Gaps[i].By = "" // an official's name is nobody's business here
+	}
+	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
+		return v, err
+	}
+	if p.Result != nil {
+		v.Headline, v.Bars = p.Result.Verdict.Headline(), resultBars(p.Result.Verdict)
+		v.ResultTitle = "初步统计结果"
+		if p.State == ballot.Final {
+			v.ResultTitle = "结果"
+		}
+	}
+	if c := p.Imported; c != nil && p.Result != nil {
+		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
+	}
+	if exportable(p) {
+		v.Export = rest.Prefix + "/public/polls/" + url.PathEscape(number) + "/export"
+	}
+	return v, nil
+}
+
+// exportable tells whether there is anything to count again: the export stands after the count, of ballots that are ours.
+func exportable(p ballot.Poll) bool {
+	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
+}
+
+func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ballot.Proof], error) {
+	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	proof, err := h.Keeper.Proof(ctx, in.Number, tracker(in.Tracker))
+	return rest.Answer(proof), err
+}
+
+// tracker reads what people type of a tracker.
+func tracker(text string) string {
+	text = strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(text))
+	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
+}
+
+// Export sends what is needed to count again. It reads the whole poll, so that only few are written at the same time.
+func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, error) {
+	p, err := h.Store.Poll(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !exportable(p) {
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
+	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case h.exports <- struct{}{}:
+	default:
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "正在有人下载，请稍后再试。").RetryIn(30)
+	}
+	return &rest.Stream{Body: func(hc huma.Context) {
+		defer func() { <-h.exports }()
+		out := &exportWriter{hc: hc, name: in.Number + ".ndjson"}
+		err := ballot.Export(ctx, out, h.Store, secret, in.Number)
+		switch {
+		case err != nil && !out.begun:
+			rest.Explain(ctx, h.Logger, err).Write(humagin.Unwrap(hc).Writer)
+		case err != nil:
+			h.Logger.WarnContext(ctx, "export broke off", "poll", in.Number, "error", err)
+			panic(http.ErrAbortHandler) // half an export must not look like a whole one
+		}
+	}}, nil
+}
+
+// exportWriter says what an export is when its first line is there: until then it may be refused.
+type exportWriter struct {
+	hc    huma.Context
+	name  string
+	begun bool
+}
+
+func (w *exportWriter) Write(b []byte) (int, error) {
+	if !w.begun {
+		w.begun = true
+		w.hc.SetHeader("Content-Type", "application/x-ndjson")
+		w.hc.SetHeader("Content-Disposition", rest.Disposition(w.name))
+		w.hc.SetStatus(http.StatusOK)
+	}
+	return w.hc.BodyWriter().Write(b)
+}

@@ -1,0 +1,82 @@
+package api
+
+import (
+	"context"
+	"net/url"
+	"slices"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Remind tells how many have not voted, and where their letters are printed, and tells the posts that serve the buildings. It reads
+// sums, not voters.
+func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[Reminder], error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if m.poll.State != ballot.Open {
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "只有表决期内才能提醒。")
+	}
+	cells, err := h.Store.Cells(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	query := url.Values{"silent": {"true"}}
+	if in.Body.Building != "" {
+		query.Set("building", in.Body.Building)
+	}
+	r := Reminder{Letters: "/polls/" + url.PathEscape(in.Number) + "/letters?" + query.Encode()}
+	found := in.Body.Building == ""
+	for _, c := range cells {
+		if in.Body.Building != "" && c.Building != in.Body.Building {
+			continue
+		}
+		found = true
+		r.Silent += c.Voters - c.Ballots
+		r.Weight = rules.Weight{Heads: r.Weight.Heads + c.All.Heads - c.Cast.Heads, Area: r.Weight.Area + c.All.Area - c.Cast.Area}
+	}
+	if !found {
+		return nil, rest.Invalid("poll.building", "清册里没有这栋楼。")
+	}
+	if r.Silent > 0 {
+		r.Told, err = h.tell(ctx, m, in.Body.Building, r.Silent)
+	}
+	return rest.Answer(r), err
+}
+
+// tell tells the posts of the unit that organises a vote whom to remind: those who go from door to door there. However often
+// it is asked for, they are told once a day of each building.
+func (h *Handlers) tell(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
+	users, err := h.Reader.Users(ctx, record.UserFilter{Unit: m.poll.Unit, InUse: true})
+	if err != nil {
+		return nil, err
+	}
+	base := notify.Message{
+		Source: "vote." + m.poll.Number + "." + h.Clock.Today() + "." + building, Kind: notify.Vote, At: h.Clock.Now(), Case: m.poll.Number,
+		Title: m.poll.Title, Procedure: m.kase.Kind, Silent: silent, Building: building,
+	}
+	var list []notify.Message
+	var told []string
+	for _, u := range users {
+		for _, p := range u.Posts {
+			if p.Unit != m.poll.Unit || !slices.Contains(visitors, p.Role) {
+				continue
+			}
+			if name := p.UnitName + p.Role.Title(); !slices.Contains(told, name) {
+				told = append(told, name)
+				base.To = procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
+				list = append(list, base)
+			}
+		}
+	}
+	return told, h.Messages.Tell(ctx, list)
+}
+
+// visitors are the posts that serve the buildings of a unit.
+var visitors = []procedure.Role{procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnersCommittee}

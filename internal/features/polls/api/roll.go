@@ -1,0 +1,278 @@
+package api
+
+import (
+	"context"
+	"io"
+	"maps"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// The bounds of a roll's file and of the report on it.
+const (
+	maxRoll     = 10 << 20
+	maxReported = 500
+)
+
+var (
+	errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MiB。请只保留模板里的栏目，或另存为 CSV。")
+	errRollType     = rest.Invalid("file.type", "清册只接受 xlsx 和 csv 文件。请下载模板填写。")
+)
+
+func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Stream, error) {
+	content, err := ballot.Template(in.Counting, in.Format)
+	if err != nil {
+		return nil, err
+	}
+	kind := "text/csv; charset=utf-8"
+	if in.Format == "xlsx" {
+		kind = rest.XLSX
+	}
+	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
+}
+
+// readRoll reads the file of a roll, within its bounds. What the unit has answered before about the same headings need not be answered
+// again.
+func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, p ballot.Poll) (ballot.Report, error) {
+	defer file.Close()
+	given := map[string]string{}
+	if answered != "" {
+		if err := rest.ReadJSON(answered, &given); err != nil {
+			return ballot.Report{}, err
+		}
+	}
+	answers, err := h.Store.TableAnswers(ctx, p.Unit)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	maps.Copy(answers, given)
+	name, err := rest.FileName(file.Filename)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	if !slices.Contains([]string{".xlsx", ".csv", ".txt"}, strings.ToLower(path.Ext(name))) { // .txt: «Unicode text» of Excel
+		return ballot.Report{}, errRollType
+	}
+	content, err := io.ReadAll(io.LimitReader(file, maxRoll+1))
+	switch {
+	case err != nil:
+		return ballot.Report{}, err
+	case len(content) > maxRoll:
+		return ballot.Report{}, errRollTooLarge
+	case len(content) == 0:
+		return ballot.Report{}, rest.Invalid("file.empty", "文件「%s」是空的。", name)
+	}
+	before, err := ballot.Remember(ctx, h.Store, p.Number)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	secret, err := h.Secret.Of(ctx, p.Number)
+	if err != nil {
+		return ballot.Report{}, err
+	}
+	return ballot.ReadRoll(name, content, ballot.Occasion{
+		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.Clock.Now()), Before: before,
+	}, ballot.DefaultLimits())
+}
+
+func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Reply[RollReport], error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	file, err := h.readRoll(ctx, form.File, form.Answers, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	r := RollReport{Rows: file.Rows, Good: len(file.Lines), Bad: file.Bad[:min(len(file.Bad), maxReported)], BadRows: file.BadRows, Unused: file.Unused, Notes: file.Notes,
+		Questions: file.Questions[:min(len(file.Questions), maxReported)]}
+	if len(file.Lines) > 0 {
+		secret, err := h.Secret.Of(ctx, in.Number)
+		if err != nil {
+			return nil, err
+		}
+		voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret) // as the freezing of the roll will
+		if err != nil {
+			return nil, err
+		}
+		r.Voters, r.Total, r.Fingerprint = len(voters), total, ballot.Fingerprint(file.Lines)
+		r.Excluded = excluded[:min(len(excluded), maxReported)]
+	}
+	return rest.Answer(r), nil
+}
+
+// ImportRoll stores a new version of the roll. Nothing is stored unless the person has accepted the report.
+func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	form := in.RawBody.Data()
+	if !form.Accept {
+		return nil, rest.Invalid("roll.accept", "请先核对导入报告，确认后再导入。")
+	}
+	if m.poll.Frozen || m.poll.State != ballot.Preparing {
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。")
+	}
+	why, err := h.whyRoll(ctx, in.Number, form.Why)
+	if err != nil {
+		return nil, err
+	}
+	file, err := h.readRoll(ctx, form.File, form.Answers, m.poll)
+	switch {
+	case err != nil:
+		return nil, err
+	case table.Open(file.Questions) > 0:
+		return nil, rest.Invalid("roll.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(file.Questions))
+	case file.BadRows > 0 && !form.SkipBad:
+		return nil, rest.Invalid("roll.bad_lines", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", file.BadRows)
+	case len(file.Lines) == 0:
+		return nil, rest.Invalid("roll.empty", "文件里没有可用的行，没有导入。")
+	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, total, excluded, err := ballot.BuildVoters(in.Number, file.Lines, m.poll.Options, secret)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Store.KeepTableAnswers(ctx, m.poll.Unit, table.Kept(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
+		return nil, err
+	}
+	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
+		Fingerprint: ballot.Fingerprint(file.Lines), Lines: len(file.Lines), Voters: len(voters), Total: total, Excluded: len(excluded),
+		Why: why, By: m.actor.Title(), At: h.Clock.Now(),
+	})
+	if err == nil && v.Version > m.poll.Roll {
+		h.signalRoll(ctx, in.Number)
+	}
+	return rest.Answer(v), err
+}
+
+// whyRoll says why there is a new version. A correction says what it corrects: it stands in the history of the roll.
+func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, error) {
+	why = strings.TrimSpace(why)
+	if err := rest.OneLine("why", why); err != nil {
+		return "", err
+	}
+	versions, err := h.Store.RollVersions(ctx, number)
+	switch {
+	case err != nil:
+		return "", err
+	case why != "":
+		return why, nil
+	case len(versions) > 0:
+		return "", rest.Invalid("roll.why", "清册已有第 %d 版。再次导入是更正，请写明更正了什么。", versions[0].Version)
+	}
+	return "导入", nil
+}
+
+func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView], error) {
+	m, err := h.load(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	var v RollView
+	if v.Versions, err = h.Store.RollVersions(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	v.Objections, err = h.objections(ctx, m, "roll")
+	return rest.Answer(v), err
+}
+
+func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Reply[record.Page[ballot.Line]], error) {
+	m, err := h.persons(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := h.Store.RollLines(ctx, in.Number, in.Version, in.After, in.Limit+1)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Readings.Read(ctx, m.kase); err != nil {
+		return nil, err
+	}
+	for _, l := range lines {
+		for i := range l.Owners {
+			l.Owners[i].Person = "" // is for counting; nobody is to recognise people by it
+		}
+	}
+	return rest.Answer(page(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
+}
+
+// page cuts a list that was read one longer than asked for, to know whether there is more.
+func page[T any](items []T, limit int, key func(T) string) record.Page[T] {
+	if len(items) <= limit {
+		return record.Page[T]{Items: items}
+	}
+	items = items[:limit]
+	return record.Page[T]{Items: items, Next: key(items[limit-1])}
+}
+
+// objections are shown without the persons who made them to whoever may not know who is on the roll.
+func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
+	list, err := h.Store.Objections(ctx, m.poll.Number, about)
+	if err != nil || m.knows() {
+		return list, err
+	}
+	list = slices.Clone(list)
+	for i := range list {
+		list[i].Who = ""
+	}
+	return list, nil
+}
+
+func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {
+	m, err := h.load(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	about := []string{"roll", "result"}
+	if in.About != "" {
+		about = []string{in.About}
+	}
+	var all []ballot.Objection
+	for _, a := range about {
+		list, err := h.objections(ctx, m, a)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, list...)
+	}
+	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
+}
+
+// Object notes what somebody says at the counter or in writing; residents have no account.
+func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[ballot.Objection], error) {
+	if _, err := h.organised(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	o, err := h.Store.AddObjection(ctx, in.Number, ballot.Objection{
+		ID: rest.NewID(), About: in.Body.About, Who: in.Body.Who, Line: in.Body.Line, Text: in.Body.Text, At: h.Clock.Now(),
+	})
+	return rest.Answer(o), err
+}
+
+func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Clock.Now()
+	return &rest.Done{}, h.Store.AnswerObjection(ctx, in.Number, ballot.Objection{
+		ID: in.ID, Answer: in.Body.Answer, Upheld: in.Body.Upheld, Answered: &now, By: m.actor.Title(),
+	})
+}

@@ -1,0 +1,56 @@
+package api
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+func (h *Handlers) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/polls", "polls", access.Sees, "表决列表", rest.Bind(h.List)).
+			Described("范围同办件列表，最近发起的在前；每行有参与、还能不能通过、下一步。"),
+		rest.Get("/polls/roll-template", "rollTemplate", access.SignedIn, "清册模板", rest.Bind(h.RollTemplate)).
+			Described("counting 是 owner（业主）、household（户）或 resident18（年满十八周岁的居民）。"),
+		rest.Get("/polls/{number}", "poll", access.Sees, "表决", rest.Bind(h.Board)).
+			Described("may 说明此刻能做什么。不足 10 个表决人的楼栋合并；不足 10 票的只有参与，没有意见（quiet）。" +
+				"截止前隐藏结果的，到期以后才有 totals 和 forecast。forecast.certain 只在已投的票都不能再变时为真。" +
+				"面积以 0.01 平方米为单位。"),
+		rest.Get("/polls/{number}/roll", "roll", access.Sees, "清册版本", rest.Bind(h.Roll)),
+		rest.Get("/polls/{number}/roll/lines", "rollLines", access.SeesVoters, "清册", rest.Bind(h.RollLines)),
+		rest.Post("/polls/{number}/roll/check", "checkRoll", access.Organises, "清册导入前核对", rest.Bind(h.CheckRoll)).WithoutKey().
+			Described("什么也不保存。收 10 MiB 以内的 xlsx、csv 和制表符分隔的 txt。" +
+				"只有人才知道的列在 questions：把所选的 value 按问题的 id 写成 JSON 对象，放在 answers 里再核对一次。"),
+		rest.Post("/polls/{number}/roll", "importRoll", access.Organises, "导入清册", rest.Once(h.ImportRoll)).
+			Described("还有问题没有回答，或者有坏行而没有 skip_bad 时被拒。第二版起 why 必填。"),
+		rest.Get("/polls/{number}/objections", "objections", access.Sees, "异议", rest.Bind(h.Objections)),
+		rest.Post("/polls/{number}/objections", "object", access.Organises, "登记异议", rest.Once(h.Object)),
+		rest.Post("/polls/{number}/objections/{id}/answer", "answerObjection", access.Organises, "答复异议", rest.Once(h.AnswerObjection)),
+		rest.Get("/polls/{number}/voters", "voters", access.SeesVoters, "走访名单", rest.Bind(h.Voters)),
+		rest.Get("/polls/{number}/voters/{no}/ballots", "voterBallots", access.SeesVoters, "一户的历次表决票", rest.Bind(h.VoterBallots)),
+		rest.Post("/polls/{number}/letters", "letters", access.Organises, "打印投票口令信", rest.Bind(h.Letters)).WithoutKey().
+			Described("投票口令每次由密钥算出，哪里都不保存。谁取了哪几封，先登记后给出，列在看板的 letters；接着上一页的算同一次。二维码由页面按链接画。"),
+		rest.Get("/polls/{number}/sheets/print", "printSheets", access.Organises, "打印表决票", rest.Bind(h.PrintSheets)),
+		rest.Get("/polls/{number}/sheets", "sheets", access.SeesVoters, "纸质票录入", rest.Bind(h.Sheets)),
+		rest.Post("/polls/{number}/sheets", "enterSheet", access.Enters, "录入纸质票", rest.Once(h.EnterSheet)).
+			Described("两个人各录一次，一致才计入，这时有 receipt；一致以前谁也看不到对方录了什么。signed 是签字清单，有它才能替代网上票；" +
+				"proxy 是受托人，须在 files 附委托书。"),
+		rest.Post("/polls/{number}/door", "castAtDoor", access.Enters, "入户表决", rest.Once(h.CastAtDoor)).
+			Described("须有照片和见证人。见证人用自己的账号对同一票号再录一遍才计票。受托代投和 signed 同纸质票。"),
+		rest.Post("/polls/{number}/signed", "markSigned", access.Enters, "登记签收", rest.Once(h.MarkSigned)),
+		rest.Post("/polls/{number}/certified", "certified", access.Organises, "录入官方平台结果", rest.Once(h.SaveCertified)).
+			Described("第二个人再录一次相同的才可采用，file 用第一人上传的那一份。"),
+		rest.Post("/polls/{number}/resume", "resumePoll", access.Administers, "缺少记录的表决继续收票", rest.Once(h.Resume)),
+		rest.Post("/polls/{number}/reminders", "reminders", access.Organises, "提醒未表决的", rest.Bind(h.Remind)).WithoutKey().
+			Described("还有多少户未表决，提醒信在哪里打印；同时告诉本单位的社区主任、党组织书记、业委会主任（told），每栋每天至多一次。"),
+		rest.Post("/vote/open", "openVote", access.HasCode, "凭投票口令打开表决", rest.Bind(h.OpenVote)).WithoutKey().
+			Described("ballots 是历次投票和回执，新的在前，第一张计票，至多 50 张。口令不对一律 404 poll.code；" +
+				"一个地址连错 10 次以后多半是 429 vote.too_many，输对的不受影响。"),
+		rest.Post("/vote/cast", "castVote", access.HasCode, "凭投票口令表决", rest.Bind(h.CastVote)).
+			Described("截止以后的不收。以数据库取得账本的锁以后的时刻为准。"),
+		rest.Get("/public/polls/{number}", "publicPoll", access.Public, "表决公示", rest.Bind(h.Public)),
+		rest.Get("/public/polls/{number}/receipts/{tracker}", "receipt", access.Public, "核对回执", rest.Bind(h.Receipt)).
+			Described("回执在账本里的证明，可以离线核对：gongzhi verify receipt。"),
+		rest.Get("/public/polls/{number}/export", "exportPoll", access.Public, "下载表决数据", rest.Bind(h.Export)).
+			Described("计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。"),
+	}
+}

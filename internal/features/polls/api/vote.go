@@ -1,0 +1,114 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// byCode finds the numbers of the poll and the voter of a personal code. The code itself goes no further: not into an error, not into
+// the log.
+func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, err error) {
+	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
+	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+		err = h.wrongCode(ctx)
+	}
+	return number, no, err
+}
+
+// OpenVote shows a voter the vote and the ballot that counts now. While the vote is open this is what the rules call logging in
+// (rules.SilentAbstains), and is noted.
+func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
+	number, no, err := h.byCode(ctx, in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Store.Voter(ctx, number, no)
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Clock.Now()
+	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil && now.Before(*p.Closes) {
+		err := h.Store.MarkSigned(ctx, p.Number, v.No, h.Clock.Mapping().Case)
+		if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) { // refused: it has closed just now
+			return nil, err
+		}
+	}
+	head, err := h.pollHead(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	o := OpenedVote{
+		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcome(p)},
+		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now,
+	}
+	if o.Ballots, err = h.ownBallots(ctx, p.Number, v.No); err != nil {
+		return nil, err
+	}
+	o.MayVote = mayVote(p, now, o.Ballots)
+	o.Verifier, err = ballot.VerifierOf(ctx, h.Secret, p.Number)
+	return rest.Answer(o), err
+}
+
+// mayVote tells whether a voter may still vote on the web. A ballot on paper stands; one from the door he may change himself.
+func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
+	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
+		return false
+	}
+	return len(cast) == 0 || p.Revisable && cast[0].Channel != ballot.Paper
+}
+
+// shownBallots is how many versions of a voter's ballot the page shows; each says which one it is, so that nobody is misled.
+const shownBallots = 50
+
+// ownBallots are the receipts of a voter, newest first. Every leaf is public; which ones are a voter's, only the code tells.
+func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]ReceiptView, error) {
+	receipts, err := h.Store.Ballots(ctx, number, voter)
+	if err != nil {
+		return nil, err
+	}
+	receipts = receipts[max(0, len(receipts)-shownBallots):]
+	views := make([]ReceiptView, 0, len(receipts))
+	for _, r := range slices.Backward(receipts) {
+		views = append(views, h.receiptView(ctx, r))
+	}
+	return views, nil
+}
+
+// CastVote takes a ballot. The same request again gives the same receipt. The key is joined with the voter: keys of two voters may
+// be alike.
+func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*rest.Reply[ReceiptView], error) {
+	number, no, err := h.byCode(ctx, in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Box.Cast(ctx, ballot.Cast{
+		Number: number, Voter: no, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(no, rest.CallOf(ctx).Key),
+		Notice: personal.Told(personal.Resident, in.Body.Notice).Version,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(h.receiptView(ctx, r)), nil
+}
+
+// requestKey joins the key of a request with whose it is.
+func requestKey(whose, key string) string { return rest.Digest(whose, key) }
+
+// outcome is the result in a word, once it is known.
+func outcome(p ballot.Poll) string {
+	if p.Result == nil {
+		return ""
+	}
+	return p.Result.Verdict.Outcome.Label()
+}

@@ -1,0 +1,193 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Voters is the walking list: whom to visit, in the order of their numbers.
+func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[record.Page[VoterView]], error) {
+	m, err := h.persons(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent, Text: in.Text}, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	if in.Print {
+		err = h.Readings.Print(ctx, m.kase, "走访单", in.After)
+	} else {
+		err = h.Readings.Read(ctx, m.kase)
+	}
+	if err != nil {
+		return nil, err
+	}
+	out := record.Page[VoterView]{Next: voters.Next}
+	for _, v := range voters.Items {
+		view := VoterView{No: v.No, Units: v.Units, Building: v.Building, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact,
+			Weight: v.Weight, Developer: v.Developer, Signed: v.Signed, Voted: v.Choice != "", Channel: v.Channel}
+		if !hidden(m.poll) {
+			view.Choice = v.Choice
+		}
+		out.Items = append(out.Items, view)
+	}
+	return rest.Answer(out), nil
+}
+
+func (h *Handlers) voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) (record.Page[ballot.Voter], error) {
+	voters, err := h.Store.Voters(ctx, number, f, after, limit+1)
+	return page(voters, limit, func(v ballot.Voter) string { return v.No }), err
+}
+
+// VoterBallots gives every version of one voter's ballot. The text of a leaf and its tracker show the choice as the choice does.
+func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply[record.Page[BallotView]], error) {
+	m, err := h.persons(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Store.Voter(ctx, in.Number, in.No)
+	if err != nil {
+		return nil, err
+	}
+	receipts, err := h.Store.Ballots(ctx, in.Number, in.No)
+	if err != nil {
+		return nil, err
+	}
+	papers, err := h.Store.Papers(ctx, in.Number, in.No)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Readings.Read(ctx, m.kase); err != nil {
+		return nil, err
+	}
+	var out record.Page[BallotView]
+	for _, r := range receipts {
+		came := papers[r.N]
+		b := BallotView{N: r.N, Channel: r.Channel, At: r.At, Counts: r.N == v.N, By: came.By.Name, Second: came.Second.Name, Proxy: came.Proxy, Notice: came.Notice}
+		if !hidden(m.poll) {
+			b.Choice, b.Tracker, b.Leaf = r.Choice, r.Tracker, r.Leaf
+			if b.Files, err = h.Reader.Attachments(ctx, came.Files); err != nil {
+				return nil, err
+			}
+		}
+		out.Items = append(out.Items, b)
+	}
+	return rest.Answer(out), nil
+}
+
+// Letters gives the personal codes to print. They are made from the installation's secret each time and stored nowhere, neither
+// here nor under the key of the request. That they leave the platform is kept before they do.
+func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[Letters], error) {
+	m, err := h.printing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Body.Building, Silent: in.Body.Silent}, in.Body.After, in.Body.Limit)
+	if err != nil {
+		return nil, err
+	}
+	out := Letters{Next: voters.Next}
+	if out.Poll, err = h.pollHead(ctx, m.poll); err != nil {
+		return nil, err
+	}
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	base := h.Proxies.Origin(ctx, h.PublicURL)
+	for _, v := range voters.Items {
+		code := secret.Code(in.Number, v.No)
+		out.Items = append(out.Items, CodeLetter{No: v.No, Address: v.Address, Names: v.Names, Units: v.Units, Code: code, Link: base + "/v#" + code})
+	}
+	if len(out.Items) > 0 {
+		_, _, err := h.Store.VoterByCode(ctx, ballot.CodeHash(out.Items[0].Code))
+		if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+			err = fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", in.Number)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
+		return nil, err
+	}
+	return rest.Answer(out), h.keepRun(ctx, m, in.Body, out.Items)
+}
+
+// printing is the vote whose letters or ballot sheets its organiser prints. Either names who votes and until when, so that the roll
+// must be certain and the days fixed.
+func (h *Handlers) printing(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.organised(ctx, number)
+	if err != nil {
+		return m, err
+	}
+	if !printable(m.poll) {
+		return m, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "在本平台表决的，清册确定以后、表决结束以前才能打印投票口令信和表决票。")
+	}
+	if m.poll, err = h.dated(ctx, m.kase.Kind, m.poll); err != nil {
+		return m, err
+	}
+	if m.poll.Opens == nil {
+		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "投票口令信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
+	}
+	return m, nil
+}
+
+// keepRun keeps who took which letters out, and when.
+func (h *Handlers) keepRun(ctx context.Context, m loadedPoll, in LettersInput, letters []CodeLetter) error {
+	if len(letters) == 0 {
+		return nil
+	}
+	return h.Store.AddLetters(ctx, m.poll.Number, in.After, ballot.LetterRun{
+		By: m.actor.User, Name: m.actor.Title(), At: h.Clock.Now(), Building: in.Building, Silent: in.Silent,
+		First: letters[0].No, Last: letters[len(letters)-1].No, Letters: int64(len(letters)),
+	})
+}
+
+// PrintSheets gives the numbered ballot sheets to print.
+func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest.Reply[PrintSheets], error) {
+	m, err := h.printing(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	voters, err := h.voters(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent}, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Readings.Print(ctx, m.kase, "表决票", in.After); err != nil {
+		return nil, err
+	}
+	out := PrintSheets{Next: voters.Next}
+	for _, v := range voters.Items {
+		out.Items = append(out.Items, PrintSheet{No: v.No, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Units: v.Units, Weight: v.Weight})
+	}
+	out.Poll, err = h.pollHead(ctx, m.poll)
+	return rest.Answer(out), err
+}
+
+// pollHead is the head of what is printed, and of what a voter sees first.
+func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error) {
+	notice, err := p.Rule.Notice(p.Options.Counting)
+	if err != nil {
+		return PollHead{}, err
+	}
+	units, err := h.Access.Units(ctx)
+	return PollHead{
+		Number: p.Number, Title: p.Title, Question: p.Question, Effect: p.Effect, Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
+		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicLink(ctx, p.Number),
+		ReadBy: readBy(p), Personal: h.Periods.Notice(),
+		Follows: follows(p),
+	}, err
+}
+
+func (h *Handlers) publicLink(ctx context.Context, number string) string {
+	return h.Proxies.Origin(ctx, h.PublicURL) + rest.PublicPage(number)
+}

@@ -1,0 +1,271 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/contracts"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// ContractRow is a contract in the list.
+type ContractRow struct {
+	contracts.Summary
+	Buyer string `json:"buyer"`
+	Late  bool   `json:"late" doc:"something that was due is not done"`
+}
+
+type contractsInput struct {
+	rest.Paging
+	ContractFilter
+}
+
+// ContractFilter chooses contracts.
+type ContractFilter struct {
+	Unit string `query:"unit" maxLength:"32" doc:"buyer or community, with everything below it"`
+}
+
+// ContractView is one contract with everything that was written down about it.
+type ContractView struct {
+	ID          string                 `json:"id"`
+	Terms       contracts.Terms        `json:"terms"`
+	Channel     string                 `json:"channel" doc:"in Chinese"`
+	Buyer       string                 `json:"buyer"`
+	Places      []ContractPlace        `json:"places" doc:"the communities that are served"`
+	Total       int64                  `json:"total" doc:"price with supplements"`
+	Stages      []contracts.Stage      `json:"stages"`
+	Dues        []contracts.Due        `json:"dues" doc:"what is to be done, and by when"`
+	Years       []ContractYear         `json:"years"`
+	Bonds       []ContractDeposit      `json:"bonds"`
+	Accounts    []ContractAccount      `json:"accounts" doc:"of the ledger; together they are always zero"`
+	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
+	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
+	Back        int64                  `json:"back,omitempty" doc:"what was paid beyond the final sum, and has to come back"`
+	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
+	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
+	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
+	Finished    bool                   `json:"finished"`
+	Void        bool                   `json:"void,omitempty" doc:"it was registered by mistake"`
+	Head        string                 `json:"head" doc:"hash over everything that was written down (核对码)"`
+	Broken      int                    `json:"broken,omitempty" doc:"the first entry that was changed in the database; 0: none"`
+	May         ContractRights         `json:"may"`
+	Today       string                 `json:"today"`
+	Said        []string               `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
+}
+
+// ContractPlace is a community that is served.
+type ContractPlace struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// ContractYear is the budget of a year and what was paid of it.
+type ContractYear struct {
+	Year    int   `json:"year"`
+	Granted int64 `json:"granted"`
+	Paid    int64 `json:"paid"`
+}
+
+// ContractDeposit is a deposit that was given.
+type ContractDeposit struct {
+	contracts.Bond
+	Title    string `json:"title"`
+	Returned string `json:"returned,omitempty" doc:"the day; empty: it is held"`
+	Kept     int64  `json:"kept,omitempty" doc:"what the buyer has kept after a breach"`
+}
+
+// ContractAccount is an account of the ledger.
+type ContractAccount struct {
+	Account contracts.Account `json:"account"`
+	Title   string            `json:"title"`
+	Fen     int64             `json:"fen"`
+}
+
+// ContractLine is one entry of the book.
+type ContractLine struct {
+	Seq   int                 `json:"seq"`
+	What  string              `json:"what"`
+	Text  string              `json:"text"`
+	By    string              `json:"by"`
+	At    time.Time           `json:"at"`
+	Moves []contracts.Posting `json:"moves"`
+	Undo  bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
+}
+
+// ContractRights is what the session may write down.
+type ContractRights struct {
+	Buy   bool `json:"buy" doc:"everything"`
+	Serve bool `json:"serve" doc:"records of service"`
+}
+
+var serving = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
+
+// sees tells whether the session may see what concerns some units.
+func (s *Service) sees(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+	return slices.ContainsFunc(codes, func(code string) bool {
+		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
+			return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(units[code].Path, g.Paths))
+		})
+	})
+}
+
+func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	today, rows := s.Clock.Today(), []ContractRow{}
+	for _, c := range all {
+		about := append([]string{c.Unit}, c.Communities...)
+		within := unit == "" || slices.ContainsFunc(about, func(code string) bool { return access.BelowAny(units[code].Path, []string{units[unit].Path}) })
+		if !within || !s.sees(ctx, about, units) {
+			continue
+		}
+		row := ContractRow{Summary: c, Buyer: units[c.Unit].Name}
+		for _, day := range []string{c.PayBy.String(), c.BondBy.String(), c.WorkBy.String()} {
+			row.Late = row.Late || day != "" && day < today
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.Reply[record.Page[ContractRow]], error) {
+	rows, err := s.visibleContracts(ctx, in.Unit)
+	if err != nil {
+		return nil, err
+	}
+	if at := slices.IndexFunc(rows, func(r ContractRow) bool { return r.ID == in.After }); in.After != "" {
+		rows = rows[at+1:]
+	}
+	page := record.Page[ContractRow]{Items: rows[:min(in.Limit, len(rows))]}
+	if len(rows) > in.Limit {
+		page.Next = rows[in.Limit-1].ID
+	}
+	return rest.Answer(page), nil
+}
+
+// heldContract is a contract that the session sees, and as whom it may write.
+type heldContract struct {
+	id            string
+	book          *contracts.Book
+	units         map[string]record.Unit
+	buyer, server procedure.Actor
+	may           ContractRights
+}
+
+// contract reads a contract. One that the session may not see does not exist.
+func (s *Service) contract(ctx context.Context, id string) (h heldContract, err error) {
+	h.id = id
+	if h.book, err = s.Contracts.Contract(ctx, id); err != nil {
+		return h, err
+	}
+	if h.units, err = s.Access.Units(ctx); err != nil {
+		return h, err
+	}
+	if !s.sees(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
+		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "没有这份合同。")
+	}
+	seats := access.From(ctx).Seats("") // delegations for some procedures only are none for contracts
+	h.buyer, h.may.Buy = access.Acting(seats, access.Buyers, h.book.Unit, h.units)
+	h.server, h.may.Serve = h.buyer, h.may.Buy
+	for _, community := range h.book.Communities {
+		if !h.may.Serve {
+			h.server, h.may.Serve = access.Acting(seats, serving, community, h.units)
+		}
+	}
+	return h, nil
+}
+
+func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
+	h, err := s.contract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	limits, err := contracts.LoadLimits()
+	if err != nil {
+		return nil, err
+	}
+	v := s.contractView(h, limits)
+	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
+		cancelled, _, err := s.cancelledInCase(ctx, b)
+		if err != nil {
+			return nil, err
+		}
+		if cancelled { // nothing else is due under it
+			v.Terminable, v.Dues = true, []contracts.Due{{Day: calendar.DateOf(s.Clock.Now()).String(), What: cancelledText(b)}}
+		}
+	}
+	v.Said, err = s.heard(ctx, h)
+	return rest.Answer(v), err
+}
+
+// accounts are those of the ledger in the order of a page.
+var accounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
+
+func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView {
+	b := h.book
+	place := func(code string) string { return h.units[code].Name }
+	if b.Void {
+		h.may = ContractRights{}
+	}
+	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
+		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Freed}
+	for _, code := range b.Communities {
+		v.Places = append(v.Places, ContractPlace{code, place(code)})
+	}
+	for _, f := range b.Funds {
+		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
+			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.PaidIn(f.Year)})
+		}
+	}
+	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
+	for _, bond := range b.Bonds {
+		v.Bonds = append(v.Bonds, ContractDeposit{bond, bond.Kind.Title(), b.Returned(bond.Kind).String(), b.Refund(bond.Kind).Kept})
+	}
+	for _, a := range accounts {
+		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
+	}
+	for _, e := range slices.Backward(b.Entries) {
+		line := ContractLine{Seq: e.Seq, What: e.What(), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{}, Undo: b.Undoable(e.Seq)}
+		for _, p := range b.Postings {
+			if p.Seq == e.Seq {
+				line.Moves = append(line.Moves, p)
+			}
+		}
+		v.Lines = append(v.Lines, line)
+	}
+	return v
+}
+
+// releasePrefix stands in front of the identifiers of open data until the publisher has registered one of its own.
+const releasePrefix = "gongzhi"
+
+type releaseInput struct {
+	rest.IDPath
+	Prefix string `query:"prefix" maxLength:"32" pattern:"^[a-z0-9-]*$" doc:"as the Open Contracting Partnership has given it: ocds-213czf"`
+}
+
+// contractRelease is the contract as open data.
+func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.Reply[contracts.Release], error) {
+	h, err := s.contract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if in.Prefix == "" {
+		in.Prefix = releasePrefix
+	}
+	p := contracts.Publication{Prefix: in.Prefix, URI: "urn:gongzhi:contract:" + in.ID, Buyer: h.units[h.book.Unit].Name, At: s.Clock.Now()}
+	return rest.Answer(h.book.Release(in.ID, p)), nil
+}

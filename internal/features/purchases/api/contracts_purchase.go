@@ -1,0 +1,153 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/url"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/contracts"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ContractAwaited is a contract that was signed in a purchase, and is not registered yet.
+type ContractAwaited struct {
+	Case  string          `json:"case"`
+	Terms contracts.Terms `json:"terms" doc:"as far as the purchase knows them"`
+}
+
+// awaitedContracts are those of the purchases under way for which the session may register one.
+func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
+	list := []ContractAwaited{}
+	by, may := access.Buyer(access.From(ctx))
+	if !may {
+		return rest.Answer(list), nil
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	open := true
+	for kind, in := range s.Cases.Intakes {
+		contractor, ok := in.(procedure.Contractor)
+		if !ok {
+			continue
+		}
+		cases, err := s.Reader.Cases(ctx, access.From(ctx).Scope, record.CaseFilter{Kind: kind, Open: &open, Limit: 200})
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range cases.Items {
+			if c.Unit != by.Unit {
+				continue
+			}
+			signed, err := contractor.SignedContract(ctx, c.Number)
+			if err != nil {
+				return nil, err
+			}
+			// A book from before the signing was possible is that of a cancelled contract.
+			if signed != nil && !slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.Of(c.Number) && !o.Signed.Before(signed.Earliest) }) {
+				list = append(list, ContractAwaited{c.Number, contracts.FromPurchase(c.Number, *signed)})
+			}
+		}
+	}
+	return rest.Answer(list), nil
+}
+
+// contractOf finds the contract of a purchase; nil: there is none, or nothing for the session to do.
+func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
+	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok {
+		return nil, nil
+	}
+	if id, err := s.bookOf(ctx, kase.Number); err != nil || id != "" {
+		return &cases.CaseContract{ID: id}, err
+	}
+	if by, may := access.Buyer(access.From(ctx)); !may || by.Unit != kase.Unit || !kase.State.Open() {
+		return nil, nil
+	}
+	signed, err := contractor.SignedContract(ctx, kase.Number)
+	if err != nil || signed == nil {
+		return nil, err
+	}
+	return &cases.CaseContract{}, nil
+}
+
+// heard is what the communities have answered in the purchase of a contract, for whoever accepts the service.
+func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
+	if h.book.Case == "" || !h.may.Buy {
+		return nil, nil
+	}
+	kase, err := s.Reader.Case(ctx, access.Everything, h.book.Case)
+	if procedure.AsError(err) != nil { // there is no such case
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	hearer, ok := s.Cases.Intakes[kase.Kind].(procedure.Hearer)
+	if !ok {
+		return nil, nil
+	}
+	return hearer.Heard(ctx, h.book.Case)
+}
+
+// ledgerBlockers blocks the answers of a task that wait for an entry in the contract's ledger, so that nothing is entered twice.
+func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	settler, ok := s.Cases.Intakes[p.Kind].(procedure.Settler)
+	if !ok {
+		return nil, nil
+	}
+	found, err := settler.Settles(ctx, t.Case, t.Stage)
+	if err != nil || found == nil {
+		return nil, err
+	}
+	blocker := cases.Blocker{Why: found.Lacks, Says: found.Says}
+	if blocker.Why != nil {
+		if blocker.First, err = s.toBook(ctx, t.Case, found.First); err != nil {
+			return nil, err
+		}
+	}
+	blocked := map[procedure.Answer]cases.Blocker{}
+	stage, _ := p.Stage(t.Stage)
+	for _, option := range stage.Options {
+		if option.Effect == procedure.Forward {
+			blocked[option.Answer] = blocker
+		}
+	}
+	return blocked, nil
+}
+
+// openTermination opens the task in which a case takes up a termination from the book. Where the case refuses that now, as under a remedy,
+// its own steps point to the amendment later. Any other error fails the request, whose repetition writes nothing twice.
+func (s *Service) openTermination(ctx context.Context, number string) error {
+	_, err := s.Cases.ActOnCase(ctx, number, cases.CaseAction{Action: procedure.ActAmend, Stage: procedure.TerminationStage}, s.Auth.RequireProof)
+	var refused *rest.Problem
+	if procedure.AsError(err) != nil || errors.As(err, &refused) {
+		return nil
+	}
+	return err
+}
+
+// toBook is where people write into the book of a purchase's contract, or begin it. label says what they do there, if anybody knows.
+func (s *Service) toBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
+	id, err := s.bookOf(ctx, number)
+	if id == "" {
+		return &cases.FirstStep{Label: "登记合同", Link: "/contracts/new?case=" + url.QueryEscape(number)}, err
+	}
+	return &cases.FirstStep{Label: cmp.Or(label, "打开合同"), Link: "/contracts/" + url.PathEscape(id)}, err
+}
+
+// bookOf is the contract that is registered for a case; empty: none is.
+func (s *Service) bookOf(ctx context.Context, number string) (string, error) {
+	all, err := s.Contracts.Contracts(ctx)
+	if i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) }); i >= 0 {
+		return all[i].ID, err
+	}
+	return "", err
+}

@@ -1,0 +1,119 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/contracts"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
+// what was awarded is what is signed.
+// id is that of the contract if the request was sent before.
+func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.Terms) (contracts.Terms, error) {
+	kase, err := s.Access.VisibleCase(ctx, terms.Case)
+	if err != nil {
+		return terms, err
+	}
+	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok || kase.Unit != terms.Unit {
+		return terms, rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+	}
+	signed, err := contractor.SignedContract(ctx, terms.Case)
+	if err != nil {
+		return terms, err
+	}
+	if signed == nil {
+		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+	}
+	switch other, err := s.bookOf(ctx, terms.Case); {
+	case err != nil:
+		return terms, err
+	case other != "" && other != id:
+		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+	}
+	return terms.MatchCase(*signed)
+}
+
+// withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer has bought.
+func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) error {
+	var cases []rules.Bought
+	for _, in := range s.Cases.Intakes {
+		if purchaser, ok := in.(procedure.Purchaser); ok {
+			bought, err := purchaser.Purchases(ctx, who)
+			if err != nil {
+				return err
+			}
+			cases = append(cases, bought...)
+		}
+	}
+	earlier, err := contracts.Purchases(ctx, s.Contracts, terms.Unit, id, cases)
+	if err != nil {
+		return err
+	}
+	return terms.CheckWithoutCase(l, earlier)
+}
+
+// checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages.
+func (s *Service) checkProviderCode(ctx context.Context, p contracts.Provider) error {
+	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
+	if procedure.AsError(err) != nil { // nobody has registered it
+		return nil
+	}
+	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
+		return err
+	}
+	mandate, err := s.Bidding.Store.Mandate(ctx, owner.ID)
+	if trust := mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
+		return err
+	}
+	return rest.Invalid(contracts.CodeTerms, "%s 是%s在供应商网页注册的统一社会信用代码：请对照%s的登记证书填写。是那个账号有误的，请先在「供应商」里对它的授权委托书不予通过。",
+		p.Code, owner.Name, p.Name)
+}
+
+// inForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
+// contract of a purchase.
+func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntry) error {
+	if b.Case == "" || b.Termination() != nil || e.Acceptance == nil && e.Payment == nil && e.Termination == nil {
+		return nil
+	}
+	cancelled, known, err := s.cancelledInCase(ctx, b)
+	if err != nil || !known {
+		return err
+	}
+	annuls := e.Termination != nil && e.Termination.Ground == contracts.Annulled
+	switch {
+	case cancelled && !annuls:
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
+	case annuls && !cancelled:
+		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
+	}
+	return nil
+}
+
+// cancelledText says what to do about a contract that a remedy has cancelled.
+func cancelledText(b *contracts.Book) string {
+	return "这份合同已在采购 " + b.Case + " 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除"
+}
+
+// cancelledInCase reports whether a remedy has cancelled a contract. known is false where no case can tell.
+func (s *Service) cancelledInCase(ctx context.Context, b *contracts.Book) (cancelled, known bool, err error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
+	if procedure.AsError(err) != nil { // there is no such case
+		return false, false, nil
+	}
+	if err != nil {
+		return false, false, err
+	}
+	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	if !ok {
+		return false, false, nil
+	}
+	signed, err := contractor.SignedContract(ctx, b.Case)
+	return signed == nil || b.Signed.Before(signed.Earliest), true, err
+}

@@ -1,0 +1,213 @@
+package api
+
+import (
+	"context"
+	"io"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/contracts"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ContractEntry is one thing to write into the book of a contract: exactly one of the parts.
+type ContractEntry struct {
+	Work       *contracts.Work       `json:"work,omitempty"`
+	Acceptance *contracts.Acceptance `json:"acceptance,omitempty"`
+	Payment    *contracts.Payment    `json:"payment,omitempty"`
+	Undo       *contracts.Undo       `json:"undo,omitempty"`
+	Void       *contracts.Void       `json:"void,omitempty"`
+	Supplement *contracts.Supplement `json:"supplement,omitempty"`
+	Change     *contracts.Change     `json:"change,omitempty"`
+	Fund       *contracts.Fund       `json:"fund,omitempty"`
+	Refund     *contracts.Refund     `json:"refund,omitempty"`
+	Settlement *contracts.Settlement `json:"settlement,omitempty"`
+	Return     *contracts.Return     `json:"return,omitempty"`
+
+	Termination *contracts.Termination `json:"termination,omitempty"`
+}
+
+// parts is how many of them are there.
+func (e ContractEntry) parts() (n int) {
+	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil, e.Return != nil, e.Termination != nil} {
+		if there {
+			n++
+		}
+	}
+	return n
+}
+
+type contractEntryInput struct {
+	rest.IDPath
+	Body ContractEntry
+}
+
+var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；社区可以填写服务记录。请切换到相应的岗位。")
+
+// after is the last day of a period that begins with a day.
+func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
+	if !day.Valid() {
+		return calendar.Date{}, rest.Invalid(contracts.CodeDay, "请填写日期。")
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return calendar.Date{}, err
+	}
+	due, err := cal.Deadline(day.Start(), calendar.Within(calendar.Period{N: n, Unit: unit}), nil)
+	return due.Day, err
+}
+
+// write adds an entry under the key of the request, so that it is there once however often it is sent.
+func (s *Service) write(ctx context.Context, id string, by procedure.Actor, e contracts.Entry) (*rest.Reply[ContractView], error) {
+	limits, err := contracts.LoadLimits()
+	if err != nil {
+		return nil, err
+	}
+	call := rest.CallOf(ctx)
+	e.Key, e.By, e.At = rest.Digest(call.User, call.Key), by, s.Clock.Now()
+	if _, err := s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now())); err != nil {
+		return nil, err
+	}
+	return s.getContract(ctx, &rest.IDPath{ID: id})
+}
+
+// registerContract begins the book of a contract.
+func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+	by, may := access.Buyer(access.From(ctx))
+	if !may {
+		return nil, errNotBuying
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	terms := in.Body
+	terms.Unit = by.Unit
+	if units[by.Unit].Disabled {
+		return nil, rest.Invalid(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
+	}
+	for i, code := range terms.Communities {
+		if u := units[code]; u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
+			return nil, rest.Invalid(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
+		}
+		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
+			return nil, rest.Invalid(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+		}
+	}
+	call := rest.CallOf(ctx)
+	const length = 16 // of an id: short enough for an address
+	id := rest.Digest("contract", call.User, call.Key)[:length]
+	limits, err := contracts.LoadLimits()
+	if err != nil {
+		return nil, err
+	}
+	if terms.Case != "" {
+		terms, err = s.fromPurchase(ctx, id, terms)
+	} else {
+		err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := s.checkProviderCode(ctx, terms.Provider); err != nil {
+		return nil, err
+	}
+	terms.Bonds = slices.Clone(terms.Bonds)
+	for i := range terms.Bonds {
+		if terms.Bonds[i].Kind != contracts.BidBond {
+			continue
+		}
+		if terms.Bonds[i].Due, err = s.after(ctx, terms.Signed, limits.BondReturn, calendar.Workday); err != nil {
+			return nil, err
+		}
+	}
+	return s.write(ctx, id, by, contracts.Entry{Agreed: &terms})
+}
+
+// writeContract adds to the book of a contract.
+func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*rest.Reply[ContractView], error) {
+	h, err := s.contract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	by, may := h.buyer, h.may.Buy
+	if in.Body.Work != nil {
+		by, may = h.server, h.may.Serve
+	}
+	if !may {
+		return nil, errNotBuying
+	}
+	if in.Body.parts() != 1 {
+		return nil, rest.Invalid(contracts.CodeEntry, "一次只登记一项。")
+	}
+	b := in.Body
+	if w := b.Work; w != nil && !h.may.Buy && !access.BelowAny(h.units[w.Community].Path, []string{h.units[by.Unit].Path}) {
+		return nil, rest.Invalid(contracts.CodeEntry, "只能填写本社区的服务记录。")
+	}
+	if b.Acceptance != nil {
+		if b.Acceptance.PayBy, err = s.after(ctx, b.Acceptance.Day, h.book.PayWithin, calendar.Day); err != nil {
+			return nil, err
+		}
+	}
+	if b.Settlement != nil {
+		if b.Settlement.PayBy, err = s.after(ctx, b.Settlement.Day, h.book.PayWithin, calendar.Day); err != nil {
+			return nil, err
+		}
+	}
+	if t := b.Termination; t != nil {
+		if t.PayBy, err = s.after(ctx, t.Day, h.book.PayWithin, calendar.Day); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.inForce(ctx, h.book, b); err != nil {
+		return nil, err
+	}
+	written, err := s.write(ctx, in.ID, by, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
+		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination})
+	if err == nil && b.Termination != nil && b.Termination.Ground != contracts.Annulled && h.book.Case != "" {
+		err = s.openTermination(ctx, h.book.Case)
+	}
+	return written, err
+}
+
+type scheduleInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+	}]
+}
+
+// scheduleTemplate is an empty table of milestones.
+func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
+	content, err := contracts.Template()
+	if err != nil {
+		return nil, err
+	}
+	return rest.File("合同节点表.xlsx", rest.XLSX, content), nil
+}
+
+// readSchedule reads the milestones of a contract that is to be registered. Nothing is stored.
+func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
+	form := in.RawBody.Data()
+	file, answers := form.File, map[string]string{}
+	defer file.Close()
+	if form.Answers != "" {
+		if err := rest.ReadJSON(form.Answers, &answers); err != nil {
+			return nil, err
+		}
+	}
+	name, err := rest.FileName(file.Filename)
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, contracts.MostBytes+1))
+	if err != nil {
+		return nil, err
+	}
+	schedule, err := contracts.ReadSchedule(name, content, answers)
+	return rest.Answer(schedule), err
+}

@@ -1,0 +1,69 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/contracts"
+	"gongzhi/internal/table"
+	"gongzhi/server/rest"
+)
+
+// contractsXLSX is the register: a row for each contract that the session sees.
+func (s *Service) contractsXLSX(ctx context.Context, in *ContractFilter) (*rest.Stream, error) {
+	rows, err := s.visibleContracts(ctx, in.Unit)
+	if err != nil {
+		return nil, err
+	}
+	register := table.Sheet{Name: "合同台账", Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12}, Heads: []any{"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日",
+		"合同金额（元）", "已验收待付（元）", "已支付（元）", "最近付款期限", "状态"}}
+	for _, c := range rows {
+		state := "履行中"
+		switch {
+		case c.Void:
+			state = "已作废"
+		case c.Terminated:
+			state = "已解除"
+		case c.Finished:
+			state = "已办结"
+		case c.Late:
+			state = "有事项逾期"
+		}
+		register.Rows = append(register.Rows, []any{c.Number, c.Title, c.Buyer, c.Provider, c.Signed.String(), c.Until, table.Yuan(c.Price), table.Yuan(c.Owed), table.Yuan(c.Paid), c.PayBy.String(), state})
+	}
+	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
+	content, err := table.Workbook(title, []table.Sheet{register})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+// contractXLSX is one contract: its milestones item by item, everything that was written down, and the ledger.
+func (s *Service) contractXLSX(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+	h, err := s.contract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	v := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
+	stages := table.Sheet{Name: "节点", Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14}, Heads: []any{"节点", "完成日期", "服务内容", "验收标准", "金额（元）", "验收", "原因", "应付（元）"}}
+	for _, stage := range v.Stages {
+		for _, item := range stage.Items {
+			stages.Rows = append(stages.Rows, []any{stage.Name, stage.Due.String(), item.Name, item.Standard, table.Yuan(item.Fen), item.Verdict.Title(), item.Why, table.Yuan(item.Taken)})
+		}
+	}
+	lines := table.Sheet{Name: "经过", Texts: []float64{7, 17, 14, 16, 90}, Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"}}
+	ledger := table.Sheet{Name: "账簿", Texts: []float64{7, 14, 18, 18, 14}, Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"}}
+	for i := len(v.Lines) - 1; i >= 0; i-- {
+		line := v.Lines[i]
+		lines.Rows = append(lines.Rows, []any{line.Seq, line.At.In(calendar.Zone).Format("2006-01-02 15:04"), line.What, line.By, line.Text})
+		for _, m := range line.Moves {
+			ledger.Rows = append(ledger.Rows, []any{m.Seq, line.What, m.From.Title(), m.To.Title(), table.Yuan(m.Fen)})
+		}
+	}
+	content, err := table.Workbook("合同 "+v.Terms.Number, []table.Sheet{stages, lines, ledger})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(v.Terms.Number+" "+v.Terms.Title+".xlsx", rest.XLSX, content), nil
+}

@@ -1,0 +1,82 @@
+// Package api has the routes of purchases: offers and letters of suppliers, the contract register, and the suppliers' own pages.
+package api
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/contracts"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access    *access.Directory
+	Cases     *cases.Service
+	Auth      *auth.Service
+	Reader    Reader
+	Bidding   bidding.Safe
+	Contracts contracts.Store
+	Outbox    Outbox
+	// Channels are the ways of reaching people that are set up. Post sends one message by mail or SMS at once; nil: neither is set up.
+	Channels []notify.Channel
+	Post     func(ctx context.Context, way notify.Channel, p notify.Parcel) error
+	Proxies  rest.Proxies
+	Clock    clock.Clock
+	Logger   *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	tenders keptTenders
+	aside   func(func()) // runs something after the answer
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d, aside: func(f func()) { go f() }}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "purchases", Routes: s.routes(),
+		Pages:   []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}},
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract"}},
+		Cases:   &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Detail: s.purchaseDetail, Archive: s.purchaseArchive},
+		Menu: func(role procedure.Role) []string {
+			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || slices.Contains(access.DistrictRoles, role))
+		},
+	}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// CaseDesk is a case with its tasks and stages, as of one moment.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+}
+
+// Outbox takes messages to officials. One whose source and holder it has already is ignored.
+type Outbox interface {
+	Tell(ctx context.Context, list []notify.Message) error
+}

@@ -1,0 +1,14 @@
+package api
+
+// What the external tests of this package need of its internals.
+
+const (
+	MostRegistered = mostRegistered
+	MostSent       = mostSent
+	PlainSupplier  = plainSupplier
+	SentFor        = sentFor
+	SupplierIdle   = supplierIdle
+)
+
+// AnswerLast has what is done after an answer be done before it.
+func (s *Service) AnswerLast() { s.aside = func(f func()) { f() } }

@@ -1,0 +1,208 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// CaseOffers is what suppliers have handed in for a purchase. Until the offers are opened nobody learns even how many there are.
+type CaseOffers struct {
+	State  string        `json:"state" enum:"none,sealed,open" doc:"none: suppliers were not invited; or the session does not open offers"`
+	Until  *time.Time    `json:"until,omitempty" doc:"when offers can be opened"`
+	Offers []OpenedOffer `json:"offers" doc:"in the order in which they came"`
+	Round  int           `json:"round" doc:"from 1; 0: suppliers were not invited"`
+	Rounds int           `json:"rounds" doc:"how often suppliers were invited"`
+	Former []FormerOffer `json:"former,omitempty" doc:"those that were replaced or taken back before the opening"`
+}
+
+// FormerOffer is an offer that no longer stood when the others were opened. Nobody learns what it said.
+type FormerOffer struct {
+	Print    string    `json:"print" doc:"that of the supplier's receipt"`
+	At       time.Time `json:"at"`
+	Ended    time.Time `json:"ended"`
+	Replaced bool      `json:"replaced" doc:"by another one; otherwise it was taken back"`
+}
+
+// OpenedOffer is an offer that was opened. The price is in fen.
+type OpenedOffer struct {
+	Print     string       `json:"print" doc:"that of the supplier's receipt"`
+	Supplier  string       `json:"supplier"`
+	Code      string       `json:"code" doc:"统一社会信用代码"`
+	Contact   string       `json:"contact"`
+	Phone     string       `json:"phone"`
+	Fen       int64        `json:"fen"`
+	Project   string       `json:"project,omitempty" doc:"that is proposed in answer to a call"`
+	Lines     []BudgetLine `json:"lines,omitempty" doc:"of its budget"`
+	Statement string       `json:"statement"`
+	Files     []OpenedFile `json:"files"`
+	At        time.Time    `json:"at"`
+
+	Trust bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether the supplier is known to act for his organisation"`
+}
+
+// BudgetLine is a line of the budget of a project.
+type BudgetLine struct {
+	Name string `json:"name"`
+	Fen  int64  `json:"fen"`
+}
+
+// OpenedFile is a file of an offer.
+type OpenedFile struct {
+	Name string `json:"name"`
+	Size int    `json:"size"`
+}
+
+// openedOffer is an offer with the round in which it was handed in.
+type openedOffer struct {
+	bidding.Offer
+	round bidding.Round
+}
+
+// openedRounds are what the session sees of the offers of a case.
+type openedRounds struct {
+	offers []openedOffer
+	former []bidding.Former // that no longer stood when these were opened
+	last   bidding.Round
+	count  int    // of all rounds
+	state  string // as in CaseOffers
+}
+
+// openedOffers are those of one round; 0 is what stands now: what an extended call for projects has got before still counts, and a purchase that
+// begins anew has nothing but its last round.
+func (s *Service) openedOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
+	v.state = "none"
+	c, err := s.Access.VisibleCase(ctx, number)
+	if err != nil {
+		return v, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return v, err
+	}
+	if _, may := access.Acting(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units); !may && !cases.Examines(ctx) {
+		return v, nil
+	}
+	t, invites, err := s.tenderOf(ctx, c)
+	if v.count = len(t.Rounds); err != nil || !invites || no > v.count {
+		return v, err
+	}
+	first, until := 0, v.count
+	switch {
+	case no > 0:
+		first, until = no-1, no
+	case t.Call == nil:
+		first = v.count - 1
+	}
+	for i := first; i < until; i++ {
+		v.last = roundOf(number, t, i+1)
+		if !t.Rounds[i].Opened {
+			continue
+		}
+		offers, err := s.Bidding.Open(ctx, v.last)
+		if err != nil {
+			return v, err
+		}
+		for _, o := range offers {
+			v.offers = append(v.offers, openedOffer{o, v.last})
+		}
+		former, err := s.Bidding.Replaced(ctx, v.last)
+		if err != nil {
+			return v, err
+		}
+		v.former = append(v.former, former...)
+	}
+	switch r := t.Rounds[until-1]; {
+	case r.Opened:
+		v.state = "open"
+	case r.Taking:
+		v.state = "sealed"
+	} // or it ended before: what was handed in stays sealed
+	return v, nil
+}
+
+type offersInput struct {
+	rest.CasePath
+	Round int `query:"round" minimum:"0" doc:"from 1; 0: those that count now"`
+}
+
+func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
+	opened, err := s.openedOffers(ctx, in.Number, in.Round)
+	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
+	if err != nil || v.State == "none" {
+		return rest.Answer(v), err
+	}
+	v.Until = &opened.last.Until
+	for _, f := range opened.former {
+		v.Former = append(v.Former, FormerOffer{Print: f.Fingerprint, At: f.At, Ended: f.Ended, Replaced: f.Replaced})
+	}
+	for _, o := range opened.offers {
+		m, err := s.Bidding.Store.Mandate(ctx, o.Supplier.ID)
+		if err != nil {
+			return nil, err
+		}
+		line := OpenedOffer{Print: o.Fingerprint, Supplier: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
+			Fen: o.Price, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: m.Trust()}
+		for _, l := range o.Lines {
+			line.Lines = append(line.Lines, BudgetLine(l))
+		}
+		for _, f := range o.Files {
+			line.Files = append(line.Files, OpenedFile{Name: f.Name, Size: f.Size})
+		}
+		v.Offers = append(v.Offers, line)
+	}
+	return rest.Answer(v), nil
+}
+
+type offerFileInput struct {
+	rest.CasePath
+	Round int `query:"round" minimum:"0" doc:"as in the list"`
+	Offer int `path:"offer" minimum:"1" doc:"its place among those of the purchase, which is settled once they are opened"`
+	File  int `path:"file" minimum:"1" doc:"its place in the offer"`
+}
+
+func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {
+	f, content, err := s.openOfferFile(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Stream{Body: func(hc huma.Context) {
+		hc.SetHeader("Content-Type", f.Type)
+		hc.SetHeader("Content-Length", strconv.Itoa(len(content)))
+		hc.SetHeader("Content-Disposition", rest.Disposition(f.Name))
+		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
+		hc.SetStatus(http.StatusOK)
+		if _, err := hc.BodyWriter().Write(content); err != nil {
+			s.Logger.InfoContext(ctx, "download broke off", "error", err)
+		}
+	}}, nil
+}
+
+func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
+	opened, err := s.openedOffers(ctx, in.Number, in.Round)
+	if err != nil {
+		return f, nil, err
+	}
+	if opened.state == "sealed" && in.Offer > len(opened.offers) {
+		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // it says why, and since when one may
+			return f, nil, err
+		}
+	}
+	if opened.state == "none" || in.Offer > len(opened.offers) || in.File > len(opened.offers[in.Offer-1].Files) {
+		return f, nil, missing
+	}
+	o := opened.offers[in.Offer-1]
+	f = o.Files[in.File-1]
+	content, err := s.Bidding.File(ctx, o.round, o.Offer, f)
+	return f, content, err
+}

@@ -1,0 +1,44 @@
+package api
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+var (
+	opens  = rest.Policy{Who: rest.SignedIn, Object: rest.OpensOffers}
+	trusts = rest.Policy{Who: rest.InRole, Roles: access.Buyers}
+	buy    = rest.Policy{Who: rest.SignedIn, Object: rest.Buys}
+)
+
+func (s *Service) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/cases/{number}/offers", "caseOffers", access.Sees, "供应商递交的响应文件", rest.Bind(s.caseOffers)),
+		rest.Get("/cases/{number}/offers/{offer}/files/{file}", "offerFile", opens, "下载响应文件", rest.Bind(s.offerFile)),
+		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.caseLetters)),
+		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", opens, "登记供应商的来函", rest.Bind(s.registerLetter)),
+		rest.Get("/suppliers", "suppliers", trusts, "供应商", rest.Bind(s.listSuppliers)),
+		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", trusts, "核实供应商的授权委托书", rest.Once(s.judgeMandate)),
+		rest.Get("/suppliers/{id}/mandates/{mandate}", "mandateFile", trusts, "下载供应商的授权委托书", rest.Bind(s.mandateFile)),
+		rest.Post("/suppliers/{id}/reset", "giveResetCode", trusts, "给供应商重设码", rest.Bind(s.giveResetCode)).WithoutKey(),
+
+		rest.Get("/contracts", "contracts", access.Sees, "政府购买服务合同", rest.Bind(s.listContracts)).
+			Described("金额一律是分。本单位购买的、为本单位服务的，最近签订的在前。"),
+		rest.Post("/contracts", "registerContract", buy, "登记合同", rest.Once(s.registerContract)).
+			Described("各节点合计须等于合同金额。超出期限、保证金比例和预算的拒绝，并写明条款。"),
+		rest.Get("/contracts.xlsx", "contractsXLSX", access.Sees, "下载合同台账", rest.Bind(s.contractsXLSX)),
+		rest.Get("/contracts/awaited", "awaitedContracts", access.Owns, "已签订而没有登记的合同", rest.Bind(s.awaitedContracts)).
+			Described("本单位办理中的采购里已经签订的，terms 是采购办件知道的部分，其余由登记的人填写。"),
+		rest.Get("/contracts/schedule", "scheduleTemplate", access.SignedIn, "合同节点表的模板", rest.Bind(s.scheduleTemplate)),
+		rest.Post("/contracts/schedule", "readSchedule", access.SignedIn, "读取合同节点表", rest.Bind(s.readSchedule)).WithoutKey().
+			Described("什么也不保存，读出的 milestones 可以直接用来登记合同。收 2 MiB 以内的 xlsx、csv。"),
+		rest.Get("/contracts/{id}", "contract", access.Sees, "一份合同", rest.Bind(s.getContract)).
+			Described("accounts 各账户合计总是零；lines 是全部登记，只增不改，写错的支付用 undo 冲销。"),
+		rest.Get("/contracts/{id}/xlsx", "contractXLSX", access.Sees, "下载合同的节点、经过和账簿", rest.Bind(s.contractXLSX)),
+		rest.Get("/contracts/{id}/release", "contractRelease", access.Sees, "合同的开放数据（OCDS 1.1）", rest.Bind(s.contractRelease)).
+			Described("开放合同数据标准 1.1 的一个 release package，没有经办人姓名。"),
+		rest.Post("/contracts/{id}/entries", "writeContract", buy, "登记服务、验收、支付、变更和退还", rest.Once(s.writeContract)).
+			Described("一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，" +
+				"同一凭证号只能登记一次。社区只能登记 work。"),
+	}
+}

@@ -1,0 +1,211 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"errors"
+	"html/template"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/gin-gonic/gin"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// suppliersPath is where suppliers (供应商) have their pages: whole as the server writes them, without a script.
+const suppliersPath = "/gys"
+
+// A supplier signs in under a cookie of his own: neither he nor an official is ever taken for the other.
+const (
+	secureSupplier = "__Host-gongzhi-gys"
+	plainSupplier  = "gongzhi-gys"
+	keySupplier    = "supplier"
+	supplierIdle   = 2 * time.Hour // an offer is not written in half an hour
+)
+
+//go:embed suppliers.html
+var suppliersText string
+
+var suppliersTemplate = template.Must(template.New("suppliers").Parse(suppliersText))
+
+// supplierPage is what the template shows.
+type supplierPage struct {
+	Show     string // which page
+	Title    string
+	Who      *bidding.Supplier // nil: nobody has signed in
+	Error    string
+	Done     string    // what has just been done
+	Form     rest.Form // as it was typed, when it was refused
+	Open     []tenderView
+	Mine     []tenderView
+	Rest     []tenderView // under way, and no offers are taken any more
+	Tender   *tenderView
+	Letters  []ownLetter
+	Notices  []record.Notice // about the tender, the newest first
+	Mandate  *mandateView
+	Rounds   []roundView
+	Sends    string          // over which ways codes for a new password are sent; empty: over none
+	Mails    bool            // mail is one of them
+	Personal personal.Notice // what becomes of the data of somebody who registers
+	Today    string
+	next     string // the page to go to instead
+}
+
+// supplierVisit is a request to a page of suppliers.
+type supplierVisit struct {
+	*gin.Context
+	who  *bidding.Supplier
+	form rest.Form
+}
+
+// A supplierHandler makes a page. What it returns with a refusal is shown with it.
+type supplierHandler func(ctx context.Context, v supplierVisit) (supplierPage, error)
+
+// supplierPages returns the handler of the pages of suppliers. Nothing there is compressed: a supplier types into what he reads.
+func (s *Service) supplierPages() http.Handler {
+	pages := rest.NewGin(s.Proxies)
+	const get, post = http.MethodGet, http.MethodPost
+	for _, r := range []struct {
+		method, path string
+		handle       supplierHandler
+		known        bool // only for suppliers who have signed in
+	}{
+		{get, "", s.supplierHome, false},
+		{get, "/register", s.showRegister, false},
+		{post, "/register", s.registerSupplier, false},
+		{get, "/login", s.showSupplierLogin, false},
+		{post, "/login", s.supplierLogin, false},
+		{post, "/logout", s.supplierLogout, false},
+		{get, "/password", s.showForgotten, false},
+		{post, "/password", s.sendResetCode, false},
+		{get, "/password/new", s.showNewPassword, false},
+		{post, "/password/new", s.renewPassword, false},
+		{get, "/unit", s.showMandate, true},
+		{post, "/unit", s.sendMandate, true},
+		{get, "/cg/:number", s.tenderPage, false},
+		{post, "/cg/:number/offer", s.putOffer, true},
+		{post, "/cg/:number/withdraw", s.dropOffer, true},
+		{post, "/cg/:number/letter", s.sendLetter, true},
+		{get, "/cg/:number/rounds", s.ownRounds, true},
+	} {
+		pages.Handle(r.method, suppliersPath+r.path, s.supplierPage(r.handle, r.known))
+	}
+	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.tenderPaper)
+	missing := func(g *gin.Context) {
+		s.showSupplier(g.Request.Context(), g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
+	}
+	pages.NoRoute(missing)
+	pages.NoMethod(missing)
+	return rest.NoStore(s.Auth.WithSession(secureSupplier, plainSupplier, pages))
+}
+
+// supplierPage answers with a page. The time limit of the request begins once its files have arrived: over a slow line they take minutes.
+// Files are read from suppliers who have signed in alone: nobody else can fill the memory.
+func (s *Service) supplierPage(handle supplierHandler, known bool) gin.HandlerFunc {
+	return func(g *gin.Context) {
+		v := supplierVisit{Context: g}
+		var page supplierPage
+		who, err := s.supplier(g.Request.Context())
+		v.who = who
+		if g.Request.Method == http.MethodPost {
+			files := int64(0)
+			if who != nil {
+				files = rest.MaxFile
+			}
+			form, unread := rest.ReadForm(g, s.Clock.Wall(), files)
+			if v.form = form; err == nil && (who != nil || !known) {
+				err = unread
+			}
+		}
+		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.RequestTimeout)
+		defer cancel()
+		switch {
+		case err != nil:
+		case known && who == nil:
+			page = loginPage(rest.Form{Values: url.Values{"cg": {g.Param("number")}}})
+			err = rest.NewProblem(http.StatusUnauthorized, "supplier.signed_out", "您还没有登录，或者登录已经过期。请登录以后重新递交。")
+		default:
+			page, err = handle(ctx, v)
+		}
+		if page.Who == nil {
+			page.Who = v.who
+		}
+		s.showSupplier(ctx, g, page, err)
+	}
+}
+
+// showSupplier writes a page, with what was refused in its place.
+func (s *Service) showSupplier(ctx context.Context, g *gin.Context, page supplierPage, err error) {
+	status := http.StatusOK
+	if err != nil {
+		p := rest.Explain(ctx, s.Logger, err)
+		status, page.Error = p.Status, p.Detail
+		for name, values := range p.GetHeaders() {
+			g.Writer.Header()[name] = values
+		}
+		if page.Show == "" {
+			page.Show, page.Title = "error", p.Title
+		}
+	} else if page.next != "" {
+		g.Redirect(http.StatusSeeOther, page.next)
+		return
+	}
+	page.Sends, page.Mails = s.sendsCodes(), s.sendsOver(notify.Mail)
+	page.Today = calendar.DateOf(s.Clock.Now()).Long()
+	var out bytes.Buffer
+	if err := suppliersTemplate.Execute(&out, page); err != nil {
+		rest.Explain(ctx, s.Logger, err).Write(g.Writer)
+		return
+	}
+	g.Data(status, "text/html; charset=utf-8", out.Bytes())
+}
+
+// supplier is who has signed in; nil: nobody.
+func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
+	m := auth.Manager(ctx)
+	id := m.GetString(ctx, keySupplier)
+	if id == "" {
+		return nil, nil
+	}
+	now := s.Clock.Engine()
+	born, seen := time.Unix(m.GetInt64(ctx, auth.KeyBorn), 0), time.Unix(m.GetInt64(ctx, auth.KeySeen), 0)
+	if now.Sub(born) >= auth.SessionLife || now.Sub(seen) >= supplierIdle {
+		return nil, m.Destroy(ctx)
+	}
+	who, hash, err := s.Bidding.Store.SupplierByID(ctx, id)
+	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) || err == nil && access.Fingerprint(hash) != m.GetString(ctx, auth.KeyPrint) {
+		return nil, m.Destroy(ctx) // the account is gone, or has another password
+	}
+	if now.Sub(seen) >= auth.SeenEvery {
+		m.Put(ctx, auth.KeySeen, now.Unix())
+	}
+	return &who, err
+}
+
+// enterSupplier begins a session with a new token.
+func (s *Service) enterSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
+	m := auth.Manager(ctx)
+	if err := m.Clear(ctx); err != nil {
+		return err
+	}
+	if err := m.RenewToken(ctx); err != nil {
+		return err
+	}
+	now := s.Clock.Engine().Unix()
+	m.Put(ctx, keySupplier, who.ID)
+	m.Put(ctx, auth.KeyPrint, access.Fingerprint(passwordHash))
+	m.Put(ctx, auth.KeyBorn, now)
+	m.Put(ctx, auth.KeySeen, now)
+	return nil
+}

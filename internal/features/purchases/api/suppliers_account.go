@@ -1,0 +1,124 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// mostRegistered is how many suppliers may register from one address within the time of a lock: people of one office share it.
+const mostRegistered = 20
+
+func registerPage(form rest.Form) supplierPage {
+	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.Newest(personal.Supplier)}
+}
+
+func loginPage(form rest.Form) supplierPage {
+	return supplierPage{Show: "login", Title: "供应商登录", Form: form}
+}
+
+// cameFrom remembers the purchase from which somebody came to sign in.
+func cameFrom(v supplierVisit) rest.Form {
+	return rest.Form{Values: url.Values{"cg": {v.Query("cg")}}}
+}
+
+// backTo is the page of that purchase, or the first one.
+func backTo(form rest.Form) supplierPage {
+	if number := form.Line("cg"); number != "" {
+		return supplierPage{next: tenderPath(number)}
+	}
+	return supplierPage{next: suppliersPath}
+}
+
+func (s *Service) showRegister(_ context.Context, v supplierVisit) (supplierPage, error) {
+	return registerPage(cameFrom(v)), nil
+}
+
+func (s *Service) showSupplierLogin(_ context.Context, v supplierVisit) (supplierPage, error) {
+	return loginPage(cameFrom(v)), nil
+}
+
+// shownNotice is the version of the notice that stood on the form.
+func shownNotice(form rest.Form) int {
+	version, err := strconv.Atoi(form.Get("notice"))
+	if err != nil {
+		return 0
+	}
+	return personal.Told(personal.Supplier, version).Version
+}
+
+func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page := registerPage(v.form)
+	if err := s.Auth.MayHaveSession(v.Request); err != nil {
+		return page, err
+	}
+	who, err := bidding.Supplier{
+		ID: rest.NewID(), Code: v.form.Get("code"), Name: v.form.Get("name"), Contact: v.form.Get("contact"), Phone: v.form.Get("phone"), Mail: v.form.Get("mail"), At: s.Clock.Now(),
+		Notice: shownNotice(v.form),
+	}.Check()
+	if err != nil {
+		return page, err
+	}
+	reached := notify.Usual()
+	reached.Address = who.Mail
+	if err := reached.Check(); err != nil {
+		return page, err
+	}
+	password, err := newPassword(v.form, who.Code)
+	if err != nil {
+		return page, err
+	}
+	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("register "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, mostRegistered)
+	if err != nil {
+		return page, err
+	}
+	if n == 0 {
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里注册的供应商太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+	}
+	hash, err := s.Auth.Hash(ctx, password)
+	if err != nil {
+		return page, err
+	}
+	if err := s.Bidding.Store.AddSupplier(ctx, who, hash); err != nil {
+		return page, err
+	}
+	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+}
+
+var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。连续输错 5 次，15 分钟内不能从此处登录。")
+
+func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page := loginPage(v.form)
+	if err := s.Auth.MayHaveSession(v.Request); err != nil {
+		return page, err
+	}
+	code, err := bidding.ReadCode(v.form.Get("code"))
+	if err != nil {
+		return page, err
+	}
+	who, hash, err := s.Bidding.Store.Supplier(ctx, code)
+	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+		return page, err
+	}
+	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" "+code, v.form.Get("password"), hash)
+	if err != nil {
+		return page, err
+	}
+	if !ok {
+		return page, errSupplierLogin
+	}
+	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+}
+
+func (s *Service) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
+	return supplierPage{next: suppliersPath}, auth.Manager(ctx).Destroy(ctx)
+}

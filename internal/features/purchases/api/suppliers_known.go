@@ -1,0 +1,137 @@
+package api
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// KnownSupplier is a supplier as those who buy see him.
+type KnownSupplier struct {
+	ID      string        `json:"id"`
+	Code    string        `json:"code" doc:"统一社会信用代码"`
+	Name    string        `json:"name"`
+	Contact string        `json:"contact"`
+	Phone   string        `json:"phone"`
+	At      time.Time     `json:"at" doc:"registered"`
+	Trust   bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether he is known to act for his organisation"`
+	Mandate *MandateView  `json:"mandate,omitempty" doc:"his last 授权委托书"`
+}
+
+// MandateView is a mandate with what was found.
+type MandateView struct {
+	ID      string     `json:"id"`
+	Name    string     `json:"name" doc:"of the file"`
+	At      time.Time  `json:"at"`
+	Why     string     `json:"why,omitempty"`
+	By      string     `json:"by,omitempty"`
+	Decided *time.Time `json:"decided,omitempty"`
+}
+
+func knownSupplier(k bidding.Known) KnownSupplier {
+	v := KnownSupplier{ID: k.ID, Code: k.Code, Name: k.Name, Contact: k.Contact, Phone: k.Phone, At: k.At, Trust: k.Mandate.Trust()}
+	if m := k.Mandate; m.ID != "" {
+		last := m.Last()
+		v.Mandate = &MandateView{ID: m.ID, Name: m.Name, At: m.At, Why: last.Why, By: last.By}
+		if last.By != "" {
+			v.Mandate.Decided = &last.At
+		}
+	}
+	return v
+}
+
+// listSuppliers has those first about whom somebody has to decide.
+func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
+	all, err := s.Bidding.Store.Suppliers(ctx)
+	list := make([]KnownSupplier, len(all))
+	for i, k := range all {
+		list[i] = knownSupplier(k)
+	}
+	slices.SortStableFunc(list, func(a, b KnownSupplier) int {
+		first := func(v KnownSupplier) int {
+			if v.Trust == bidding.Waiting {
+				return 0
+			}
+			return 1
+		}
+		return first(a) - first(b)
+	})
+	return rest.Answer(list), err
+}
+
+type mandateInput struct {
+	rest.IDPath
+	Mandate string `path:"mandate" maxLength:"80"`
+}
+
+type verdictInput struct {
+	rest.IDPath
+	Mandate string `path:"mandate" maxLength:"80"`
+	Body    MandateVerdict
+}
+
+// MandateVerdict says whether a supplier acts for his organisation.
+type MandateVerdict struct {
+	Confirmed bool   `json:"confirmed"`
+	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed: the supplier reads it"`
+}
+
+func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
+	who, _, err := s.Bidding.Store.SupplierByID(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	v := bidding.Verdict{Confirmed: in.Body.Confirmed, Why: in.Body.Why, By: access.From(ctx).Actor().Title(), At: s.Clock.Now()}
+	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)
+	return rest.Answer(knownSupplier(bidding.Known{Supplier: who, Mandate: m})), err
+}
+
+func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
+	m, err := s.Bidding.Store.Mandate(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if m.ID == "" || m.ID != in.Mandate {
+		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeMandate, "没有这份授权委托书，供应商可能已经换了一份。")
+	}
+	content, err := s.Cases.Blobs.Open(ctx, m.SHA256)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Stream{Body: func(hc huma.Context) {
+		defer content.Close()
+		hc.SetHeader("Content-Type", m.Type)
+		hc.SetHeader("Content-Length", strconv.FormatInt(m.Size, 10))
+		hc.SetHeader("Content-Disposition", rest.Disposition(m.Name))
+		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
+		hc.SetStatus(http.StatusOK)
+		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
+			s.Logger.InfoContext(ctx, "download broke off", "error", err)
+		}
+	}}, nil
+}
+
+// ResetCode is a code with which a supplier sets a new password. It is shown once.
+type ResetCode struct {
+	Code  string    `json:"code"`
+	Until time.Time `json:"until"`
+}
+
+// giveResetCode is for an official who has looked at the papers of the person before him.
+func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
+	if _, _, err := s.Bidding.Store.SupplierByID(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	secret, err := s.newReset(ctx, in.ID, access.From(ctx).Actor().Title(), givenFor)
+	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: s.Clock.Now().Add(givenFor)}), err
+}

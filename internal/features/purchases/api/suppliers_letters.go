@@ -1,0 +1,227 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ownLetter is a letter as its supplier sees it.
+type ownLetter struct {
+	Title  string
+	Points string
+	At     string
+	State  string
+	Answer string // what the buyer wrote for the sender
+	at     time.Time
+}
+
+// registeredAs is the case of a letter; empty: it is not registered yet.
+func (s *Service) registeredAs(ctx context.Context, l bidding.Letter) (string, error) {
+	c, err := s.Reader.Command(ctx, l.Key())
+	if procedure.AsError(err) != nil {
+		return "", nil
+	}
+	if c.State == record.CommandRefused {
+		return "", err
+	}
+	return c.Case, err
+}
+
+// ownLetters are those that a supplier has written about a purchase.
+func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Supplier) (own []ownLetter, err error) {
+	if who == nil {
+		return nil, nil
+	}
+	all, err := s.Bidding.Store.Letters(ctx, number)
+	for _, l := range all {
+		if l.Supplier.ID != who.ID {
+			continue
+		}
+		v := ownLetter{Title: l.About.Title(), Points: l.Points, At: preciseTime(l.At), State: "采购单位还没有登记。", at: l.At}
+		if l.About == procedure.AboutCall {
+			v.State = "街道已经收到。对拟资助名单的异议，处理结果写在资助名单公告里。"
+		}
+		as, err := s.registeredAs(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		if as != "" {
+			if err := s.letterProgress(ctx, as, &v); err != nil {
+				return nil, err
+			}
+		}
+		own = append(own, v)
+	}
+	return own, err
+}
+
+// letterProgress adds how far the case of a letter has come, and the opinions that are meant for its sender.
+func (s *Service) letterProgress(ctx context.Context, number string, v *ownLetter) error {
+	v.State = "已经登记，编号 " + number + "，正在办理。"
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+	if procedure.AsError(err) != nil { // it has not started yet
+		return nil
+	}
+	if err != nil || desk.Case.State.Open() {
+		return err
+	}
+	v.State = "已经办结，编号 " + number + "：" + procedure.FullStop(desk.Case.Result)
+	for _, t := range desk.Tasks {
+		if slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Told && o.Answer == t.Answer }) {
+			v.Answer = t.Opinion
+		}
+	}
+	return nil
+}
+
+// sendLetter takes a letter to the buyer. It becomes a case, and so a task, at once.
+func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.aboutTender(ctx, v)
+	if err != nil {
+		return page, err
+	}
+	if !page.Tender.Running {
+		return page, procedure.Errorf(procedure.Conflict, "letter.ended", "这件事已经结束，不能再询问、质疑。")
+	}
+	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: procedure.LetterAbout(v.form.Get("about")), Points: v.form.Text("points")}.Check()
+	if err != nil {
+		return page, err
+	}
+	if (l.About == procedure.AboutCall) != (page.Tender.Call != nil) {
+		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择是询问，还是质疑什么。")
+	}
+	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
+		return page, err
+	}
+	if err := s.startLetter(ctx, l.Case, l.ID); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
+		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
+	}
+	// Sent again, the letter is the same one, and so is its message.
+	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.Tell(ctx, []notify.Message{{
+		Source: l.Key(), Kind: notify.Written, At: s.Clock.Now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
+		To: procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
+	}})
+}
+
+// SupplierLetter is a letter of a supplier about a purchase.
+type SupplierLetter struct {
+	ID       string    `json:"id"`
+	Title    string    `json:"title" doc:"询问, or what is challenged"`
+	Question bool      `json:"question" doc:"it challenges nothing"`
+	Supplier string    `json:"supplier"`
+	Contact  string    `json:"contact"`
+	Phone    string    `json:"phone"`
+	Points   string    `json:"points"`
+	At       time.Time `json:"at"`
+	Case     string    `json:"case,omitempty" doc:"as which it is registered"`
+	May      bool      `json:"may,omitempty" doc:"the session registers it"`
+	Notes    []string  `json:"notes,omitempty" doc:"what stands against it while it is open: it is late, or its sender did not bid"`
+	Here     bool      `json:"here,omitempty" doc:"it is answered in this case, and no other is made of it"`
+	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
+}
+
+// addressed are the letters about a purchase that the session may read. may tells whether it answers for them; who examines the case only reads.
+func (s *Service) addressed(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
+	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
+		return nil, c, false, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, c, false, err
+	}
+	if _, may = access.Acting(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units); !may && !cases.Examines(ctx) {
+		return nil, c, false, nil
+	}
+	all, err = s.Bidding.Store.Letters(ctx, number)
+	return all, c, may, err
+}
+
+func (s *Service) caseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
+	all, c, may, err := s.addressed(ctx, in.Number)
+	list := []SupplierLetter{}
+	if err != nil || len(all) == 0 {
+		return rest.Answer(list), err
+	}
+	t, _, err := s.tenderOf(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range all {
+		v := SupplierLetter{ID: l.ID, Title: l.About.Title(), Question: l.About == procedure.AboutQuestion, Supplier: l.Supplier.Name,
+			Contact: l.Supplier.Contact, Phone: l.Supplier.Phone, Points: l.Points, At: l.At, May: may, Here: l.About == procedure.AboutCall, Round: roundAt(t, l.At)}
+		if v.Case, err = s.registeredAs(ctx, l); err != nil {
+			return nil, err
+		}
+		if v.Notes, err = s.letterNotes(ctx, l, c, v.Case); err != nil {
+			return nil, err
+		}
+		list = append(list, v)
+	}
+	return rest.Answer(list), err
+}
+
+type letterInput struct {
+	rest.CasePath
+	Letter string `path:"letter" maxLength:"64"`
+	Body   LetterJudgement
+}
+
+// LetterJudgement is what the buyer adds to a letter.
+type LetterJudgement struct {
+	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
+}
+
+// registerLetter answers the task with which a timely 质疑 is registered, and tells the case of any letter. It first files a letter that is no
+// case yet. An untimely 质疑 is refused: it is closed by its own task.
+func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*rest.StatusReply[cases.FilingResult], error) {
+	all, c, may, err := s.addressed(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !may {
+		return nil, procedure.Errorf(procedure.Forbidden, "letter.forbidden", "来函由采购单位的街道社区办登记。")
+	}
+	i := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == in.Letter })
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "没有这封来函。")
+	if i < 0 {
+		return nil, missing
+	}
+	f, err := s.letterApplication(ctx, all[i], c)
+	if err != nil {
+		return nil, err
+	}
+	if f == nil {
+		return nil, missing
+	}
+	filed, err := s.fileLetter(ctx, all[i], *f)
+	if err != nil {
+		return nil, err
+	}
+	reply, err := s.Cases.Begin(ctx, filed, "")
+	if err != nil || reply.Body.Case == nil {
+		return reply, err
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
+	if err != nil {
+		return nil, err
+	}
+	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
+		if _, err := s.Cases.ActOnTask(ctx, desk.Tasks[at].ID, cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}); err != nil {
+			return nil, err
+		}
+		return s.Cases.Begin(ctx, filed, "")
+	}
+	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterDismissal }) {
+		return nil, s.untimely(ctx, *f, filed.Case)
+	}
+	return reply, nil
+}

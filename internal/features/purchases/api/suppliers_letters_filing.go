@@ -1,0 +1,113 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// letterFiling is the application that a letter amounts to, in the name of its sender.
+type letterFiling struct {
+	kind   procedure.Kind
+	form   json.RawMessage
+	intake procedure.Intake
+	who    procedure.Filer
+}
+
+// letterApplication builds the application of a letter about a case. It is nil where letters are answered in that case itself.
+func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
+	registrar, is := s.Cases.Intakes[about.Kind].(procedure.Correspondent)
+	if !is {
+		return nil, nil
+	}
+	kind, form, err := registrar.Registration(l.Content())
+	if err != nil {
+		return nil, err
+	}
+	p, _ := s.Cases.Procedure(kind)
+	intake, err := s.Cases.IntakeOf(ctx, p)
+	who := procedure.Filer{Actor: procedure.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit), District: about.District}
+	return &letterFiling{kind, form, intake, who}, err
+}
+
+// fileLetter stores the filing of a letter once. Nothing is checked: a late letter needs an answer too.
+func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFiling) (record.Command, error) {
+	stored, err := s.Reader.Command(ctx, l.Key())
+	if procedure.AsError(err) == nil {
+		return stored, err
+	}
+	ctx = rest.WithCall(ctx, rest.Call{User: f.who.Actor.User, Key: l.Key(), Digest: l.Key()})
+	filed, err := s.Cases.StoreFiling(ctx, f.intake, cases.CaseInput{Kind: f.kind, Form: f.form}, f.who, nil)
+	if err != nil {
+		return record.Command{}, err
+	}
+	return *filed, nil
+}
+
+// startLetter starts the case of a letter that has just been kept.
+func (s *Service) startLetter(ctx context.Context, number, id string) error {
+	about, err := s.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return err
+	}
+	all, err := s.Bidding.Store.Letters(ctx, number) // the store has given the letter its moment
+	at := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == id })
+	if err != nil || at < 0 {
+		return err
+	}
+	f, err := s.letterApplication(ctx, all[at], about)
+	if err != nil || f == nil {
+		return err
+	}
+	filed, err := s.fileLetter(ctx, all[at], *f)
+	if err != nil {
+		return err
+	}
+	_, err = s.Cases.Send(ctx, filed)
+	return err
+}
+
+// letterNotes are the findings on a 质疑 that is not answered yet. registered is its case; empty: it has none.
+func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
+	if l.About == procedure.AboutQuestion || !about.State.Open() {
+		return nil, nil
+	}
+	if registered != "" {
+		own, err := s.Reader.Case(ctx, access.Everything, registered)
+		if procedure.AsError(err) == nil && (err != nil || !own.State.Open()) {
+			return nil, err
+		}
+	}
+	f, err := s.letterApplication(ctx, l, about)
+	if err != nil || f == nil {
+		return nil, err
+	}
+	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
+	for _, found := range check.Findings {
+		notes = append(notes, found.Message)
+	}
+	return notes, err
+}
+
+// untimely refuses to register a 质疑 that came outside its period, and names the case in which it is closed.
+func (s *Service) untimely(ctx context.Context, f letterFiling, number string) error {
+	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
+	if err != nil {
+		return err
+	}
+	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 "+number+" 里答复供应商。")
+	for _, found := range check.Findings {
+		if cases.IsBlocking(found) {
+			p.Errors = append(p.Errors, rest.ProblemError{Path: "form." + found.Field, Code: found.Code, Message: found.Message})
+		}
+	}
+	return p
+}

@@ -1,0 +1,214 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// A supplier who has forgotten his password gets a code: by mail or text message where the installation sends any, otherwise from an official who
+// has looked at his papers.
+const (
+	sentFor     = 15 * time.Minute // how long a code is good that was sent
+	givenFor    = 24 * time.Hour   // and one that an official has given
+	mostSent    = 3                // codes to one account within the time of a lock
+	resetLength = 12
+)
+
+// newResetCode has signs that nobody takes for another: no 0, 1, 8 or 9 is among them.
+func newResetCode() string { return rand.Text()[:resetLength] }
+
+// readResetCode reads one as people type it.
+func readResetCode(typed string) string {
+	return strings.ToUpper(strings.NewReplacer("-", "", " ", "", "－", "").Replace(typed))
+}
+
+// spokenCode is a code in groups.
+func spokenCode(code string) string { return strings.Join(slices.Collect(chunks(code)), "-") }
+
+func forgottenPage(form rest.Form) supplierPage {
+	return supplierPage{Show: "forgotten", Title: "忘记密码", Form: form}
+}
+
+func newPasswordPage(form rest.Form) supplierPage {
+	return supplierPage{Show: "password", Title: "设置新密码", Form: form}
+}
+
+func (s *Service) showForgotten(_ context.Context, v supplierVisit) (supplierPage, error) {
+	return forgottenPage(cameFrom(v)), nil
+}
+
+func (s *Service) showNewPassword(_ context.Context, v supplierVisit) (supplierPage, error) {
+	return newPasswordPage(cameFrom(v)), nil
+}
+
+// sendsCodes says over which ways codes can be sent, in Chinese; empty: over none.
+func (s *Service) sendsCodes() string {
+	var ways []string
+	if s.sendsOver(notify.Mail) {
+		ways = append(ways, "邮箱")
+	}
+	if s.sendsOver(notify.SMS) {
+		ways = append(ways, "手机")
+	}
+	return strings.Join(ways, "或者")
+}
+
+func (s *Service) sendsOver(way notify.Channel) bool {
+	return s.Post != nil && slices.Contains(s.Channels, way)
+}
+
+// sendResetCode answers everybody alike, and at once: whether there is such an account, and how it can be reached, is looked up afterwards.
+func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page := forgottenPage(v.form)
+	code, err := bidding.ReadCode(v.form.Get("code"))
+	if err != nil {
+		return page, err
+	}
+	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("forgotten "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, mostRegistered)
+	if err != nil {
+		return page, err
+	}
+	if n == 0 {
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+	}
+	ways := s.sendsCodes()
+	if ways != "" {
+		ctx := context.WithoutCancel(ctx)
+		s.aside(func() {
+			ctx, cancel := context.WithTimeout(ctx, rest.RequestTimeout)
+			defer cancel()
+			if err := s.reachSupplier(ctx, code); err != nil {
+				s.Logger.WarnContext(ctx, "a code for a new password was not sent", "error", err)
+			}
+		})
+	}
+	next := newPasswordPage(v.form)
+	next.Done = "如果这家单位注册过，重设码已经发到注册时填写的" + ways + "，15 分钟内有效。没有收到的，请联系采购单位。"
+	if ways == "" {
+		next.Done = "请向采购单位领取重设码，填在下面。"
+	}
+	return next, nil
+}
+
+// reachSupplier sends a code to a supplier, if there is one with that 统一社会信用代码 who can be reached.
+func (s *Service) reachSupplier(ctx context.Context, code string) error {
+	who, _, err := s.Bidding.Store.Supplier(ctx, code)
+	if procedure.AsError(err) != nil {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	way, choice := notify.Channel(""), notify.Choice{}
+	switch {
+	case s.sendsOver(notify.Mail) && who.Mail != "":
+		way, choice.Address = notify.Mail, who.Mail
+	case s.sendsOver(notify.SMS) && mobile(who.Phone) != "":
+		way, choice.Phone = notify.SMS, mobile(who.Phone)
+	default:
+		return nil
+	}
+	if n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("code "+suppliersPath+" "+who.ID, "", ""), s.Clock.Engine(), auth.LockFor, mostSent); err != nil || n == 0 {
+		return err
+	}
+	secret, err := s.newReset(ctx, who.ID, "", sentFor)
+	if err != nil {
+		return err
+	}
+	return s.Post(ctx, way, notify.Parcel{ID: rest.NewID(), At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
+		Letter: notify.Letter{Subject: "供应商网页：设置新密码",
+			Text: "重设码 " + spokenCode(secret) + "，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。"}})
+}
+
+// mobile is a number that gets text messages; empty: it is none.
+func mobile(phone string) string {
+	digits := strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, phone)
+	digits = strings.TrimPrefix(strings.TrimPrefix(digits, "0086"), "86")
+	if len(digits) != 11 || digits[0] != '1' || digits[1] < '3' {
+		return ""
+	}
+	return digits
+}
+
+// newReset gives an account a code in place of an earlier one. by is the official who hands it over.
+func (s *Service) newReset(ctx context.Context, supplier, by string, good time.Duration) (string, error) {
+	secret := newResetCode()
+	hash, err := s.Auth.Hash(ctx, secret)
+	if err != nil {
+		return "", err
+	}
+	return secret, s.Bidding.Store.SaveReset(ctx, supplier, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(good), By: by})
+}
+
+var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期。连续输错 5 次，15 分钟内不能从此处重设。")
+
+// renewPassword sets a password for a code. Whoever was signed in with the old one is signed out.
+func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page := newPasswordPage(v.form)
+	if err := s.Auth.MayHaveSession(v.Request); err != nil {
+		return page, err
+	}
+	code, err := bidding.ReadCode(v.form.Get("code"))
+	if err != nil {
+		return page, err
+	}
+	password, err := newPassword(v.form, code)
+	if err != nil {
+		return page, err
+	}
+	who, _, err := s.Bidding.Store.Supplier(ctx, code)
+	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+		return page, err
+	}
+	reset, err := s.Bidding.Store.Reset(ctx, who.ID)
+	if err != nil {
+		return page, err
+	}
+	given := reset.Code
+	if !s.Clock.Engine().Before(reset.Until) {
+		given = "" // nothing is right
+	}
+	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+code, readResetCode(v.form.Get("reset")), given)
+	if err != nil {
+		return page, err
+	}
+	if !ok {
+		return page, errResetCode
+	}
+	hash, err := s.Auth.Hash(ctx, password)
+	if err != nil {
+		return page, err
+	}
+	if err := s.Bidding.Store.ResetPassword(ctx, who.ID, reset, hash); err != nil {
+		return page, err
+	}
+	return backTo(v.form), s.enterSupplier(ctx, who, hash)
+}
+
+// newPassword reads a password that is typed twice.
+func newPassword(form rest.Form, code string) (string, error) {
+	password := form.Get("password")
+	if err := auth.CheckPassword(code, password); err != nil {
+		return "", err
+	}
+	if password != form.Get("again") {
+		return "", rest.Invalid("password.differs", "两次输入的密码不一样，请重新输入。")
+	}
+	return password, nil
+}

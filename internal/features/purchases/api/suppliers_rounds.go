@@ -1,0 +1,107 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/bidding"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// roundView is one time that suppliers were invited, as one of them sees it afterwards.
+type roundView struct {
+	No      int
+	Until   string // empty: it ended before anybody could say when
+	State   string
+	Receipt *receiptView
+	Former  []formerView
+	Letters []ownLetter
+}
+
+// formerView is an offer that no longer stands.
+type formerView struct {
+	Receipt receiptView
+	How     string
+	Files   string // what has become of its files; empty: it had none
+}
+
+func viewFormer(f bidding.Former, now time.Time) formerView {
+	v := formerView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: slices.Collect(chunks(f.Fingerprint))}, How: preciseTime(f.Ended) + " 撤回"}
+	if f.Replaced {
+		v.How = preciseTime(f.Ended) + " 由新的一份代替"
+	}
+	if f.Files != nil {
+		v.Files = "文件加密保存到" + rest.EndTime(f.Clears) + "，然后删除"
+		if !now.Before(f.Clears) {
+			v.Files = "文件正在删除"
+		}
+	}
+	return v
+}
+
+// roundAt is in which round of a purchase something was written, from 1.
+func roundAt(t procedure.Tender, at time.Time) int {
+	for i, r := range slices.Backward(t.Rounds) {
+		if !at.Before(r.From) {
+			return i + 1
+		}
+	}
+	return 1
+}
+
+func roundState(r procedure.TenderRound) string {
+	switch {
+	case r.Opened:
+		return "已经开启"
+	case r.Taking:
+		return "正在征集"
+	}
+	return "没有开启就终止了：递交的内容仍然加密，谁也看不到"
+}
+
+// ownRounds is everything that a supplier has handed in and written about a purchase, round by round, the last one first.
+func (s *Service) ownRounds(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.aboutTender(ctx, v)
+	if err != nil {
+		return page, err
+	}
+	t := page.Tender
+	rounds := make([]bidding.Round, len(t.Rounds))
+	for i := range t.Rounds {
+		rounds[i] = roundOf(t.Number, t.Tender, i+1)
+	}
+	receipts, err := s.Bidding.Receipts(ctx, rounds, v.who.ID)
+	if err != nil {
+		return page, err
+	}
+	former, err := s.Bidding.Formers(ctx, rounds, v.who.ID)
+	if err != nil {
+		return page, err
+	}
+	letters, err := s.ownLetters(ctx, t.Number, v.who)
+	if err != nil {
+		return page, err
+	}
+	for i, r := range slices.Backward(t.Rounds) {
+		view := roundView{No: i + 1, State: roundState(r)}
+		if !r.Until.IsZero() {
+			view.Until = rest.EndTime(r.Until)
+		}
+		if kept, has := receipts[i]; has {
+			view.Receipt = viewReceipt(kept)
+		}
+		for _, f := range former[i] {
+			view.Former = append(view.Former, viewFormer(f, s.Clock.Now()))
+		}
+		for _, l := range letters {
+			if roundAt(t.Tender, l.at) == i+1 {
+				view.Letters = append(view.Letters, l)
+			}
+		}
+		page.Rounds = append(page.Rounds, view)
+	}
+	page.Show, page.Title = "rounds", "递交和来函的记录"
+	return page, nil
+}

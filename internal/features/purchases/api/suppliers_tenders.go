@@ -1,0 +1,318 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/gin-gonic/gin"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/bidding"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// tenderView is a purchase as suppliers see it.
+type tenderView struct {
+	procedure.Tender
+	Number  string
+	Buyer   string
+	unit    string // its code
+	Path    string
+	Until   string // 2026年10月19日（周一） 24:00
+	Taking  bool   // offers can be handed in now
+	Running bool
+	Budget  string // in yuan
+	Papers  []record.Attachment
+	Receipt *receiptView
+	last    procedure.TenderRound
+}
+
+// Paper is what is handed in.
+func (t tenderView) Paper() string {
+	if t.Call != nil {
+		return "项目申报书"
+	}
+	return "响应文件"
+}
+
+// Most is what one project of a call may ask for, in yuan.
+func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
+
+// receiptView is the receipt of one's own offer.
+type receiptView struct {
+	At          string
+	Fingerprint []string // in groups that can be read out
+}
+
+// maxKeptTenders bounds keptTenders.
+const maxKeptTenders = 5000
+
+// keptTenders keeps what was read last: a purchase is the same until something happens in it.
+type keptTenders struct {
+	mu  sync.Mutex
+	all map[string]keptTender
+}
+
+type keptTender struct {
+	seq int64
+	of  procedure.Tender
+}
+
+// tenderOf is what a case has invited suppliers to; ok is false for a case that never did.
+func (s *Service) tenderOf(ctx context.Context, c record.Case) (t procedure.Tender, ok bool, err error) {
+	tenderer, is := s.Cases.Intakes[c.Kind].(procedure.Tenderer)
+	if !is {
+		return t, false, nil
+	}
+	s.tenders.mu.Lock()
+	kept, known := s.tenders.all[c.Number]
+	s.tenders.mu.Unlock()
+	if known && kept.seq == c.Seq {
+		return kept.of, len(kept.of.Rounds) > 0, nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	if err != nil {
+		return t, false, err
+	}
+	events, err := s.everyEvent(ctx, c.Number)
+	if err != nil {
+		return t, false, err
+	}
+	if t, err = tenderer.Tender(filing.Form, events); err != nil {
+		return t, false, err
+	}
+	s.tenders.mu.Lock()
+	defer s.tenders.mu.Unlock()
+	if s.tenders.all == nil || len(s.tenders.all) >= maxKeptTenders {
+		s.tenders.all = map[string]keptTender{}
+	}
+	s.tenders.all[c.Number] = keptTender{c.Seq, t}
+	return t, len(t.Rounds) > 0, nil
+}
+
+func (s *Service) everyEvent(ctx context.Context, number string) (all []procedure.Event, err error) {
+	const page = 500
+	for {
+		events, err := s.Reader.Events(ctx, number, int64(len(all)), page)
+		if all = append(all, events...); err != nil || len(events) < page {
+			return all, err
+		}
+	}
+}
+
+// roundOf names a round of a purchase for the safe.
+func roundOf(number string, t procedure.Tender, no int) bidding.Round {
+	return bidding.Round{Case: number, No: no, Until: t.Rounds[no-1].Until}
+}
+
+func tenderPath(number string) string { return suppliersPath + "/cg/" + url.PathEscape(number) }
+
+func (s *Service) viewTender(c record.Case, t procedure.Tender) tenderView {
+	v := tenderView{Tender: t, Number: c.Number, Buyer: c.UnitName, unit: c.Unit, Path: tenderPath(c.Number), Budget: rules.Yuan(t.Budget), last: *t.Last()}
+	v.Running = c.State.Open()
+	v.Taking = v.last.Taking && v.Running && s.Clock.Now().Before(v.last.Until)
+	if !v.last.Until.IsZero() {
+		v.Until = rest.EndTime(v.last.Until)
+	}
+	return v
+}
+
+// invitations are the purchases that have invited suppliers, whoever looks.
+func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
+	f := record.CaseFilter{Open: open, Limit: 200}
+	for kind, in := range s.Cases.Intakes {
+		if _, is := in.(procedure.Tenderer); is {
+			f.Kinds = append(f.Kinds, kind)
+		}
+	}
+	for first := len(f.Kinds) > 0; first || f.After != ""; first = false {
+		page, err := s.Reader.Cases(ctx, access.Everything, f)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range page.Items {
+			t, invites, err := s.tenderOf(ctx, c)
+			if err != nil {
+				return nil, err
+			}
+			if invites {
+				all = append(all, s.viewTender(c, t))
+			}
+		}
+		f.After = page.Next
+	}
+	slices.SortFunc(all, func(a, b tenderView) int {
+		return cmp.Or(a.last.Until.Compare(b.last.Until), cmp.Compare(a.Number, b.Number))
+	})
+	return all, nil
+}
+
+// supplierHome lists what offers can be handed in for now, and where one's own are.
+func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
+	var open *bool
+	if v.who == nil { // what has ended is of interest only to those who took part
+		yes := true
+		open = &yes
+	}
+	all, err := s.invitations(ctx, open)
+	if err != nil {
+		return page, err
+	}
+	if err := s.addReceipts(ctx, all, v.who); err != nil {
+		return page, err
+	}
+	for _, t := range all {
+		switch {
+		case t.Receipt != nil:
+			page.Mine = append(page.Mine, t)
+		case t.Taking:
+			page.Open = append(page.Open, t)
+		case t.Running && v.who != nil:
+			page.Rest = append(page.Rest, t)
+		}
+	}
+	return page, nil
+}
+
+// addReceipts adds those that a supplier has; nil: nobody has signed in.
+func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
+	if who == nil {
+		return nil
+	}
+	rounds := make([]bidding.Round, len(views))
+	for i, v := range views {
+		rounds[i] = roundOf(v.Number, v.Tender, len(v.Rounds))
+	}
+	receipts, err := s.Bidding.Receipts(ctx, rounds, who.ID)
+	for i, r := range receipts {
+		views[i].Receipt = viewReceipt(r)
+	}
+	return err
+}
+
+func viewReceipt(r bidding.Receipt) *receiptView {
+	return &receiptView{At: preciseTime(r.At), Fingerprint: slices.Collect(chunks(r.Fingerprint))}
+}
+
+// invited finds a purchase that has invited suppliers.
+func (s *Service) invited(ctx context.Context, number string) (v tenderView, err error) {
+	none := procedure.Errorf(procedure.NotFound, "tender.not_found", "没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
+	c, err := s.Reader.Case(ctx, access.Everything, number)
+	if refusal := procedure.AsError(err); refusal != nil {
+		return v, none
+	}
+	if err != nil {
+		return v, err
+	}
+	t, invites, err := s.tenderOf(ctx, c)
+	if err != nil {
+		return v, err
+	}
+	if !invites {
+		return v, none
+	}
+	v = s.viewTender(c, t)
+	if t.Call != nil {
+		if v.Call, err = s.placed(ctx, *t.Call); err != nil {
+			return v, err
+		}
+	}
+	if len(v.last.Papers) > 0 {
+		v.Papers, err = s.Reader.Attachments(ctx, v.last.Papers)
+	}
+	return v, err
+}
+
+// placed names the communities of a call.
+func (s *Service) placed(ctx context.Context, c procedure.Call) (*procedure.Call, error) {
+	units, err := s.Access.Units(ctx)
+	c.Needs = slices.Clone(c.Needs)
+	for i, n := range c.Needs {
+		c.Needs[i].Unit = units[n.Unit].Name
+	}
+	return &c, err
+}
+
+func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	page, err := s.aboutTender(ctx, v)
+	if err != nil {
+		return page, err
+	}
+	switch done := v.Query("done"); {
+	case done == "offer" && page.Tender.Receipt != nil:
+		page.Done = "已经递交。请记下或者打印下面的回执。"
+	case done == "withdrawn" && page.Tender.Receipt == nil:
+		page.Done = "响应文件已经撤回。截止以前可以重新递交。"
+	case done == "letter" && len(page.Letters) > 0:
+		page.Done = "已经送达采购单位。收到的时间见下面。"
+	}
+	return page, nil
+}
+
+// aboutTender is the page of one purchase.
+func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPage, error) {
+	t, err := s.invited(ctx, v.Param("number"))
+	if err != nil {
+		return supplierPage{}, err
+	}
+	views := []tenderView{t}
+	err = s.addReceipts(ctx, views, v.who)
+	if err != nil {
+		return supplierPage{}, err
+	}
+	page := supplierPage{Show: "tender", Title: t.Title, Tender: &views[0], Form: v.form}
+	notices, err := s.Reader.CaseNotices(ctx, t.Number)
+	for _, n := range slices.Backward(notices) {
+		page.Notices = append(page.Notices, n)
+	}
+	if err != nil || v.who == nil {
+		return page, err
+	}
+	m, err := s.Bidding.Store.Mandate(ctx, v.who.ID)
+	if err != nil {
+		return page, err
+	}
+	page.Mandate = viewMandate(m)
+	letters, err := s.ownLetters(ctx, t.Number, v.who)
+	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) < len(t.Rounds) })
+	return page, err
+}
+
+// tenderPaper sends one of the documents of a purchase to whoever wants to take part.
+func (s *Service) tenderPaper(g *gin.Context) {
+	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
+	defer cancel()
+	t, err := s.invited(ctx, g.Param("number"))
+	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
+	if err == nil && i < 0 {
+		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，它可能已经更正。请回到前一页重新下载。")
+	}
+	var content io.ReadCloser
+	if err == nil {
+		content, err = s.Cases.Blobs.Open(ctx, t.Papers[i].SHA256)
+	}
+	if err != nil {
+		s.showSupplier(ctx, g, supplierPage{}, err)
+		return
+	}
+	defer content.Close()
+	h := g.Writer.Header()
+	h.Set("Content-Type", t.Papers[i].Type)
+	h.Set("Content-Length", strconv.FormatInt(t.Papers[i].Size, 10))
+	h.Set("Content-Disposition", rest.Disposition(t.Papers[i].Name))
+	h.Set("Content-Security-Policy", "sandbox; default-src 'none'")
+	g.Status(http.StatusOK)
+	if _, err := io.Copy(g.Writer, content); err != nil {
+		s.Logger.InfoContext(ctx, "download broke off", "error", err)
+	}
+}

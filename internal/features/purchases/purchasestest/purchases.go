@@ -1,0 +1,212 @@
+// Package purchasestest adds purchases to the worlds of servertest.
+package purchasestest
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"mime/multipart"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/bidding"
+	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+// ContractBody is a contract as the console sends it, with changes.
+func ContractBody(t *testing.T, change map[string]any) string {
+	t.Helper()
+	raw, err := json.Marshal(storetest.AContract("HT-1"))
+	require.NoError(t, err)
+	var body map[string]any
+	require.NoError(t, json.Unmarshal(raw, &body))
+	delete(body, "unit")
+	maps.Copy(body, change)
+	raw, err = json.Marshal(body)
+	require.NoError(t, err)
+	return string(raw)
+}
+
+// Registered is a world in which a street has a contract.
+func Registered(t *testing.T) (*servertest.World, string) {
+	t.Helper()
+	w := New(t)
+	w.Stock()
+	return w, registers(w)
+}
+
+func registers(w *servertest.World) string {
+	w.T.Helper()
+	return servertest.Read[purchaseapi.ContractView](w.T, w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
+}
+
+const AcceptedAll = `{"acceptance":{"milestone":1,"day":"2026-09-20","items":[{"item":1,"verdict":"passed"}],"asked":20,"satisfied":19,"opinion":"菜可以再软一些"}}`
+
+const Bought = "XW-ZR-2026-014" // the case of the world, as a purchase
+
+const Sunny = "91350100M000100Y43"
+
+// inviting is the intake of a procedure for which suppliers hand in offers.
+type inviting struct {
+	servertest.Intake
+	tender *procedure.Tender
+}
+
+func (i inviting) Tender([]byte, []procedure.Event) (procedure.Tender, error) { return *i.tender, nil }
+
+// Registration implements procedure.Correspondent: every letter becomes a case of the world's kind.
+func (inviting) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
+	raw, err := json.Marshal(l)
+	return "admission", raw, err
+}
+
+// Market is a world with a purchase that takes offers until the next midnight.
+type Market struct {
+	*servertest.World
+	Tender *procedure.Tender
+}
+
+// Invites makes a purchase of the case of the world.
+func Invites(w *servertest.World) Market {
+	tender := &procedure.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
+		Rounds: []procedure.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
+	w.App.Cases.Intakes["admission"] = inviting{tender: tender}
+	w.Kind.Also = []procedure.Role{procedure.StreetOffice}
+	m := Market{w, tender}
+	kase := m.CaseRows[Bought]
+	kase.Unit, kase.UnitName = "XW-01", "梧桐里街道办事处"
+	m.CaseRows[Bought], m.Paths[Bought] = kase, "/YT/XW/XW-01/"
+	m.Uploaded(servertest.Attachment("f9", "street"))
+	m.Blobs["sha"] = []byte("磋商文件")
+	return m
+}
+
+// Opens lets the moment come, and the workflow ask for the opening.
+func (m Market) Opens() {
+	m.At(m.Tender.Rounds[0].Until)
+	m.Tender.Rounds[0].Opened, m.Tender.Rounds[0].Taking = true, false
+	m.Happens()
+}
+
+// Happens lets the record of the purchase grow.
+func (m Market) Happens() {
+	defer m.Lock()()
+	kase := m.CaseRows[Bought]
+	kase.Seq++
+	m.CaseRows[Bought] = kase
+}
+
+func (m Market) At(moment time.Time) {
+	defer m.Lock()()
+	m.Clock = procedure.Clock{Since: m.Now, At: moment, Speed: 1}
+}
+
+// Browser is a supplier's.
+type Browser struct {
+	M      Market
+	Cookie string
+}
+
+func (b *Browser) Send(method, path string, body string, kind string, heads ...string) *httptest.ResponseRecorder {
+	b.M.T.Helper()
+	r := httptest.NewRequestWithContext(b.M.T.Context(), method, path, strings.NewReader(body))
+	r.RemoteAddr = "127.0.0.1:4000"
+	if kind != "" {
+		r.Header.Set("Content-Type", kind)
+	}
+	if b.Cookie != "" {
+		r.Header.Set("Cookie", b.Cookie)
+	}
+	for i := 0; i+1 < len(heads); i += 2 {
+		r.Header.Set(heads[i], heads[i+1])
+	}
+	rec := httptest.NewRecorder()
+	b.M.App.Server.Handler().ServeHTTP(rec, r)
+	for _, k := range rec.Result().Cookies() {
+		b.Cookie = k.Name + "=" + k.Value
+	}
+	return rec
+}
+
+func (b *Browser) Post(path string, form url.Values) *httptest.ResponseRecorder {
+	return b.Send(http.MethodPost, path, form.Encode(), "application/x-www-form-urlencoded")
+}
+
+// Offers hands in an offer with files, by name.
+func (b *Browser) Offers(price, statement string, files ...string) *httptest.ResponseRecorder {
+	b.M.T.Helper()
+	return b.Sends("/gys/cg/"+Bought+"/offer", map[string]string{"price": price, "statement": statement}, files...)
+}
+
+// Sends sends a form with files.
+func (b *Browser) Sends(path string, fields map[string]string, files ...string) *httptest.ResponseRecorder {
+	b.M.T.Helper()
+	var body bytes.Buffer
+	w := multipart.NewWriter(&body)
+	for name, value := range fields {
+		require.NoError(b.M.T, w.WriteField(name, value))
+	}
+	for _, f := range files {
+		name, content, _ := strings.Cut(f, ":")
+		part, err := w.CreateFormFile("files", name)
+		require.NoError(b.M.T, err)
+		_, err = part.Write([]byte(content))
+		require.NoError(b.M.T, err)
+	}
+	require.NoError(b.M.T, w.Close())
+	return b.Send(http.MethodPost, path, body.String(), w.FormDataContentType())
+}
+
+func Registration(code string) url.Values {
+	return url.Values{"code": {code}, "name": {"示例-供应商" + code[:2]}, "contact": {"示例-岑联"}, "phone": {"010-5550100"}, "password": {servertest.Password}, "again": {servertest.Password}}
+}
+
+// Registers is a supplier who has shown his mandate.
+func (m Market) Registers(code string) *Browser {
+	m.T.Helper()
+	b := &Browser{M: m}
+	r := b.Post("/gys/register", Registration(code))
+	require.Equal(m.T, http.StatusSeeOther, r.Code, r.Body.String())
+	require.Equal(m.T, http.StatusSeeOther, b.Sends("/gys/unit", map[string]string{"cg": Bought}, "授权.txt:委托"+code).Code)
+	return b
+}
+
+// Writes sends a letter about the purchase.
+func (b *Browser) Writes(about, points string) *httptest.ResponseRecorder {
+	return b.Post("/gys/cg/"+Bought+"/letter", url.Values{"about": {about}, "points": {points}})
+}
+
+// Proven is a world with a supplier whose mandate waits, under names that a path can say.
+func Proven(w *servertest.World) {
+	m := bidding.Mandate{ID: "MANDATE", Supplier: "SUPPLIER", Name: "授权.txt", Type: "text/plain", Size: 6, SHA256: "mandate", At: w.Now}
+	who := bidding.Supplier{ID: "SUPPLIER", Code: "SUPPLIER", Name: "示例-暖阳", Contact: "示例-岑联", Phone: "13800000000", At: w.Now}
+	require.NoError(w.T, w.Store.AddSupplier(w.T.Context(), who, "hash"))
+	require.NoError(w.T, w.Store.AddMandate(w.T.Context(), m))
+	w.Blobs["mandate"] = []byte("委托")
+}
+
+// With adds purchases to a world.
+func With(c *servertest.Config) {
+	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
+		a := w.App
+		safe := bidding.Safe{Store: w.Store, Blobs: w.Fake, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
+		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: w.Store, Outbox: w.Store,
+			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger})
+	})
+}
+
+// New returns a world with purchases.
+func New(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
+	t.Helper()
+	return servertest.New(t, append(change, With)...)
+}

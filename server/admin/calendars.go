@@ -1,0 +1,246 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[Calendars], error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	view := Calendars{Version: cal.Version()}
+	for _, t := range cal.Years() {
+		y := CalendarYear{Year: t.Year, Loaded: true, Source: t.Source, Version: t.Version, Holidays: t.Holidays}
+		for _, d := range t.Off {
+			y.Off = append(y.Off, d.String())
+		}
+		for _, d := range t.Work {
+			y.Work = append(y.Work, d.String())
+		}
+		if err := t.Validate(); err != nil { // loaded when less was asked for
+			y.Problem = err.Error()
+		}
+		view.Years = append(view.Years, y)
+	}
+	return rest.Answer(view), nil
+}
+
+// readCalendar reads the arrangement of a year from what an administrator pasted. Nothing is stored.
+func (s *Service) readCalendar(_ context.Context, in *rest.Body[CalendarText]) (*rest.Reply[calendar.Transcript], error) {
+	got, err := calendar.Transcribe([]byte(in.Body.Text))
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(got), nil
+}
+
+// nextVersion numbers the transcriptions of a year: 2027-1, 2027-2.
+func nextVersion(cal *calendar.Calendar, year int) string {
+	n := 1
+	for _, t := range cal.Years() {
+		if t.Year == year {
+			n++
+			if _, err := fmt.Sscanf(t.Version, fmt.Sprint(year)+"-%d", &n); err == nil {
+				n++
+			}
+		}
+	}
+	return fmt.Sprintf("%d-%d", year, n)
+}
+
+// previewCalendar says what a table would change before it is loaded. Nothing is stored.
+func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Reply[CalendarChanges], error) {
+	now, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	if err := checkYear(now, in); err != nil {
+		return nil, err
+	}
+	next, err := now.With(in.Body)
+	if err != nil {
+		return nil, err
+	}
+	v, err := s.changes(ctx, next)
+	if err != nil {
+		return nil, err
+	}
+	for d := (calendar.Date{Year: in.Year, Month: time.January, Day: 1}); d.Year == in.Year; d = d.AddDays(1) {
+		switch was, is := now.IsWorkday(d), next.IsWorkday(d); {
+		case was && !is:
+			v.Off = append(v.Off, d.String())
+		case !was && is:
+			v.Work = append(v.Work, d.String())
+		}
+	}
+	return rest.Answer(v), nil
+}
+
+// checkYear refuses a table that is not whole. One without a version gets the next.
+func checkYear(now *calendar.Calendar, in *yearInput) error {
+	if in.Body.Version == "" {
+		in.Body.Version = nextVersion(now, in.Body.Year)
+	}
+	if err := in.Body.Validate(); err != nil {
+		return err
+	}
+	if in.Body.Year != in.Year {
+		return rest.Invalid("calendar.year", "数据是 %d 年的，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
+	}
+	return nil
+}
+
+func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[Calendars], error) {
+	if err := s.Access.RequireCityAdmin(ctx); err != nil {
+		return nil, err
+	}
+	now, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	if err := checkYear(now, in); err != nil {
+		return nil, err
+	}
+	if err := s.People.SaveCalendarYear(ctx, in.Body); err != nil {
+		return nil, err
+	}
+	return s.listCalendars(ctx, nil)
+}
+
+// calendarChanges lists the running deadlines that the calendar in force would set to another day than the one that holds.
+func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	v, err := s.changes(ctx, cal)
+	return rest.Answer(v), err
+}
+
+// mostShown is how many changes of deadlines an answer lists; the rest are counted.
+const mostShown = 500
+
+// changes are the running deadlines of the scope that a calendar would set to another day.
+func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
+	v := CalendarChanges{Off: []string{}, Work: []string{}, Deadlines: []DeadlineChange{}}
+	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
+	if err != nil {
+		return v, err
+	}
+	now := s.Clock.Now()
+	for _, d := range running {
+		next, moves, err := d.By(cal)
+		if err != nil {
+			return v, err
+		}
+		if !moves {
+			continue
+		}
+		if v.Total++; len(v.Deadlines) < mostShown {
+			v.Deadlines = append(v.Deadlines, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
+				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
+		}
+	}
+	return v, nil
+}
+
+// redateAtOnce is how many cases are told at the same time, and redateBudget how long the administrator waits. The rest are on record as
+// his commands: housekeeping sends them.
+const (
+	redateAtOnce = 8
+	redateBudget = 20 * time.Second
+)
+
+// redate has running deadlines reckoned by the calendar in force: those of the cases chosen, or all that would move. Each case gets a
+// command of the administrator's, whose reason stands in its record.
+func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
+	if strings.TrimSpace(in.Body.Reason) == "" {
+		return nil, rest.Invalid("opinion.required", "请写明重算的理由，它会记入每件办件。")
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
+	if err != nil {
+		return nil, err
+	}
+	var numbers []string
+	for _, d := range running {
+		_, moves, err := d.By(cal)
+		if err != nil {
+			return nil, err
+		}
+		if moves && !slices.Contains(numbers, d.Case) && (in.Body.All || slices.Contains(in.Body.Cases, d.Case)) {
+			numbers = append(numbers, d.Case)
+		}
+	}
+	var left int
+	if left = len(numbers) - maxRedated; left > 0 {
+		numbers = numbers[:maxRedated]
+	}
+	out := Redating{Left: max(left, 0), Refused: []RedateRefusal{}}
+	stored := make([]record.Command, len(numbers))
+	for i, number := range numbers {
+		if stored[i], err = s.storeRedating(ctx, number, strings.TrimSpace(in.Body.Reason)); err != nil {
+			return nil, err
+		}
+	}
+	ends := make([]error, len(stored))
+	waiting, cancel := context.WithTimeout(ctx, redateBudget)
+	defer cancel()
+	var g errgroup.Group
+	g.SetLimit(redateAtOnce)
+	for i, c := range stored {
+		g.Go(func() error {
+			_, ends[i] = s.Cases.Send(waiting, c)
+			return nil
+		})
+	}
+	_ = g.Wait() // each end is looked at below
+	for i, end := range ends {
+		var refusal *procedure.Error
+		var answered *rest.Problem
+		switch {
+		case end == nil:
+			out.Done++
+		case errors.As(end, &answered):
+			out.Refused = append(out.Refused, RedateRefusal{Case: numbers[i], Why: answered.Detail})
+		case errors.As(end, &refusal):
+			if err := s.Cases.Commands.SettleCommand(context.WithoutCancel(ctx), stored[i].ID, record.Refused(refusal)); err != nil {
+				return nil, err
+			}
+			out.Refused = append(out.Refused, RedateRefusal{Case: numbers[i], Why: procedure.FullStop(refusal.Message)})
+		default:
+			s.Logger.WarnContext(ctx, "command is not confirmed yet", "command", stored[i].ID, "case", numbers[i], "error", end)
+			out.Pending++
+		}
+	}
+	return rest.Answer(out), nil
+}
+
+func (s *Service) storeRedating(ctx context.Context, number, reason string) (record.Command, error) {
+	call := rest.CallOf(ctx)
+	c := procedure.Command{ID: rest.SubKey(call.Key, number), Case: number, Action: procedure.ActRedate, Actor: access.From(ctx).Actor(), At: s.Clock.Now()}
+	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{
+		Command: c, Opinion: reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+	})
+	return stored, err
+}
+
+// maxRedated is how many cases one request gives new deadlines.
+const maxRedated = 1000

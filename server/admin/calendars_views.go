@@ -1,0 +1,56 @@
+package admin
+
+import "gongzhi/calendar"
+
+// CalendarYear is one year of the calendar in force.
+type CalendarYear struct {
+	Year    int      `json:"year"`
+	Loaded  bool     `json:"loaded"`
+	Source  string   `json:"source,omitempty"`
+	Version string   `json:"version,omitempty"`
+	Off     []string `json:"off" doc:"civil days off"`
+	Work    []string `json:"work" doc:"make-up days (调休上班)"`
+	// Holidays name the breaks.
+	Holidays []calendar.Holiday `json:"holidays,omitempty"`
+	Problem  string             `json:"problem,omitempty" doc:"what the table lacks: load it again"`
+}
+
+// CalendarChanges is what a calendar would change.
+type CalendarChanges struct {
+	Off       []string         `json:"off" doc:"working days that would be off"`
+	Work      []string         `json:"work" doc:"days off that would be worked"`
+	Deadlines []DeadlineChange `json:"deadlines" doc:"running deadlines that would end on another day, the first 500"`
+	Total     int              `json:"total" doc:"how many there are"`
+}
+
+// DeadlineChange is a running deadline that a calendar would set to another day.
+type DeadlineChange struct {
+	Case        string `json:"case"`
+	CaseTitle   string `json:"case_title"`
+	Clock       string `json:"clock"`
+	Title       string `json:"title"`
+	From        string `json:"from"`
+	To          string `json:"to"`
+	Provisional bool   `json:"provisional" doc:"moves by itself when the year is loaded"`
+	Passed      bool   `json:"passed" doc:"would have passed already"`
+}
+
+// Redating is what has come of an order to reckon deadlines anew.
+type Redating struct {
+	Done    int             `json:"done"`
+	Pending int             `json:"pending" doc:"cases that did not answer in time: they are asked again every minute"`
+	Left    int             `json:"left" doc:"cases beyond the 1000 of one order"`
+	Refused []RedateRefusal `json:"refused"`
+}
+
+// RedateRefusal is a case that did not reckon its deadlines anew, and why.
+type RedateRefusal struct {
+	Case string `json:"case"`
+	Why  string `json:"why"`
+}
+
+// Calendars is the calendar in force.
+type Calendars struct {
+	Version string         `json:"version"`
+	Years   []CalendarYear `json:"years"`
+}

@@ -1,0 +1,87 @@
+// Package admin has the routes of administrators and auditors: units, accounts, posts, the staff import, calendars and the audit log.
+package admin
+
+import (
+	"context"
+	"log/slog"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access    *access.Directory
+	Cases     *cases.Service
+	Auth      *auth.Service
+	Reader    Reader
+	People    People
+	Audit     AuditLog
+	Proposals Proposals
+	Clock     clock.Clock
+	Logger    *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "admin", Routes: s.routes()}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	// FindPeople finds those who can take something on, and says how many more there are.
+	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
+	Post(ctx context.Context, id string) (record.Post, error)
+	// RunningDeadlines gives those that run in the open cases of a scope.
+	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
+	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
+	Unit(ctx context.Context, code string) (record.Unit, error)
+	Units(ctx context.Context) ([]record.Unit, error)
+	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+	// Users finds accounts, in the order of their logins. Posts are included.
+	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
+}
+
+// People changes accounts, posts, units and calendars. The caller gives the ids of posts.
+type People interface {
+	AddUnit(ctx context.Context, u record.Unit) error
+	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
+	ChangeUser(ctx context.Context, id string, c record.UserChange) error
+	CreateUser(ctx context.Context, u record.User, passwordHash string) error
+	EndPost(ctx context.Context, id, lastDay string) error
+	SaveCalendarYear(ctx context.Context, table calendar.YearTable) error
+	SavePost(ctx context.Context, p record.Post) error
+	Staff(ctx context.Context, c record.Staffing) error
+}
+
+// AuditLog is the audit log (管理记录).
+type AuditLog interface {
+	Deeds(ctx context.Context, f record.DeedFilter) (record.Page[record.Deed], error)
+	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	NoteDeed(ctx context.Context, d record.Deed) error
+	VerifyDeeds(ctx context.Context) (record.Verification, error)
+}
+
+// Proposals keeps the changes that wait for a second person.
+type Proposals interface {
+	Propose(ctx context.Context, p ops.Proposal) error
+}

@@ -1,0 +1,134 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// OpenWork is what somebody who leaves hands over (交接).
+type OpenWork struct {
+	Posts []record.Post      `json:"posts"`
+	Stays []record.Post      `json:"stays" doc:"posts that are not handed over: those of the three officers, and those of other areas"`
+	Tasks []cases.HandedTask `json:"tasks"`
+}
+
+// Handover names who takes over.
+type Handover struct {
+	To     string `json:"to" minLength:"1" maxLength:"64"`
+	Reason string `json:"reason" maxLength:"500"`
+}
+
+type handoverInput struct {
+	rest.IDPath
+	Body Handover
+}
+
+func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
+	w, err := s.workOf(ctx, in.ID)
+	return rest.Answer(w), err
+}
+
+func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err error) {
+	u, err := s.governed(ctx, login)
+	if err != nil {
+		return w, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return w, err
+	}
+	court := record.Grant{Users: []string{u.ID}}
+	for _, p := range u.Posts {
+		switch {
+		case p.To != "" && p.To < s.Clock.Today():
+		case slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
+			w.Stays = append(w.Stays, p)
+		default:
+			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+		}
+	}
+	for f := (record.TaskFilter{Box: record.BoxTodo, Limit: 200}); ; {
+		page, err := s.Reader.Tasks(ctx, record.Scope{court}, f)
+		for _, t := range page.Items {
+			if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
+				w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != ""})
+			}
+		}
+		if f.After = page.Next; f.After == "" {
+			return w, err
+		}
+	}
+}
+
+// handOver gives the posts of somebody who leaves to another person, all or none, and then each task that he holds by name. What is left
+// can be handed over again.
+func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[OpenWork], error) {
+	w, err := s.workOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	to, err := s.governed(ctx, in.Body.To)
+	if err != nil {
+		return nil, err
+	}
+	today, reason := s.Clock.Today(), strings.TrimSpace(in.Body.Reason)
+	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.To != "" && p.To < today })
+	switch {
+	case reason == "":
+		return nil, rest.Invalid("opinion.required", "请写明交接的原因。")
+	case to.ID == in.ID || to.ID == access.From(ctx).User.ID:
+		return nil, rest.Invalid("target.self", "不能交给本人，也不能交给您自己。")
+	case to.Disabled || len(seats) == 0:
+		return nil, rest.Invalid("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Name)
+	}
+	change := record.Staffing{Ends: map[string]string{}}
+	for _, p := range w.Posts {
+		change.Ends[p.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+		p.ID, p.User, p.From = "", to.ID, max(p.From, today)
+		change.Posts = append(change.Posts, p)
+	}
+	defer s.Cases.StaffChanged(ctx)
+	if err := s.People.Staff(ctx, change); err != nil {
+		return nil, err
+	}
+	waiting, cancel := context.WithTimeout(ctx, redateBudget)
+	defer cancel()
+	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.Name}
+	for i, t := range w.Tasks {
+		if !t.Named {
+			continue
+		}
+		if err := s.Cases.FitSuccessor(ctx, t, target); rest.Refusal(err) != "" {
+			w.Tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		c, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{Opinion: "工作交接：" + reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+			Command: procedure.Command{ID: rest.SubKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
+				Leaver: in.ID, Target: &target, At: s.Clock.Now()}})
+		if err != nil {
+			return nil, err
+		}
+		var no *procedure.Error
+		if _, err = s.Cases.Send(waiting, c); !errors.As(err, &no) {
+			w.Tasks[i].Pending = err != nil
+			continue
+		}
+		w.Tasks[i].Refused = no.Message
+		if err := s.Cases.Commands.SettleCommand(ctx, c.ID, record.Refused(no)); err != nil {
+			return nil, err
+		}
+	}
+	return rest.Answer(w), s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedPost, What: "交接工作", Thing: in.ID,
+		Changes: []record.DeedChange{{Name: "接手人", After: to.Name}, {Name: "原因", After: reason}}})
+}

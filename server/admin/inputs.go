@@ -1,0 +1,90 @@
+package admin
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// UnitPath names a unit.
+type UnitPath struct {
+	Code string `path:"code" maxLength:"32"`
+}
+
+type usersInput struct {
+	Text  string `query:"text" maxLength:"50" doc:"in the login or the name; or each of its words there, or in the unit and the name of one post"`
+	Unit  string `query:"unit" maxLength:"32" doc:"with a post in this unit"`
+	After string `query:"after" maxLength:"64" doc:"the last login of the page before; a page shorter than limit is the last"`
+	Limit int    `query:"limit" minimum:"1" maximum:"200" default:"200"`
+}
+
+type peopleInput struct {
+	Text   string            `query:"text" maxLength:"100" doc:"words that all stand in the name, the login, or the unit and the post of a person"`
+	Role   procedure.Role    `query:"role" maxLength:"64" doc:"with this post"`
+	Levels []procedure.Level `query:"levels,explode" enum:"city,district,department,street,community" doc:"with the post in a unit of one of these levels"`
+	Limit  int               `query:"limit" minimum:"1" maximum:"50" default:"20"`
+}
+
+// NewUser opens an account.
+type NewUser struct {
+	ID       string `json:"id" minLength:"2" maxLength:"64" pattern:"^[a-z0-9][a-z0-9._-]*$"`
+	Name     string `json:"name" minLength:"1" maxLength:"50"`
+	Password string `json:"password" minLength:"1" maxLength:"256"`
+}
+
+// UserChange changes an account; what is left out stays.
+type UserChange struct {
+	Name     *string `json:"name,omitempty" minLength:"1" maxLength:"50"`
+	Disabled *bool   `json:"disabled,omitempty"`
+	Password *string `json:"password,omitempty" minLength:"1" maxLength:"256"`
+}
+
+type userChangeInput struct {
+	rest.IDPath
+	Body UserChange
+}
+
+// NewPost gives a post to a user for a term.
+type NewPost struct {
+	User string         `json:"user" minLength:"1" maxLength:"64"`
+	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
+	Role procedure.Role `json:"role" minLength:"1" maxLength:"64"`
+	From string         `json:"from" format:"date"`
+	To   string         `json:"to,omitempty" format:"date"`
+}
+
+// NewUnit adds a unit to the tree.
+type NewUnit struct {
+	Code   string          `json:"code" minLength:"1" maxLength:"32" pattern:"^[A-Za-z0-9-]+$"`
+	Name   string          `json:"name" minLength:"1" maxLength:"80"`
+	Level  procedure.Level `json:"level" enum:"city,district,department,street,community"`
+	Parent string          `json:"parent,omitempty" maxLength:"32"`
+}
+
+// UnitChange renames a unit, or takes it out of use and back; what is left out stays.
+type UnitChange struct {
+	Name     *string `json:"name,omitempty" minLength:"1" maxLength:"80"`
+	Disabled *bool   `json:"disabled,omitempty"`
+}
+
+type unitChangeInput struct {
+	UnitPath
+	Body UnitChange
+}
+
+type yearInput struct {
+	Year int `path:"year" minimum:"1900" maximum:"2300"`
+	Body calendar.YearTable
+}
+
+// CalendarText is the arrangement of a year as somebody has it: the notice, the usual public form, or our own.
+type CalendarText struct {
+	Text string `json:"text" minLength:"1" maxLength:"65536" text:"lines"`
+}
+
+// RedateOrder has running deadlines reckoned by the calendar in force.
+type RedateOrder struct {
+	Cases  []string `json:"cases" maxItems:"1000" required:"false" doc:"numbers of the cases chosen"`
+	All    bool     `json:"all,omitempty" doc:"all whose deadlines would move"`
+	Reason string   `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
+}

@@ -1,0 +1,141 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Officers says how the posts stand that exclude each other (三员分立): 系统管理, 运行监控 and 审计.
+type Officers struct {
+	Apart bool     `json:"apart" doc:"all three have been given here: from then on each of them needs a second person"`
+	Notes []string `json:"notes" doc:"what to mend, and what one office alone gives up"`
+}
+
+// needsSecond tells whether a post is given only once a second person has confirmed it.
+func (s *Service) needsSecond(ctx context.Context, p record.Post) (bool, error) {
+	if !slices.Contains(procedure.Separated(), p.Role) {
+		return false, nil
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return false, err
+	}
+	return s.Access.DutiesSeparated(ctx, record.AreaOf(units[p.Unit]))
+}
+
+// watchedPost is the post for which an account is not one administrator's alone; nil: there is none. His own account everybody looks after
+// himself.
+func (s *Service) watchedPost(ctx context.Context, u record.User) (*record.Post, error) {
+	if u.ID == access.From(ctx).User.ID {
+		return nil, nil
+	}
+	for _, p := range u.Posts {
+		if p.To != "" && p.To < s.Clock.Today() {
+			continue
+		}
+		if waits, err := s.needsSecond(ctx, p); err != nil || waits {
+			return &p, err
+		}
+	}
+	return nil, nil
+}
+
+// proposePost keeps a post until a second person has looked at it.
+func (s *Service) proposePost(ctx context.Context, p *record.Post) error {
+	u, err := s.governed(ctx, p.User)
+	if err != nil {
+		return err
+	}
+	term := p.From + " 起"
+	if p.To != "" {
+		term += "，至 " + p.To
+	}
+	p.Waits = true
+	return s.proposeWatched(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: term, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
+		record.Watched{Post: p})
+}
+
+// proposeAccount keeps a change of an officer's account until a second person has looked at it; label says what it is.
+func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
+	w.User = u.ID
+	return s.proposeWatched(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
+		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
+}
+
+// proposeWatched shows a proposal to those who see the post that it is about.
+func (s *Service) proposeWatched(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	if p.Order, err = json.Marshal(w); err != nil {
+		return fmt.Errorf("the proposal cannot be kept: %w", err)
+	}
+	who := access.From(ctx)
+	p.Area, p.Cases, p.State, p.At = units[about.Unit].Path, []ops.Affected{}, ops.Pending, s.Clock.Now()
+	p.By, p.ByName, p.Post = who.User.ID, who.User.Name, who.Active.ID
+	return s.Proposals.Propose(ctx, p)
+}
+
+// officers tells how the three posts stand where the session's post stands.
+func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Officers], error) {
+	today := calendar.DateOf(s.Clock.Now())
+	area := access.From(ctx).Area
+	posts, err := s.Access.OfficersOf(ctx, area, today.String())
+	if err != nil {
+		return nil, err
+	}
+	v := Officers{Notes: []string{}}
+	if v.Apart, err = s.Access.DutiesSeparated(ctx, area); err != nil {
+		return nil, err
+	}
+	if !v.Apart {
+		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。现在任命马上生效，没有第二个人复核，也没有人查看管理记录。三个岗位都有人以后，再任命其中任何一个都要另一岗位的人复核。")
+	}
+	held := map[string][]record.Post{}
+	lasting := false
+	var ends calendar.Date // of the administrator who stays longest
+	for _, p := range posts {
+		if !slices.ContainsFunc(held[p.User], func(o record.Post) bool { return o.Role == p.Role }) {
+			held[p.User] = append(held[p.User], p)
+		}
+		if p.Role != procedure.Admin {
+			continue
+		}
+		if lasting = lasting || p.To == ""; p.To != "" {
+			last, err := calendar.ParseDate(p.To)
+			if err != nil {
+				return nil, err
+			}
+			if last.After(ends) {
+				ends = last
+			}
+		}
+	}
+	if !lasting && !ends.IsZero() && today.DaysUntil(ends) <= warnDays {
+		v.Notes = append(v.Notes, "最后一位系统管理员的任期到 "+ends.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
+	}
+	for _, p := range posts {
+		if all := held[p.User]; len(all) > 1 {
+			u, _, err := s.Reader.UserByLogin(ctx, p.User)
+			if err != nil {
+				return nil, err
+			}
+			v.Notes = append(v.Notes, fmt.Sprintf("%s（%s）同时担任%s和%s。这些岗位应由不同的人担任，请免去其中的一个。", u.Name, u.ID, all[0].Role.Title(), all[1].Role.Title()))
+			delete(held, p.User)
+		}
+	}
+	return rest.Answer(v), nil
+}
+
+// warnDays is how long before its end the last administrator's term is warned of.
+const warnDays = 60

@@ -1,0 +1,251 @@
+package admin
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]Person], error) {
+	if _, err := s.Reader.Unit(ctx, in.Code); err != nil {
+		return nil, err
+	}
+	users, err := s.Reader.Users(ctx, record.UserFilter{Unit: in.Code, InUse: true})
+	if err != nil {
+		return nil, err
+	}
+	people := []Person{}
+	for _, u := range users {
+		u.Posts = slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Unit != in.Code })
+		if len(u.Posts) > 0 {
+			people = append(people, person(u))
+		}
+	}
+	return rest.Answer(people), nil
+}
+
+// findPeople finds whom something can be given to.
+func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[FoundPeople], error) {
+	users, more, err := s.Reader.FindPeople(ctx, record.PeopleFilter{
+		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: access.From(ctx).Active.Unit, Limit: in.Limit,
+	})
+	if err != nil {
+		return nil, err
+	}
+	found := FoundPeople{People: make([]Person, len(users)), More: more}
+	for i, u := range users {
+		found.People[i] = person(u)
+	}
+	return rest.Answer(found), nil
+}
+
+func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]Person], error) {
+	f := record.UserFilter{Text: in.Text, Unit: in.Unit, After: in.After, Limit: in.Limit}
+	if who := access.From(ctx); who.Active.Role == procedure.Admin {
+		f.Area, f.Day = who.Area, s.Clock.Today()
+	} else {
+		f.InUse = true
+	}
+	users, err := s.Reader.Users(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	people := []Person{}
+	for _, u := range users {
+		people = append(people, person(u))
+	}
+	return rest.Answer(people), nil
+}
+
+// governed finds an account of the area of the session's administrator. Any other does not exist for him.
+func (s *Service) governed(ctx context.Context, login string) (record.User, error) {
+	users, err := s.Reader.Users(ctx, record.UserFilter{ID: login, Area: access.From(ctx).Area, Day: s.Clock.Today()})
+	if err != nil {
+		return record.User{}, err
+	}
+	if len(users) == 0 {
+		return record.User{}, procedure.Errorf(procedure.NotFound, "user.not_found", "没有账号 %.40s，或者它不归您管。", login)
+	}
+	return users[0], nil
+}
+
+// wholly refuses to change an account that acts in another area too: whoever has its password acts there.
+func (s *Service) wholly(ctx context.Context, u record.User) error {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	for _, p := range u.Posts {
+		if (p.To == "" || p.To >= s.Clock.Today()) && !access.InArea(units[p.Unit], access.From(ctx).Area) {
+			return procedure.Errorf(procedure.Conflict, "user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Name, p.UnitName)
+		}
+	}
+	return nil
+}
+
+func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest.Reply[Person], error) {
+	name, err := rest.RequireName(in.Body.Name)
+	if err != nil {
+		return nil, err
+	}
+	if err := auth.CheckPassword(in.Body.ID, in.Body.Password); err != nil {
+		return nil, err
+	}
+	hash, err := s.Auth.Hash(ctx, in.Body.Password)
+	if err != nil {
+		return nil, err
+	}
+	rules, err := s.Auth.SignInRules(ctx)
+	if err != nil {
+		return nil, err
+	}
+	u := record.User{ID: in.Body.ID, Name: name, PasswordGiven: rules.Initial}
+	return rest.Answer(person(u)), s.People.CreateUser(ctx, u, hash)
+}
+
+func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Reply[Person], error) {
+	u, err := s.governed(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.wholly(ctx, u); err != nil {
+		return nil, err
+	}
+	if in.Body.Disabled != nil && *in.Body.Disabled && u.ID == access.From(ctx).User.ID {
+		return nil, rest.Invalid("user.self", "不能停用自己的账号。")
+	}
+	if in.Body.Name != nil {
+		name, err := rest.RequireName(*in.Body.Name)
+		if err != nil {
+			return nil, err
+		}
+		in.Body.Name = &name
+	}
+	defer s.Cases.StaffChanged(ctx)
+	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
+	if in.Body.Password != nil {
+		if err := auth.CheckPassword(u.ID, *in.Body.Password); err != nil {
+			return nil, err
+		}
+		if err := s.Auth.RequireProof(ctx); err != nil {
+			return nil, err
+		}
+		hash, err := s.Auth.Hash(ctx, *in.Body.Password)
+		if err != nil {
+			return nil, err
+		}
+		post, err := s.watchedPost(ctx, u)
+		if err != nil {
+			return nil, err
+		}
+		if post != nil {
+			if in.Body.Name != nil || in.Body.Disabled != nil {
+				return nil, rest.Invalid("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Name, post.RoleName)
+			}
+			v := person(u)
+			v.Waits = true
+			return rest.Answer(v), s.proposeAccount(ctx, "重置密码", u, *post, record.Watched{Password: hash})
+		}
+		change.PasswordHash, change.Given = &hash, true
+	}
+	if err := s.People.ChangeUser(ctx, u.ID, change); err != nil {
+		return nil, err
+	}
+	u, _, err = s.Reader.UserByLogin(ctx, u.ID)
+	return rest.Answer(person(u)), err
+}
+
+func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
+	if !slices.Contains(procedure.Roles(), in.Body.Role) {
+		return nil, rest.Invalid("post.role", "没有「%s」这种岗位。", in.Body.Role)
+	}
+	if in.Body.To != "" && in.Body.To < in.Body.From {
+		return nil, rest.Invalid("post.term", "任期的结束日期早于开始日期。")
+	}
+	if _, err := s.governed(ctx, in.Body.User); err != nil {
+		return nil, err
+	}
+	unit, err := s.Access.GovernedUnit(ctx, in.Body.Unit)
+	if err != nil {
+		return nil, err
+	}
+	if err := access.RequireInUse(unit); err != nil {
+		return nil, err
+	}
+	if err := s.Auth.RequireProofForPost(ctx, in.Body.Role); err != nil {
+		return nil, err
+	}
+	defer s.Cases.StaffChanged(ctx)
+	p := record.Post{
+		ID: rest.NewID(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
+		From: in.Body.From, To: in.Body.To,
+	}
+	if waits, err := s.needsSecond(ctx, p); err != nil || waits {
+		if err == nil {
+			err = s.proposePost(ctx, &p)
+		}
+		return rest.Answer(p), err
+	}
+	return rest.Answer(p), s.People.SavePost(ctx, p)
+}
+
+func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	p, err := s.Reader.Post(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := s.Access.GovernedUnit(ctx, p.Unit); err != nil {
+		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "没有这个岗位，或者它不归您管。")
+	}
+	if err := s.Auth.RequireProofForPost(ctx, p.Role); err != nil {
+		return nil, err
+	}
+	defer s.Cases.StaffChanged(ctx)
+	yesterday := calendar.DateOf(s.Clock.Now()).AddDays(-1)
+	return &rest.Done{}, s.People.EndPost(ctx, in.ID, yesterday.String())
+}
+
+// person is an account as others see it.
+func person(u record.User) Person {
+	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
+}
+
+// resetFactor helps somebody whose telephone is lost. Whoever has it now is signed out.
+func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
+	u, err := s.governed(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.wholly(ctx, u); err != nil {
+		return nil, err
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	post, err := s.watchedPost(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	v := person(u)
+	if post != nil {
+		f, err := s.Auth.Logins.Factor(ctx, u.ID)
+		if err != nil {
+			return nil, err
+		}
+		if !f.On() {
+			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s没有设置动态口令。", u.Name)
+		}
+		v.Waits = true
+		return rest.Answer(v), s.proposeAccount(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})
+	}
+	if err := s.Auth.Logins.DropFactor(ctx, u.ID); err != nil {
+		return nil, err
+	}
+	return rest.Answer(v), s.Auth.EndSessions(ctx, u.ID, func(auth.StoredSession) bool { return true })
+}

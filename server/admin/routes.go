@@ -1,0 +1,60 @@
+package admin
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)),
+		rest.Post("/units", "createUnit", access.Administers, "新建单位", rest.Once(s.createUnit)),
+		rest.Put("/units/{code}", "changeUnit", access.Administers, "修改单位", rest.Once(s.changeUnit)).
+			Described("没写的不变。改名立即生效，已经写进记录的名称不变。停用的单位办完手上的待办，不再发起，也不再接收办件、待办、任职和下级单位。" +
+				"下级还在使用的不能停用，上级已停用的不能恢复。"),
+		rest.Get("/units/{code}/people", "unitPeople", access.SignedIn, "单位人员", rest.Bind(s.unitPeople)),
+		rest.Get("/people", "people", access.SignedIn, "按姓名、岗位、单位找人", rest.Bind(s.findPeople)),
+		rest.Get("/users", "users", access.SignedIn, "人员检索", rest.Bind(s.listUsers)).
+			Described("系统管理员只看到本区的账号，市级的看到全市的；没有岗位的账号归最后任职的区，或者新建它的人所在的区。"),
+		rest.Post("/users", "createUser", access.Administers, "新建账号", rest.Once(s.createUser)).WithSecretBody(),
+		rest.Put("/users/{id}", "changeUser", access.Administers, "修改账号", rest.Once(s.changeUser)).WithSecretBody().
+			Described("在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。" +
+				"三个岗位都任命过以后，重置其中任何一人的密码要第二个人复核：waits 为真，单独提出。"),
+		rest.Delete("/users/{id}/factor", "resetFactor", access.Administers, "清除别人的动态口令", rest.Once(s.resetFactor)).
+			Described("系统管理、运行监控、审计的，同重置密码一样要第二个人复核。"),
+		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),
+		rest.Post("/users/{id}/handover", "handOver", access.Administers, "交接工作", rest.Once(s.handOver)),
+		rest.Get("/staff/table", "staffTable", access.Administers, "单位、人员和岗位的导入模板", rest.Bind(s.staffTable)),
+		rest.Post("/staff/check", "checkStaff", access.Administers, "单位、人员和岗位导入前核对", rest.Bind(s.checkStaff)).WithoutKey(),
+		rest.Post("/staff", "importStaff", access.Administers, "导入单位、人员和岗位", rest.Bind(s.importStaff)).WithoutKey(),
+		rest.Post("/posts", "createPost", access.Administers, "任职", rest.Once(s.createPost)).
+			Described("系统管理、运行监控、审计在本区都任命过以后，再任命其中一个要第二个人复核：waits 为真，出现在待复核的事项里。" +
+				"一个人不能同时担任两个，409 post.apart。"),
+		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
+			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。"),
+
+		rest.Get("/officers", "officers", rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}, "三员分立的情况", rest.Bind(s.officers)).
+			Described("notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。"),
+		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listDeeds)).
+			Described("本区的，和各区共用的（工作日历、通知模板），最近的在前。只增不改；每条的 hash 盖住它和以前的全部。" +
+				"密码、密钥不在其中。超过保存期限的按月整体删除。"),
+		rest.Get("/deeds.xlsx", "deedsXLSX", access.Audits, "下载管理记录", rest.Bind(s.deedsXLSX)),
+		rest.Get("/deeds/verify", "verifyDeeds", access.Audits, "校验管理记录的链", rest.Bind(s.verifyDeeds)).
+			Described("从保存的第一条核到最后一条，broken 为空就是没有改动过。"),
+		rest.Get("/me/sign-ins", "signIns", access.Owns, "我的登录记录", rest.Bind(s.ownSignIns)).
+			Described("最近 50 次，含失败的。"),
+
+		rest.Get("/calendars", "calendars", access.SignedIn, "工作日历", rest.Bind(s.listCalendars)),
+		rest.Post("/calendars/read", "readCalendar", access.Administers, "读取一年的放假安排", rest.Bind(s.readCalendar)).WithoutKey().
+			Described("text 是通知全文、通行的 days／isOffDay 格式或本系统的 JSON。什么也不保存。"),
+		rest.Get("/calendars/changes", "calendarChanges", access.Administers, "与现行工作日历不一致的期限", rest.Bind(s.calendarChanges)),
+		rest.Post("/calendars/redate", "redate", access.Administers, "按现行工作日历重算期限", rest.Once(s.redate)).
+			Described("cases 或 all，和 reason。一次至多 1000 件，left 是余下的，pending 是稍后完成的。已公告的末日不动。"),
+		rest.Post("/calendars/{year}/preview", "previewCalendar", access.Administers, "载入年度工作日历会改变什么", rest.Bind(s.previewCalendar)).WithoutKey().
+			Described("哪些天会变，哪些在办期限由哪天到哪天。什么也不保存。"),
+		rest.Put("/calendars/{year}", "saveCalendar", access.Administers, "载入年度工作日历", rest.Once(s.saveCalendar)).
+			Described("暂定的期限随后自动重算，已经确定的不动。version 写空串则由服务器编号。"),
+		rest.Post("/rules/preview", "previewRules", access.Administers, "新版规则包会改变什么", rest.Bind(s.previewRules)).WithoutKey(),
+	}
+}

@@ -1,0 +1,135 @@
+package admin
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/table"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// StaffReport is what a table of units, people and posts would add.
+type StaffReport struct {
+	Units       []record.Unit      `json:"units"`
+	People      []StaffPerson      `json:"people" doc:"who gets a post"`
+	Same        int                `json:"same" doc:"posts that are there already"`
+	Bad         []staff.StaffFault `json:"bad" doc:"what must be mended first, at most 500"`
+	Unused      []string           `json:"unused" doc:"headings of which nothing is taken"`
+	Notes       []table.Note       `json:"notes"`
+	Questions   []table.Question   `json:"questions"`
+	Fingerprint string             `json:"fingerprint" doc:"of what would be added; the import names it"`
+}
+
+// StaffPerson is somebody with the posts that he gets.
+type StaffPerson struct {
+	User     string        `json:"user"`
+	Name     string        `json:"name"`
+	New      bool          `json:"new"`
+	Posts    []record.Post `json:"posts"`
+	Password string        `json:"password,omitempty" doc:"of a new account, in the answer to the import and never again; it is changed at the first sign-in"`
+}
+
+type staffInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		File        huma.FormFile `form:"file" required:"true"`
+		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"for the import: of the report that was read"`
+	}]
+}
+
+func (s *Service) staffTable(context.Context, *rest.None) (*rest.Stream, error) {
+	content, err := staff.Template()
+	return rest.File("单位人员岗位表.xlsx", rest.XLSX, content), err
+}
+
+func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
+	v, _, err := s.readStaff(ctx, in)
+	return rest.Answer(v), err
+}
+
+// importStaff adds what the administrator has seen in the report. Its answer is not kept, for the passwords' sake; sent again, it finds
+// everything there and adds nothing.
+func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
+	v, change, err := s.readStaff(ctx, in)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(v.Bad) > 0 || table.Open(v.Questions) > 0:
+		return nil, rest.Invalid("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
+	case v.Fingerprint != in.RawBody.Data().Fingerprint:
+		return nil, rest.Conflict("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
+	}
+	passwords, err := FirstPasswords(&change)
+	if err != nil {
+		return nil, err
+	}
+	for i, p := range v.People {
+		v.People[i].Password = passwords[p.User]
+	}
+	defer s.Cases.StaffChanged(ctx)
+	return rest.Answer(v), s.People.Staff(ctx, change)
+}
+
+// FirstPasswords gives each new account a password, and returns them by login.
+func FirstPasswords(change *record.Staffing) (passwords map[string]string, err error) {
+	passwords, change.Hashes = map[string]string{}, map[string]string{}
+	for _, u := range change.Users {
+		passwords[u.ID] = firstPasswordText()
+		// Nobody guesses 80 random bits, however quick their hash is; a slow one would take minutes for a district.
+		if change.Hashes[u.ID], err = auth.HashPublished(passwords[u.ID]); err != nil {
+			return nil, err
+		}
+	}
+	return passwords, nil
+}
+
+// firstPasswordText is typed from paper once: four groups, without the letters that look like digits.
+func firstPasswordText() string {
+	t := strings.NewReplacer("l", "8", "o", "9").Replace(strings.ToLower(rand.Text()))
+	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]
+}
+
+func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
+	form := in.RawBody.Data()
+	defer form.File.Close()
+	answers := map[string]string{}
+	if form.Answers != "" {
+		if err := rest.ReadJSON(form.Answers, &answers); err != nil {
+			return v, change, err
+		}
+	}
+	content, err := io.ReadAll(io.LimitReader(form.File, staff.MostBytes+1))
+	if err != nil {
+		return v, change, err
+	}
+	known, err := staff.Know(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
+	if err != nil {
+		return v, change, err
+	}
+	r, err := staff.Read(form.File.Filename, content, answers, known)
+	v = StaffReport{Units: r.Units, Same: r.Same, Bad: r.Bad[:min(len(r.Bad), maxReported)], Unused: r.Unused, Notes: r.Notes, Questions: r.Questions,
+		Fingerprint: rest.Digest(fmt.Sprint(r.Staffing))}
+	at := map[string]int{}
+	for _, u := range r.Users {
+		at[u.ID], v.People = len(v.People), append(v.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
+	}
+	for _, p := range r.Posts {
+		if _, listed := at[p.User]; !listed {
+			at[p.User], v.People = len(v.People), append(v.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
+		}
+		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
+	}
+	return v, r.Staffing, err
+}
+
+// maxReported is how many bad rows a report lists.
+const maxReported = 500

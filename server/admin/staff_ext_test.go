@@ -1,0 +1,75 @@
+package admin_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/server/admin"
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+)
+
+func TestStaffFromATable(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	administrator := w.As("admin")
+	before := w.Kept()
+	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile))
+	require.Len(t, seen.People, 2)
+	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile), 409, "staff.moved")
+	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile+"槐荫社区,,,,示例-卫二,stranger,社区主任\n", "fingerprint", seen.Fingerprint), 422, "staff.bad_lines")
+	require.Equal(t, 400, administrator.Brings("/staff/check", servertest.StaffFile, "answers", "[1]").Code)
+	require.Equal(t, before, w.Kept())
+
+	done := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint))
+	require.Empty(t, done.People[1].Password, "an account that was there keeps its own")
+	lin := w.Client()
+	require.Equal(t, 200, lin.Do(http.MethodPost, "/session", map[string]string{"login": "lin", "password": done.People[0].Password}).Code)
+	servertest.RefusedWith(t, lin.Do(http.MethodGet, "/tasks", nil), 403, "first.password")
+	require.Equal(t, 4, w.Number("SELECT count(*) FROM deeds WHERE by_user = 'admin' AND kind IN ('unit', 'account', 'post')"))
+
+	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint), 409, "staff.moved")
+	require.Equal(t, 2, servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile)).Same)
+}
+
+func TestHandover(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	w.Awaits(consent.Roll)
+	for _, unit := range []string{"0101", "0101", "HC"} {
+		w.Happens(procedure.TaskMoved, procedure.Moved{Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: unit, User: "director"}})
+	}
+	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "director", Unit: "XW", Role: procedure.Auditor, From: "2026-01-01"}))
+	w.Shuts("colleague")
+	administrator, path := w.As("admin"), "/users/director/handover"
+	for to, code := range map[string]string{"admin": "target.self", "director": "target.self", "colleague": "target.unfit"} {
+		servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: to, Reason: "调离"}), 422, code)
+	}
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: " "}), 422, "opinion.required")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "stranger", Reason: "调离"}), 404, "user.not_found")
+	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/users/stranger/handover", nil), 404, "user.not_found")
+
+	w.OnSend = func(record.Command) (procedure.Receipt, error) {
+		w.OnSend = nil
+		return procedure.Receipt{}, rest.Conflict("case.suspended", "办件已挂起。")
+	}
+	done := servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))
+	require.Len(t, done.Tasks, 3, "not the one in another district")
+	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
+	require.Len(t, w.Sent, 2)
+	require.Equal(t, []string{"admin", "director", "witness"}, []string{w.Sent[1].Actor.User, w.Sent[1].Leaver, w.Sent[1].Target.User})
+	for login, want := range map[string][]procedure.Role{"director": {procedure.Auditor}, "witness": {procedure.Witness, procedure.CommunityDirector}} {
+		posts, err := w.PostsOf(t.Context(), login, "2026-09-21")
+		require.NoError(t, err)
+		var roles []procedure.Role
+		for _, p := range posts {
+			roles = append(roles, p.Role)
+		}
+		require.ElementsMatch(t, want, roles)
+	}
+}

@@ -1,0 +1,100 @@
+package admin
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.Unit], error) {
+	units, err := s.Reader.Units(ctx)
+	return rest.Answer(units), err
+}
+
+func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest.Reply[record.Unit], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	u, err := Place(in.Body, units)
+	if err != nil {
+		return nil, err
+	}
+	if (u.Parent != "" || access.From(ctx).District != "") && !access.InArea(units[u.Parent], access.From(ctx).Area) {
+		return nil, rest.Invalid("unit.parent", "请选择您管辖范围内的上级单位。")
+	}
+	defer s.Access.Forget()
+	return rest.Answer(u), s.People.AddUnit(ctx, u)
+}
+
+// Place finds where a new unit stands in the tree, or says why it cannot.
+func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
+	if _, taken := units[in.Code]; taken {
+		return record.Unit{}, procedure.Errorf(procedure.Conflict, "unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
+	}
+	name, err := rest.RequireName(in.Name)
+	if err != nil {
+		return record.Unit{}, err
+	}
+	u := record.Unit{Code: in.Code, Name: name, Level: in.Level, Parent: in.Parent, Path: "/" + in.Code + "/"}
+	if u.Parent != "" {
+		parent, known := units[u.Parent]
+		if !known {
+			return record.Unit{}, rest.Invalid("unit.parent", "上级单位 %s 不存在。", u.Parent)
+		}
+		if err := access.RequireInUse(parent); err != nil {
+			return record.Unit{}, err
+		}
+		u.Path = parent.Path + u.Code + "/"
+		u.District = access.DistrictOf(parent.Code, units)
+	}
+	if u.Level == procedure.District {
+		u.District = u.Code
+	}
+	return u, nil
+}
+
+// changeUnit renames a unit, or takes it out of use and back. A unit out of use takes no new cases, tasks and posts; what runs
+// goes on. What is on record keeps the name of its time.
+func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Reply[record.Unit], error) {
+	units, err := s.Reader.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == in.Code && access.InArea(u, access.From(ctx).Area) })
+	if i < 0 {
+		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。", in.Code)
+	}
+	u := units[i]
+	if in.Body.Name != nil {
+		if u.Name, err = rest.RequireName(*in.Body.Name); err != nil {
+			return nil, err
+		}
+		in.Body.Name = &u.Name
+	}
+	if in.Body.Disabled != nil {
+		u.Disabled = *in.Body.Disabled
+	}
+	if err := standsIn(u, units); err != nil {
+		return nil, err
+	}
+	defer s.Access.Forget()
+	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{Name: in.Body.Name, Disabled: in.Body.Disabled})
+}
+
+// standsIn proves that no unit in use stands below one that is not.
+func standsIn(u record.Unit, units []record.Unit) error {
+	for _, other := range units {
+		switch {
+		case u.Disabled && other.Parent == u.Code && !other.Disabled:
+			return procedure.Errorf(procedure.Conflict, "unit.above", "「%s」的下级「%s」仍在使用，请先停用下级。", u.Name, other.Name)
+		case !u.Disabled && other.Code == u.Parent && other.Disabled:
+			return procedure.Errorf(procedure.Conflict, "unit.below", "「%s」的上级「%s」已停用，请先恢复上级。", u.Name, other.Name)
+		}
+	}
+	return nil
+}

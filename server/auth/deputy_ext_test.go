@@ -1,0 +1,132 @@
+package auth_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+)
+
+const otherCase = "XW-TZ-2026-001"
+
+// withOther adds a case of another procedure beside the one of the world: with a task at the same post, and a copy to it.
+func withOther(w *servertest.World) {
+	finance := w.TaskRows[1].Holder
+	w.CaseRows[otherCase] = record.Case{Number: otherCase, Kind: "revision", State: procedure.Running, District: "XW", Unit: "XW-TJ", Seq: 7}
+	w.Paths[otherCase] = "/YT/XW/XW-TJ/"
+	task := w.TaskRows[1]
+	task.ID, task.Case, task.Kind = otherCase+".7", otherCase, "revision"
+	w.TaskRows = append(w.TaskRows, task)
+	w.CopyRows = append(w.CopyRows, record.Copy{ID: "XW-ZR-2026-014.6", Case: "XW-ZR-2026-014", To: finance}, record.Copy{ID: otherCase + ".6", Case: otherCase, To: finance})
+}
+
+// TestLimitedDelegation: a delegation for one procedure (委托授权) shows and allows that procedure only, everywhere. One for all
+// procedures shows both: otherwise the rest would prove nothing.
+func TestLimitedDelegation(t *testing.T) {
+	t.Parallel()
+	for _, kinds := range [][]procedure.Kind{nil, {"admission", "revision"}, {"revision"}, {"other"}} {
+		t.Run(fmt.Sprint(kinds), func(t *testing.T) {
+			t.Parallel()
+			w := servertest.New(t)
+			withOther(w)
+			g := servertest.Delegation("g1", "member", "street2")
+			g.Kinds = kinds
+			w.Delegates(g)
+			want := []string{}
+			for number, kind := range map[string]procedure.Kind{"XW-ZR-2026-014": "admission", otherCase: "revision"} {
+				if len(kinds) == 0 || slices.Contains(kinds, kind) {
+					want = append(want, number)
+				}
+			}
+			c := w.As("street2")
+			numbers := func(path string, number func(row map[string]any) any) []string {
+				got := []string{}
+				for _, row := range servertest.Read[record.Page[map[string]any]](t, c.Do(http.MethodGet, path, nil)).Items {
+					got = append(got, number(row).(string))
+				}
+				return got
+			}
+			require.ElementsMatch(t, want, numbers("/cases", func(row map[string]any) any { return row["number"] }))
+			require.ElementsMatch(t, want, numbers("/tasks", func(row map[string]any) any { return row["task"].(map[string]any)["case"] }))
+			require.ElementsMatch(t, want, numbers("/copies", func(row map[string]any) any { return row["case"] }))
+			require.Equal(t, len(want), servertest.Read[record.Counts](t, c.Do(http.MethodGet, "/tasks/counts", nil)).Todo)
+			require.Equal(t, len(want), servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil)).Counts.Todo)
+			for _, number := range []string{"XW-ZR-2026-014", otherCase} {
+				status := http.StatusNotFound
+				if slices.Contains(want, number) {
+					status = http.StatusOK
+				}
+				for _, path := range []string{"/cases/" + number, w.TaskPath(number + ".7"), "/cases/" + number + "/events", "/cases/" + number + "/verify"} {
+					require.Equal(t, status, c.Do(http.MethodGet, path, nil).Code, path)
+				}
+				require.Equal(t, status, c.Do(http.MethodPost, "/copies/"+number+".6/read", nil).Code)
+				require.Equal(t, status, c.Do(http.MethodPost, w.TaskPath(number+".7")+"/actions", map[string]any{"action": "answer", "answer": "agree"}).Code)
+			}
+		})
+	}
+	// Whoever sees the task for another reason still may not act on it.
+	w := servertest.New(t)
+	g := servertest.Delegation("g1", "member", "office")
+	g.Kinds = []procedure.Kind{"other"}
+	w.Delegates(g)
+	servertest.RefusedWith(t, w.As("office").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}), 403, "task.not_holder")
+}
+
+// TestLimitedDelegationLive: the live feed says nothing of the other procedures.
+func TestLimitedDelegationLive(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	withOther(w)
+	g := servertest.Delegation("g1", "member", "street2")
+	g.Kinds = []procedure.Kind{"revision"}
+	w.Delegates(g)
+	l := w.Listen("street2", "")
+	require.Equal(t, ": ok", l.First())
+	w.Change(1, "XW-ZR-2026-014", 8, procedure.TaskAnswered)
+	w.Change(2, otherCase, 8, procedure.TaskAnswered)
+	m := l.Next()
+	require.Equal(t, "2", m.Id)
+	require.Contains(t, m.Data, otherCase)
+	m = l.Next()
+	require.Equal(t, "counts", m.Event)
+	require.Contains(t, m.Data, `"todo":1`)
+}
+
+// TestRevokedDelegationEnds: what it showed is gone with it.
+// TestDelegationsThatNobodyCanUse are refused when they are given.
+func TestDelegationsThatNobodyCanUse(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Shuts("colleague")
+	c := w.As("member")
+	for body, code := range map[string]string{
+		`{"to":"colleague","begin":"2026-09-21","end":"2026-09-30"}`:                 "delegation.disabled",
+		`{"to":"member","begin":"2026-09-21","end":"2026-09-30"}`:                    "delegation.self",
+		`{"to":"clerk","begin":"2026-09-21","end":"2026-09-20"}`:                     "delegation.term",
+		`{"to":"clerk","begin":"2026-09-21","end":"2027-09-30"}`:                     "delegation.long",
+		`{"to":"clerk","begin":"2026-09-21","end":"2026-09-30","kinds":["nothing"]}`: "procedure.not_found",
+	} {
+		r := c.Do(http.MethodPost, "/delegations", body)
+		require.GreaterOrEqual(t, r.Code, 400, body)
+		require.Equal(t, code, servertest.Read[rest.Problem](t, r).Code, body)
+	}
+}
+
+func TestRevokedDelegationEnds(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	at := w.Now.Add(-time.Hour)
+	g := servertest.Delegation("g1", "member", "street2")
+	g.Revoked = &at
+	w.Delegates(g)
+	servertest.RefusedWith(t, w.As("street2").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil), 404, "case.not_found")
+}

@@ -1,0 +1,44 @@
+package auth
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/internal/record"
+)
+
+// What the external tests of this package need of its internals.
+
+const (
+	CodeStep     = codeStep
+	Hashers      = hashers
+	KeyAgent     = keyAgent
+	KeyFirst     = keyFirst
+	KeyFrom      = keyFrom
+	KeyID        = keyID
+	KeyProved    = keyProved
+	MaxAttempts  = maxAttempts
+	MostCodes    = mostCodes
+	RulesSetting = rulesSetting
+	SessionIdle  = sessionIdle
+	Slowest      = slowest
+	VouchedFor   = vouchedFor
+)
+
+var (
+	ErrFactorLost = errFactorLost
+	ReadSession   = readSession
+)
+
+const SSOLogoutPath = ssoLogoutPath
+
+func (s *Service) AcceptCode(ctx context.Context, user string, f record.Factor, code string) error {
+	return s.acceptCode(ctx, user, f, code)
+}
+func (s *Service) SetPause(pause func(context.Context, time.Duration) error) { s.pause = pause }
+func (s *Service) HashSlots() chan struct{}                                  { return s.gate.slots }
+func (s *Service) SetCompare(compare func(password, hash string) (bool, error)) {
+	s.gate.compare = compare
+}
+
+func (h StoredSession) Values() map[string]any { return h.values }

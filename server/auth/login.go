@@ -1,0 +1,312 @@
+package auth
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"math"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	"unicode"
+
+	"github.com/alexedwards/argon2id"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// The lockout: 5 attempts of one account from one address without a right password close that pair for 15 minutes. Attempts
+// at an account from anywhere only slow its logins down, so that nobody can lock an office out from outside. An attempt is
+// counted before its password is looked at: guesses side by side would all be let in otherwise. Attempts count against a password, not
+// only against an account: after a reset by the administrator the new one is let in at once.
+const (
+	maxAttempts = 5
+	LockFor     = 15 * time.Minute
+	slowAfter   = 10
+	slowStep    = 200 * time.Millisecond
+	slowest     = 4 * time.Second
+	hashers     = 3 // each takes 64 MiB
+)
+
+// hashParams is the cost of a password hash: 64 MiB, three passes.
+func hashParams() *argon2id.Params {
+	return &argon2id.Params{Memory: 64 << 10, Iterations: 3, Parallelism: 2, SaltLength: 16, KeyLength: 32}
+}
+
+// HashPassword hashes a password with argon2id for the store.
+func HashPassword(password string) (string, error) {
+	return argon2id.CreateHash(password, hashParams())
+}
+
+// HashPublished hashes a password that stands on the login page, as that of a demonstration does: there is nothing to protect, and signing in
+// is quick.
+func HashPublished(password string) (string, error) {
+	return argon2id.CreateHash(password, &argon2id.Params{Memory: 64, Iterations: 1, Parallelism: 1, SaltLength: 16, KeyLength: 32})
+}
+
+// CheckPassword refuses a password that is too weak for an official: 12 signs of three kinds (等保 L3, CES1-01).
+func CheckPassword(login, password string) error {
+	kinds := map[string]bool{}
+	for _, r := range password {
+		switch {
+		case unicode.IsLower(r):
+			kinds["lower"] = true
+		case unicode.IsUpper(r):
+			kinds["upper"] = true
+		case unicode.IsDigit(r):
+			kinds["digit"] = true
+		default:
+			kinds["other"] = true
+		}
+	}
+	if len([]rune(password)) < 12 || len(kinds) < 3 {
+		return rest.Invalid("password.weak", "密码至少 12 位，并包含大写字母、小写字母、数字、符号中的三种。")
+	}
+	if login != "" && strings.Contains(strings.ToLower(password), strings.ToLower(login)) {
+		return rest.Invalid("password.login", "密码中不能包含登录名。")
+	}
+	return nil
+}
+
+// gate hashes passwords, a few at a time.
+type gate struct {
+	params  *argon2id.Params
+	slots   chan struct{}
+	decoy   func() string // a hash that no password has: an unknown account takes as long as a known one
+	compare func(password, hash string) (bool, error)
+}
+
+func newGate(params *argon2id.Params) gate {
+	decoy := sync.OnceValue(func() string {
+		hash, err := argon2id.CreateHash(rest.NewID(), params)
+		if err != nil {
+			return ""
+		}
+		return hash
+	})
+	return gate{params: params, slots: make(chan struct{}, hashers), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
+}
+
+// matches compares a password with a hash. The empty hash matches nothing, in the same time.
+func (g gate) matches(ctx context.Context, password, hash string) (bool, error) {
+	select {
+	case g.slots <- struct{}{}:
+		defer func() { <-g.slots }()
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+	known := hash != ""
+	if !known {
+		hash = g.decoy()
+	}
+	ok, err := g.compare(password, hash)
+	return ok && known, err
+}
+
+var errLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "登录名或密码不正确。连续输错 5 次，将在 15 分钟内不能从此处登录。")
+
+func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.Reply[Me], error) {
+	r := rest.RequestOf(ctx)
+	if err := s.MayHaveSession(r); err != nil {
+		return nil, err
+	}
+	login := strings.ToLower(strings.TrimSpace(in.Body.Login))
+	user, hash, err := s.Reader.UserByLogin(ctx, login)
+	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
+		return nil, err
+	}
+	if user.Disabled {
+		hash = "" // no password is right
+	}
+	ok, err := s.IsPassword(ctx, login, in.Body.Password, hash)
+	if err != nil {
+		return nil, err
+	}
+	if !ok {
+		s.Logger.InfoContext(ctx, "login", "ok", false)
+		return nil, cmp.Or(s.noteFailedSignIn(ctx, user), error(errLogin))
+	}
+	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
+}
+
+// signIn opens the session of somebody whose password was right, or for whom the identity provider vouches. kept names what it takes over
+// from the session before.
+func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
+	if err := s.secondFactor(ctx, user.ID, code); err != nil {
+		if errors.Is(err, errCodeWrong) {
+			err = cmp.Or(s.noteFailedSignIn(ctx, user), err)
+		}
+		return nil, err
+	}
+	s.Access.Forget()
+	a, err := s.Access.Account(ctx, user.ID)
+	if err != nil {
+		return nil, err
+	}
+	if len(a.Posts) == 0 {
+		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post", "您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.noteSignIn(ctx, access.NewPrincipal(a, a.Posts[0], units)); err != nil {
+		return nil, err
+	}
+	if shown := personal.Told(personal.Official, notice); shown.Version > 0 {
+		if err := s.People.SawNotice(ctx, user.ID, shown.Version); err != nil {
+			return nil, err
+		}
+	}
+	first, err := s.first(ctx, a, slices.Contains(kept, keySSOToken))
+	if err != nil {
+		return nil, err
+	}
+	if err := s.open(ctx, a, a.Posts[0], first, kept...); err != nil {
+		return nil, err
+	}
+	s.Logger.InfoContext(ctx, "login", "ok", true)
+	who := access.NewPrincipal(a, a.Posts[0], units)
+	who.First = first
+	return s.meOf(ctx, who)
+}
+
+// LoginKey names a counter without keeping a name, an address or the hash of a password.
+func LoginKey(login, addr, hash string) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s:%s:%s", len(login), login, addr, hash))
+	return hex.EncodeToString(sum[:])
+}
+
+// IsPassword compares a password with the hash of an account. The attempt is counted first, and forgotten when the password is
+// right, or when it has not been looked at.
+func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
+	account, pair := LoginKey(login, "", hash), LoginKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
+	if err := s.count(ctx, account, pair, math.MaxInt32); err != nil {
+		return false, err
+	}
+	ok, err := s.gate.matches(ctx, password, hash)
+	if err != nil {
+		return false, errors.Join(err, s.uncount(ctx, account, pair))
+	}
+	if !ok {
+		return false, nil
+	}
+	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
+}
+
+// count counts an attempt. It refuses a locked pair, slows an account down that is being guessed at, and refuses it after so many.
+func (s *Service) count(ctx context.Context, account, pair string, most int) error {
+	now := s.Clock.Engine()
+	n, last, err := s.Logins.LoginAttempt(ctx, pair, now, LockFor, maxAttempts)
+	if err != nil {
+		return err
+	}
+	if n == 0 {
+		return locked(last.Add(LockFor).Sub(now))
+	}
+	if n, last, err = s.Logins.LoginAttempt(ctx, account, now, LockFor, most); err != nil {
+		return err
+	}
+	if n == 0 {
+		return locked(last.Add(LockFor).Sub(now))
+	}
+	if n <= slowAfter {
+		return nil
+	}
+	if err := s.pause(ctx, min(time.Duration(n-slowAfter)*slowStep, slowest)); err != nil {
+		return errors.Join(err, s.uncount(ctx, account, pair))
+	}
+	return nil
+}
+
+func locked(left time.Duration) error {
+	return rest.NewProblem(http.StatusTooManyRequests, "login.locked", fmt.Sprintf("连续输错次数过多，请 %d 分钟后再试，或联系系统管理员。", int(left.Minutes())+1)).
+		RetryIn(int(left.Seconds()) + 1)
+}
+
+// uncount takes an attempt back although its request may have ended.
+func (s *Service) uncount(ctx context.Context, account, pair string) error {
+	ctx = context.WithoutCancel(ctx)
+	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
+}
+
+// wait sleeps, unless the request ends first.
+func wait(ctx context.Context, d time.Duration) error {
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) {
+	return &rest.Done{}, Manager(ctx).Destroy(ctx)
+}
+
+func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInput]) (*rest.Done, error) {
+	who := access.From(ctx)
+	_, hash, err := s.Reader.UserByLogin(ctx, who.User.ID)
+	if err != nil {
+		return nil, err
+	}
+	ok, err := s.IsPassword(ctx, who.User.ID, in.Body.Old, hash)
+	if err != nil {
+		return nil, err
+	}
+	if !ok {
+		return nil, rest.Invalid("password.wrong", "原密码不正确，密码未修改。")
+	}
+	if err := CheckPassword(who.User.ID, in.Body.New); err != nil {
+		return nil, err
+	}
+	if in.Body.New == in.Body.Old {
+		return nil, rest.Invalid("password.same", "新密码不能与原密码相同。")
+	}
+	if n, was, err := s.wasPassword(ctx, who.User.ID, in.Body.New); err != nil || was {
+		if err == nil {
+			err = rest.Invalid("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
+		}
+		return nil, err
+	}
+	return s.setPassword(ctx, who, in.Body.New)
+}
+
+// setPassword changes the password and keeps this session only.
+func (s *Service) setPassword(ctx context.Context, who *access.Principal, password string) (*rest.Done, error) {
+	hash, err := s.Hash(ctx, password)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.People.SetPassword(ctx, who.User.ID, hash); err != nil {
+		return nil, err
+	}
+	s.Access.Forget()
+	m := Manager(ctx)
+	if err := m.RenewToken(ctx); err != nil {
+		return nil, err
+	}
+	m.Put(ctx, KeyPrint, access.Fingerprint(hash))
+	return &rest.Done{}, s.settle(ctx)
+}
+
+func (s *Service) Hash(ctx context.Context, password string) (string, error) {
+	select {
+	case s.gate.slots <- struct{}{}:
+		defer func() { <-s.gate.slots }()
+		return argon2id.CreateHash(password, s.gate.params)
+	case <-ctx.Done():
+		return "", ctx.Err()
+	}
+}

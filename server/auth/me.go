@@ -1,0 +1,129 @@
+package auth
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) me(ctx context.Context, _ *rest.None) (*rest.Reply[Me], error) {
+	return s.meOf(ctx, access.From(ctx))
+}
+
+func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[Me], error) {
+	counts, err := s.Cases.Counts(ctx, who)
+	if err != nil {
+		return nil, err
+	}
+	_, buys := access.Buyer(who)
+	me := Me{
+		User:  UserRef{ID: who.User.ID, Name: who.User.Name},
+		Posts: who.Posts, Active: who.Active, Demo: s.Demo, Now: s.Clock.Now(), Counts: counts,
+		Menu: s.menu(who.Active.Role, who.District), First: who.First,
+		May: MeRights{Operate: slices.Contains(access.Operators, who.Active.Role), KeepList: slices.Contains(access.KeepsLists.Roles, who.Active.Role), Buy: buys,
+			Audit: slices.Contains(access.Audits.Roles, who.Active.Role)},
+	}
+	for _, r := range who.Represents {
+		me.Represents = append(me.Represents, Represented{User: r.From, Name: r.FromName, Until: r.End, Kinds: r.Kinds})
+	}
+	return rest.Answer(me), nil
+}
+
+// menu lists what a role may open: the entries of the console's left side.
+func (s *Service) menu(role procedure.Role, district string) []string {
+	menu := []string{"desk"}
+	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) {
+		menu = append(menu, "launch")
+	}
+	menu = append(menu, "cases")
+	for _, m := range s.features {
+		if m.Menu != nil {
+			menu = append(menu, m.Menu(role)...)
+		}
+	}
+	menu = append(menu, "lists", "notices", "deadlines", "registers")
+	if slices.Contains(access.Watchers, role) {
+		menu = append(menu, "ops")
+	}
+	if slices.Contains(access.Heads, role) || slices.Contains(access.DistrictRoles, role) {
+		menu = append(menu, "stats")
+	}
+	if access.SeesIndicators(role) {
+		menu = append(menu, "indicators")
+	}
+	if slices.Contains(access.Designs.Roles, role) {
+		menu = append(menu, "definitions")
+	}
+	if role == procedure.Admin || slices.Contains(access.Audits.Roles, role) {
+		menu = append(menu, "admin")
+	}
+	return menu
+}
+
+func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*rest.Reply[Me], error) {
+	who := access.From(ctx)
+	post, ok := access.PostByID(who.Posts, in.Body.Post)
+	if !ok {
+		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "您没有这个岗位，或任期已结束。")
+	}
+	Manager(ctx).Put(ctx, keyPost, post.ID)
+	a, err := s.Access.Account(ctx, who.User.ID)
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s.meOf(ctx, access.NewPrincipal(a, post, units))
+}
+
+func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
+	if !s.Demo {
+		return nil, rest.ErrNotFound
+	}
+	users, err := s.Reader.Users(ctx, record.UserFilter{InUse: true})
+	if err != nil {
+		return nil, err
+	}
+	accounts := []DemoAccount{}
+	for _, u := range users {
+		if len(u.Posts) == 0 {
+			continue
+		}
+		post := u.Posts[0]
+		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Role.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
+		a.Busy = s.DemoBusy != nil && s.DemoBusy()
+		if a.Try != "" {
+			if a.Waiting, err = s.waitingFor(ctx, u.ID, post); err != nil {
+				return nil, err
+			}
+		}
+		accounts = append(accounts, a)
+	}
+	return rest.Answer(accounts), nil
+}
+
+// waitingFor counts the open tasks of somebody in one of the posts.
+func (s *Service) waitingFor(ctx context.Context, user string, post record.Post) (int, error) {
+	a, err := s.Access.Account(ctx, user)
+	if err != nil {
+		return 0, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return 0, err
+	}
+	counts, err := s.Cases.Counts(ctx, access.NewPrincipal(a, post, units))
+	return counts.Todo, err
+}
+
+// signInNotice tells officials what becomes of their data, before they sign in.
+func (s *Service) signInNotice(context.Context, *rest.None) (*rest.Reply[personal.Notice], error) {
+	return rest.Answer(personal.Newest(personal.Official)), nil
+}

@@ -1,0 +1,45 @@
+package auth
+
+import (
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/alexedwards/scs/v2"
+)
+
+// sessionCodec is gob, and remembers what it has decoded: gob compiles its types anew each time, which costs more than reading the row
+// does. Whether a session still holds is asked of the database in every request all the same.
+type sessionCodec struct {
+	scs.GobCodec
+
+	mu    sync.Mutex
+	known map[string]decodedSession // by what is stored
+}
+
+type decodedSession struct {
+	deadline time.Time
+	values   map[string]any // texts and numbers, which nobody can change in place
+}
+
+// mostKnownSessions bounds what is remembered: then all is forgotten.
+const mostKnownSessions = 2_000
+
+// Decode implements scs.Codec.
+func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err error) {
+	c.mu.Lock()
+	s, known := c.known[string(stored)]
+	c.mu.Unlock()
+	if !known {
+		if s.deadline, s.values, err = c.GobCodec.Decode(stored); err != nil {
+			return time.Time{}, nil, err
+		}
+		c.mu.Lock()
+		if c.known == nil || len(c.known) == mostKnownSessions {
+			c.known = map[string]decodedSession{}
+		}
+		c.known[string(stored)] = s
+		c.mu.Unlock()
+	}
+	return s.deadline, maps.Clone(s.values), nil
+}

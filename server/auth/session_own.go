@@ -1,0 +1,157 @@
+package auth
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/alexedwards/scs/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+// ctxStore keeps scs to the methods that take a context, and has whose a session is kept with it.
+type ctxStore struct{ Sessions }
+
+// CommitCtx implements scs.CtxStore.
+func (c ctxStore) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
+	h, err := readSession("", data)
+	if err != nil {
+		return err
+	}
+	return c.Keep(ctx, h.text(keyUser), token, data, expiry)
+}
+
+// StoredSession is a session as the store keeps it.
+type StoredSession struct {
+	name   string // in the store
+	values map[string]any
+}
+
+func readSession(name string, data []byte) (StoredSession, error) {
+	_, values, err := scs.GobCodec{}.Decode(data)
+	if err != nil {
+		return StoredSession{}, fmt.Errorf("read a session: %w", err)
+	}
+	return StoredSession{name, values}, nil
+}
+
+func (h StoredSession) text(key string) string { v, _ := h.values[key].(string); return v }
+
+func (h StoredSession) moment(key string) time.Time {
+	v, _ := h.values[key].(int64)
+	return time.Unix(v, 0)
+}
+
+// sessionsOf are the sessions in which somebody is signed in, the last used one first.
+func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession, error) {
+	a, err := s.Access.Account(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := s.Sessions.Of(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	var all []StoredSession
+	for name, data := range kept {
+		h, err := readSession(name, data)
+		if err != nil {
+			return nil, err
+		}
+		if h.text(KeyPrint) == a.Fingerprint && s.Clock.Engine().Sub(h.moment(KeySeen)) < sessionIdle {
+			all = append(all, h)
+		}
+	}
+	slices.SortFunc(all, func(a, b StoredSession) int {
+		return cmp.Or(b.moment(KeySeen).Compare(a.moment(KeySeen)), b.moment(KeyBorn).Compare(a.moment(KeyBorn)), strings.Compare(a.name, b.name))
+	})
+	return all, nil
+}
+
+// EndSessions ends those sessions of somebody that are meant.
+func (s *Service) EndSessions(ctx context.Context, user string, meant func(StoredSession) bool) error {
+	all, err := s.sessionsOf(ctx, user)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, h := range all {
+		if meant(h) {
+			names = append(names, h.name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return s.Sessions.End(ctx, names...)
+}
+
+func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[]OwnSession], error) {
+	all, err := s.sessionsOf(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return nil, err
+	}
+	here := Manager(ctx).GetString(ctx, keyID)
+	views := make([]OwnSession, len(all))
+	for i, h := range all {
+		clock := s.Clock.Mapping()
+		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.moment(KeyBorn)), Seen: clock.Case(h.moment(KeySeen)),
+			From: h.text(keyFrom), Browser: browserOf(h.text(keyAgent))}
+	}
+	return rest.Answer(views), nil
+}
+
+func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	found := false
+	err := s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool {
+		meant := h.text(keyID) == in.ID
+		found = found || meant
+		return meant
+	})
+	if err == nil && !found {
+		err = rest.ErrNotFound
+	}
+	return &rest.Done{}, err
+}
+
+func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Done, error) {
+	here := Manager(ctx).GetString(ctx, keyID)
+	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.text(keyID) != here })
+}
+
+// The words by which browsers and systems are known, in the order in which to look: most browsers also name those that they descend from.
+var (
+	browsers = [][2]string{
+		{"wxwork", "企业微信"}, {"MicroMessenger", "微信"}, {"DingTalk", "钉钉"}, {"Lark", "飞书"}, {"Edg", "Edge"}, {"QQBrowser", "QQ 浏览器"},
+		{"360", "360 浏览器"}, {"MetaSr", "搜狗浏览器"}, {"HuaweiBrowser", "华为浏览器"}, {"Firefox", "Firefox"}, {"Chrome", "Chrome"}, {"Safari", "Safari"},
+		{"Trident", "IE 浏览器"},
+	}
+	systems = [][2]string{
+		{"HarmonyOS", "鸿蒙"}, {"OpenHarmony", "鸿蒙"}, {"Android", "安卓手机"}, {"iPhone", "iPhone"}, {"iPad", "iPad"}, {"Windows", "Windows 电脑"},
+		{"Macintosh", "苹果电脑"}, {"Linux", "Linux 电脑"},
+	}
+)
+
+// browserOf says in plain words from what somebody has signed in, as far as it says so itself.
+func browserOf(agent string) string {
+	named := func(list [][2]string) string {
+		i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) })
+		if i < 0 {
+			return ""
+		}
+		return list[i][1]
+	}
+	browser, system := named(browsers), named(systems)
+	switch {
+	case browser == "" && system == "":
+		return "其他程序"
+	case browser == "" || system == "":
+		return browser + system
+	}
+	return system + "上的 " + browser
+}

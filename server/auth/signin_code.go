@@ -1,0 +1,81 @@
+package auth
+
+import (
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha1"
+	"crypto/subtle"
+	"encoding/base32"
+	"encoding/binary"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+)
+
+// The codes of a second factor (动态口令) are those of RFC 6238 as every authenticator shows them: SHA-1, six digits, a new one every 30
+// seconds. A clock may be one step off.
+const (
+	codeStep   = 30 // seconds
+	codeDrift  = 1  // steps
+	secretSize = 20 // bytes, as RFC 4226 recommends
+)
+
+var secretText = base32.StdEncoding.WithPadding(base32.NoPadding)
+
+// newSecret is a secret in the letters in which people type it.
+func newSecret() string {
+	b := make([]byte, secretSize)
+	_, _ = rand.Read(b) // never fails
+	return secretText.EncodeToString(b)
+}
+
+// codeAt is the code of a step of time.
+func codeAt(secret []byte, step int64) string {
+	mac := hmac.New(sha1.New, secret)
+	_, _ = mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step))) // never fails
+	sum := mac.Sum(nil)
+	at := sum[len(sum)-1] & 0xf
+	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[at:])&0x7fffffff%1_000_000)
+}
+
+// stepOf finds the step of time, about now, whose code it is.
+func stepOf(secret, code string, now time.Time) (step int64, ok bool) {
+	key, err := secretText.DecodeString(secret)
+	if err != nil || secret == "" {
+		return 0, false
+	}
+	this := now.Unix() / codeStep
+	for step := this - codeDrift; step <= this+codeDrift; step++ {
+		if subtle.ConstantTimeCompare([]byte(codeAt(key, step)), []byte(code)) == 1 {
+			return step, true
+		}
+	}
+	return 0, false
+}
+
+// secretURL is what the QR code says to an authenticator.
+func secretURL(login, secret string) string {
+	issuer := "共治"
+	return "otpauth://totp/" + url.PathEscape(issuer+":"+login) + "?" +
+		strings.ReplaceAll(url.Values{"secret": {secret}, "issuer": {issuer}}.Encode(), "+", "%20")
+}
+
+// Recovery codes open in place of a code, each once.
+const (
+	recoveries   = 10
+	recoverySize = 10 // letters of five bits
+)
+
+func newRecoveries() []string {
+	codes := make([]string, recoveries)
+	for i := range codes {
+		codes[i] = rand.Text()[:recoverySize]
+	}
+	return codes
+}
+
+// plainCode is a code without what people put between its signs.
+func plainCode(code string) string {
+	return strings.ToUpper(strings.NewReplacer(" ", "", "-", "").Replace(code))
+}

@@ -1,0 +1,137 @@
+package auth
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// mostCodes is how many wrong codes an account may be given in a row, from wherever: six digits are few. Recovery codes still open then.
+const mostCodes = 100
+
+var (
+	errCodeNeeded = rest.NewProblem(http.StatusUnauthorized, "login.code", "请输入手机上的动态口令。")
+	errCodeWrong  = rest.NewProblem(http.StatusUnauthorized, "login.code_wrong", "动态口令不正确，或者已经用过。请等手机上换了新的 6 位数字再输入。")
+	errFactorLost = procedure.Errorf(procedure.Conflict, "factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
+)
+
+// secondFactor lets in whoever has none, or gives a code of it.
+func (s *Service) secondFactor(ctx context.Context, user, code string) error {
+	f, err := s.Logins.Factor(ctx, user)
+	if err != nil || !f.On() {
+		return err
+	}
+	if code == "" {
+		return errCodeNeeded
+	}
+	return s.acceptCode(ctx, user, f, code)
+}
+
+// acceptCode takes a code of a second factor, or a recovery code in its place, each once.
+func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, code string) error {
+	if f.Lost {
+		return errFactorLost
+	}
+	code = plainCode(code)
+	if len(code) == recoverySize { // too many to be guessed
+		ok, err := s.Logins.TakeRecovery(ctx, user, code)
+		if err == nil && !ok {
+			err = errCodeWrong
+		}
+		return err
+	}
+	since := strconv.FormatInt(f.Since.UnixMicro(), 10) // a new factor begins without attempts
+	account, pair := LoginKey(user, "", since), LoginKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
+	if err := s.count(ctx, account, pair, mostCodes); err != nil {
+		return err
+	}
+	step, ok := stepOf(f.Secret, code, s.Clock.Engine())
+	if !ok {
+		return errCodeWrong
+	}
+	if ok, err := s.Logins.TakeStep(ctx, user, step); err != nil || !ok {
+		if err == nil {
+			err = errCodeWrong
+		}
+		return err
+	}
+	return s.Logins.ClearLoginAttempts(ctx, account, pair)
+}
+
+func (s *Service) myFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorView], error) {
+	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return nil, err
+	}
+	needed, err := s.needsFactor(ctx, access.From(ctx).Posts)
+	v := FactorView{On: f.On(), Needed: needed, Recoveries: f.Recoveries}
+	if f.On() {
+		since := s.Clock.Mapping().Case(f.Since)
+		v.Since = &since
+	}
+	return rest.Answer(v), err
+}
+
+// prepareFactor gives a new secret. It counts once startFactor has seen a code of it.
+func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorOffer], error) {
+	if err := s.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	user, secret := access.From(ctx).User.ID, newSecret()
+	return rest.Answer(FactorOffer{Key: secret, URL: secretURL(user, secret)}), s.Logins.PrepareFactor(ctx, user, secret)
+}
+
+func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*rest.Reply[Recoveries], error) {
+	user := access.From(ctx).User.ID
+	f, err := s.Logins.Factor(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	step, ok := stepOf(f.Prepared, plainCode(in.Body.Code), s.Clock.Engine())
+	codes := newRecoveries()
+	if ok {
+		ok, err = s.Logins.StartFactor(ctx, user, f.Prepared, step, codes)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !ok {
+		return nil, rest.Invalid("factor.code", "动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
+	}
+	return rest.Answer(Recoveries{Codes: codes}), s.settle(ctx)
+}
+
+func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Reply[Recoveries], error) {
+	if err := s.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return nil, err
+	}
+	if !f.On() {
+		return nil, procedure.Errorf(procedure.NotFound, "factor.none", "您没有设置动态口令。")
+	}
+	codes := newRecoveries()
+	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveries(ctx, access.From(ctx).User.ID, codes)
+}
+
+func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, error) {
+	who := access.From(ctx)
+	needed, err := s.needsFactor(ctx, who.Posts)
+	if err != nil {
+		return nil, err
+	}
+	if needed {
+		return nil, rest.Conflict("factor.needed", "您的岗位必须使用动态口令，不能停用。换了手机请重新设置。")
+	}
+	if err := s.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Logins.DropFactor(ctx, who.User.ID)
+}

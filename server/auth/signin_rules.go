@@ -1,0 +1,132 @@
+package auth
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// rulesSetting is where the rules are kept. Where there are none, nobody is asked for more than a password.
+const rulesSetting = "signin.rules"
+
+// keptRules are the rules with the moment from which passwords have an age.
+type keptRules struct {
+	SignInRules
+	Since time.Time `json:"since"`
+}
+
+func (s *Service) SignInRules(ctx context.Context) (r keptRules, err error) {
+	text, ok, err := s.Logins.Setting(ctx, rulesSetting)
+	if err != nil || !ok {
+		return r, err
+	}
+	if err := json.Unmarshal([]byte(text), &r); err != nil {
+		return r, fmt.Errorf("the setting %s: %w", rulesSetting, err)
+	}
+	return r, nil
+}
+
+func (s *Service) getSignInRules(ctx context.Context, _ *rest.None) (*rest.Reply[SignInRules], error) {
+	r, err := s.SignInRules(ctx)
+	return rest.Answer(r.SignInRules), err
+}
+
+func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules]) (*rest.Reply[SignInRules], error) {
+	if err := s.Access.RequireCityAdmin(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	r, err := s.SignInRules(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if r.Days == 0 {
+		r.Since = s.Clock.Engine()
+	}
+	r.SignInRules = in.Body
+	text, err := json.Marshal(r)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Logins.SaveSetting(ctx, rulesSetting, string(text)); err != nil {
+		return nil, err
+	}
+	yes := map[bool]string{true: "是", false: "否"}
+	said := fmt.Sprintf("必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
+		yes[r.Factor], r.Days, r.Former, yes[r.Initial], yes[r.Again])
+	return rest.Answer(r.SignInRules), s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedAccount, What: "修改登录规则", Area: record.Everywhere,
+		Changes: []record.DeedChange{{Name: "登录规则", After: said}}})
+}
+
+// needsFactor tells whether somebody with these posts must have a second factor: the three officers can be made to use one.
+func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, error) {
+	r, err := s.SignInRules(ctx)
+	return r.Factor && slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(procedure.Separated(), p.Role) }), err
+}
+
+// first is what somebody who signs in has to do before anything else; empty: nothing. Whoever is signed in already is not interrupted.
+func (s *Service) first(ctx context.Context, a access.Account, withoutPassword bool) (string, error) {
+	r, err := s.SignInRules(ctx)
+	if err != nil {
+		return "", err
+	}
+	since := a.User.PasswordSince
+	if since.IsZero() {
+		since = r.Since
+	}
+	if !withoutPassword && (a.User.PasswordGiven || r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour) {
+		return access.FirstPassword, nil
+	}
+	if needed, err := s.needsFactor(ctx, a.Posts); err != nil || !needed {
+		return "", err
+	}
+	f, err := s.Logins.Factor(ctx, a.User.ID)
+	if err != nil || f.On() {
+		return "", err
+	}
+	return access.FirstFactor, nil
+}
+
+// settle notes what is left to do first after somebody has done it.
+func (s *Service) settle(ctx context.Context) error {
+	if Manager(ctx).GetString(ctx, keyFirst) == "" {
+		return nil
+	}
+	s.Access.Forget()
+	a, err := s.Access.Account(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return err
+	}
+	first, err := s.first(ctx, a, bySSO(ctx))
+	if err == nil {
+		Manager(ctx).Put(ctx, keyFirst, first)
+	}
+	return err
+}
+
+// wasPassword tells whether somebody had a password among the last ones that the rules bar.
+func (s *Service) wasPassword(ctx context.Context, user, password string) (int, bool, error) {
+	r, err := s.SignInRules(ctx)
+	if err != nil || r.Former == 0 {
+		return 0, false, err
+	}
+	former, err := s.Logins.FormerPasswords(ctx, user, r.Former)
+	if err != nil {
+		return 0, false, err
+	}
+	for _, hash := range former {
+		if ok, err := s.gate.matches(ctx, password, hash); ok || err != nil {
+			return r.Former, ok, err
+		}
+	}
+	return r.Former, false, nil
+}

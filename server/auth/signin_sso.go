@@ -1,0 +1,224 @@
+package auth
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"regexp"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/sso"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// IdentityProvider is the city's (统一身份认证): see sso.Provider.
+type IdentityProvider interface {
+	Begin(a sso.Attempt) (string, error)
+	Finish(ctx context.Context, a sso.Attempt, state, code string) (sso.Identity, error)
+	Leave(token, back string) (string, error)
+	Left(ctx context.Context, token string) (sso.Identity, error)
+}
+
+// SSOOffer says whether the login page offers the city's identity.
+type SSOOffer struct {
+	On bool `json:"on"`
+}
+
+// SSOWay leads to the identity provider.
+type SSOWay struct {
+	URL    string `json:"url,omitempty" doc:"where the browser goes; after a sign-out it may be missing"`
+	Secret string `json:"secret,omitempty" doc:"kept by the page until the browser is back"`
+}
+
+// SSOInput is what the browser brings back.
+type SSOInput struct {
+	Secret string `json:"secret" minLength:"1" maxLength:"64"`
+	State  string `json:"state" maxLength:"256"`
+	Grant  string `json:"grant" maxLength:"4096" doc:"the provider's authorisation code"`
+	Code   string `json:"code,omitempty" maxLength:"32" doc:"of the second factor, after 401 login.code"`
+	Notice int    `json:"notice,omitempty" minimum:"0"`
+}
+
+const (
+	ssoLogoutPath = "/sso/logout"
+	vouchedFor    = 5 * time.Minute // the time to give the code of a second factor
+
+	keyVouched    = "vouched" // the account, while that code is waited for
+	keySSOToken   = "sso.token"
+	keySSOSession = "sso.session"
+)
+
+var (
+	errSSOFailed = rest.NewProblem(http.StatusUnauthorized, "sso.failed", "统一身份认证没有通过，或者已经过时。请重新登录。")
+	errSSODown   = procedure.Errorf(procedure.Conflict, "sso.down", "统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
+	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
+)
+
+// bySSO tells whether the session was opened on the provider's word.
+func bySSO(ctx context.Context) bool { return Manager(ctx).Exists(ctx, keySSOToken) }
+
+func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
+	return rest.Answer(SSOOffer{On: s.SSO != nil}), nil
+}
+
+// origin is where the browser is. The provider sends it back only to an address that is registered there.
+func (s *Service) origin(ctx context.Context) string {
+	r := rest.RequestOf(ctx)
+	if s.Proxies.OverTLS(r) {
+		return "https://" + r.Host
+	}
+	return "http://" + r.Host
+}
+
+// ssoAttempt: a sign-in counts as a proof for some minutes, so where the rules ask for proofs the provider has to ask as well.
+func (s *Service) ssoAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
+	if s.SSO == nil {
+		return sso.Attempt{}, rest.ErrNotFound
+	}
+	rules, err := s.SignInRules(ctx)
+	return sso.Attempt{Secret: secret, Back: s.origin(ctx) + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
+}
+
+// ssoRefusal tells the operator why, and the person what to do.
+func (s *Service) ssoRefusal(ctx context.Context, err error) error {
+	s.Logger.WarnContext(ctx, "identity provider", "error", err)
+	if errors.Is(err, sso.ErrDown) {
+		return errSSODown
+	}
+	return errSSOFailed
+}
+
+func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
+	a, err := s.ssoAttempt(ctx, rest.NewID())
+	if err != nil {
+		return nil, err
+	}
+	to, err := s.SSO.Begin(a)
+	if err != nil {
+		return nil, s.ssoRefusal(ctx, err)
+	}
+	return rest.Answer(SSOWay{URL: to, Secret: a.Secret}), nil
+}
+
+// finishSSO takes the provider's word in place of the password, and of nothing else.
+func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
+	if in.Body.Code == "" {
+		if err := s.vouch(ctx, in.Body); err != nil {
+			return nil, err
+		}
+	}
+	m := Manager(ctx)
+	if !m.Exists(ctx, keyVouched) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, KeyBorn), 0)) > vouchedFor {
+		return nil, errSSOFailed
+	}
+	user, _, err := s.Reader.UserByLogin(ctx, m.GetString(ctx, keyVouched))
+	if err != nil {
+		return nil, err
+	}
+	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice, keySSOToken, keySSOSession)
+}
+
+// vouch notes whom the provider names, in a new session that is nobody's yet.
+func (s *Service) vouch(ctx context.Context, in SSOInput) error {
+	a, err := s.ssoAttempt(ctx, in.Secret)
+	if err != nil {
+		return err
+	}
+	who, err := s.SSO.Finish(ctx, a, in.State, in.Grant)
+	if err == nil && a.Fresh && s.Clock.Engine().Sub(who.Asked) > vouchedFor {
+		err = errors.New("it has not asked the person again: max_age, auth_time")
+	}
+	if err != nil {
+		return cmp.Or(s.noteFailedSSO(ctx), s.ssoRefusal(ctx, err))
+	}
+	user, err := s.accountOf(ctx, who)
+	if err != nil {
+		return cmp.Or(s.noteFailedSSO(ctx), err)
+	}
+	m := Manager(ctx)
+	err = errors.Join(m.Clear(ctx), m.RenewToken(ctx))
+	m.Put(ctx, keyVouched, user)
+	m.Put(ctx, KeyBorn, s.Clock.Engine().Unix())
+	m.Put(ctx, keySSOToken, who.Token)
+	m.Put(ctx, keySSOSession, who.Session)
+	return err
+}
+
+func (s *Service) noteFailedSSO(ctx context.Context) error {
+	return s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
+}
+
+// accountOf finds somebody's account: the first time by its name, from then on by his subject.
+func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, error) {
+	bound, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
+	if err != nil || len(bound) > 0 {
+		return cmp.Or(bound...), err
+	}
+	if !loginName.MatchString(who.Login) {
+		return "", procedure.Errorf(procedure.Forbidden, "sso.login", "统一身份认证给出的「%.64s」不能用作账号。请运维人员核对 GONGZHI_OIDC_LOGIN_CLAIM。", who.Login)
+	}
+	login := strings.ToLower(who.Login)
+	u, _, err := s.Reader.UserByLogin(ctx, login)
+	missing := errors.As(err, new(*procedure.Error))
+	switch {
+	case missing && who.Welcome:
+		u.ID = login
+		u.Name, err = rest.RequireName(who.Name)
+	case missing || u.Disabled:
+		err = procedure.Errorf(procedure.Forbidden, "sso.no_account", "本系统没有您的账号（%s），或者已经停用。请联系系统管理员。", login)
+	}
+	if err != nil {
+		return "", err
+	}
+	self := s.Access.AuditActor(rest.RequestOf(ctx), nil)
+	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
+	return u.ID, s.Logins.BindIdentity(record.WithDoer(ctx, self), who.Issuer, who.Subject, u, missing)
+}
+
+// leaveSSO ends the session whether or not the provider answers.
+func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
+	var way SSOWay
+	token := Manager(ctx).GetString(ctx, keySSOToken)
+	err := Manager(ctx).Destroy(ctx)
+	if err != nil || token == "" || s.SSO == nil {
+		return rest.Answer(way), err
+	}
+	if way.URL, err = s.SSO.Leave(token, s.origin(ctx)+"/login"); err != nil {
+		s.Logger.WarnContext(ctx, "identity provider", "error", err)
+	}
+	return rest.Answer(way), nil
+}
+
+// leftSSO hears from the provider that somebody has signed out there. The standard knows two answers.
+func (s *Service) leftSSO(w http.ResponseWriter, r *http.Request) {
+	_ = http.NewResponseController(w).SetReadDeadline(s.Clock.Wall().Add(rest.RequestTimeout)) // where there is a connection
+	r.Body = http.MaxBytesReader(w, r.Body, 64<<10)
+	w.Header().Set("Cache-Control", "no-store")
+	if err := s.endSSOSessions(r.Context(), r.PostFormValue("logout_token")); err != nil {
+		s.Logger.WarnContext(r.Context(), "identity provider", "error", err)
+		w.WriteHeader(http.StatusBadRequest)
+		return
+	}
+	w.WriteHeader(http.StatusOK)
+}
+
+func (s *Service) endSSOSessions(ctx context.Context, token string) error {
+	who, err := s.SSO.Left(ctx, token)
+	if err != nil {
+		return err
+	}
+	users, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
+	for _, user := range users {
+		err = errors.Join(err, s.EndSessions(ctx, user, func(h StoredSession) bool {
+			if own := h.text(keySSOSession); own != "" && who.Session != "" {
+				return own == who.Session
+			}
+			return h.text(keySSOToken) != "" && who.Subject != ""
+		}))
+	}
+	return err
+}

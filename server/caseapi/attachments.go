@@ -1,0 +1,81 @@
+package caseapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[record.Attachment], error) {
+	file := in.RawBody.Data().File
+	defer file.Close()
+	name, err := rest.FileName(file.Filename)
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, rest.MaxFile+1))
+	switch {
+	case err != nil:
+		return nil, err
+	case len(content) > rest.MaxFile:
+		return nil, rest.ErrFileTooLarge
+	case len(content) == 0:
+		return nil, rest.Invalid("file.empty", "文件「%s」是空的。", name)
+	}
+	kind, err := rest.FileType(name, content)
+	if err != nil {
+		return nil, err
+	}
+	a, err := s.Cases.KeepFile(ctx, name, kind, content)
+	return rest.Answer(a), err
+}
+
+// download sends a file to its uploader, and to whoever sees the case it is used in; one that came in with a ballot, to whoever may see
+// the ballots of the case.
+func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
+	a, err := s.Reader.Attachment(ctx, in.ID)
+	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+		return nil, missing
+	}
+	if err != nil {
+		return nil, err
+	}
+	if who := access.From(ctx); a.By != who.User.ID {
+		if a.Case == "" {
+			return nil, missing
+		}
+		if err := s.Cases.SeesFile(ctx, a); err != nil {
+			if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+				return nil, missing
+			}
+			return nil, err
+		}
+	}
+	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
+	if err != nil {
+		return nil, fmt.Errorf("content of attachment: %w", err)
+	}
+	return &rest.Stream{Body: func(hc huma.Context) {
+		defer content.Close()
+		hc.SetHeader("Content-Type", a.Type)
+		hc.SetHeader("Content-Length", strconv.FormatInt(a.Size, 10))
+		hc.SetHeader("Content-Disposition", rest.Disposition(a.Name))
+		// What is opened from here runs nothing and reaches nothing.
+		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
+		hc.SetStatus(http.StatusOK)
+		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
+			s.Logger.InfoContext(ctx, "download broke off", "error", err)
+		}
+	}}, nil
+}

@@ -1,0 +1,160 @@
+package caseapi
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {
+	f := record.CaseFilter{
+		Kind: procedure.Kind(in.Kind), State: procedure.CaseState(in.State), Card: in.Card, Unit: in.Unit, Mine: in.Mine,
+		Segment: in.Segment, Text: in.Text, Sort: in.Sort, After: in.After, Limit: in.Limit,
+	}
+	if in.Open != "" {
+		open := in.Open == "true"
+		f.Open = &open
+	}
+	page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := s.Cases.Rows(ctx, page.Items)
+	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
+}
+
+// caseDeadline gives one clock with its day-by-day ledger. A recorded deadline has none: it is reckoned again with the same
+// calendar, and must come out the same.
+func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[record.Deadline], error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	deadlines, err := s.Cases.Deadlines(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == in.Clock })
+	if i < 0 {
+		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。", in.Clock)
+	}
+	d := deadlines[i]
+	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() {
+		return rest.Answer(d), nil
+	}
+	cal, err := s.Reader.Calendar(ctx, d.Deadline.CalendarVersion)
+	if err != nil {
+		return nil, err
+	}
+	full, err := cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses)
+	if err != nil {
+		return nil, err
+	}
+	if full.Day != d.Deadline.Day {
+		s.Logger.WarnContext(ctx, "deadline differs from its ledger", "case", in.Number, "clock", in.Clock)
+	}
+	d.Deadline.Ledger = full.Ledger
+	return rest.Answer(d), nil
+}
+
+func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[CommandView], error) {
+	c, err := s.Reader.Command(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if c.Actor.User != access.From(ctx).User.ID {
+		return nil, procedure.Errorf(procedure.NotFound, "command.not_found", "没有这条操作记录。")
+	}
+	return rest.Answer(CommandView{ID: c.ID, State: c.State, Code: c.Code, Reason: c.Reason, Case: c.Case, Seq: c.Seq}), nil
+}
+
+func (s *Service) getCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseDetail], error) {
+	return rest.ReplyOf(s.Cases.Detail(ctx, in.Number))
+}
+
+func (s *Service) caseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]cases.EventView], error) {
+	list, err := s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit)
+	return rest.Answer(list), err
+}
+
+func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.Verification], error) {
+	return rest.ReplyOf(s.Cases.Verify(ctx, in.Number))
+}
+
+func (s *Service) caseArchive(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
+	list, err := s.Cases.Archive(ctx, in.Number)
+	return rest.Answer(list), err
+}
+
+func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[cases.TaskDetail], error) {
+	return rest.ReplyOf(s.Cases.Task(ctx, in.ID))
+}
+
+func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[record.Page[cases.TaskRow]], error) {
+	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{Box: record.TaskBox(in.Box), Due: in.Due, Today: s.Clock.Today(), Text: in.Text,
+		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
+}
+
+func (s *Service) checkCorrection(ctx context.Context, in *correctionInput) (*rest.Reply[procedure.Check], error) {
+	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form))
+}
+
+func (s *Service) previewNotices(ctx context.Context, in *previewInput) (*rest.Reply[[]cases.NoticePreview], error) {
+	list, err := s.Cases.PreviewNotices(ctx, in.ID, in.Body)
+	return rest.Answer(list), err
+}
+
+func (s *Service) check(ctx context.Context, in *checkInput) (*rest.Reply[procedure.Check], error) {
+	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
+}
+
+func (s *Service) actOnTask(ctx context.Context, in *taskActionInput) (*rest.StatusReply[cases.ActionResult], error) {
+	return s.Cases.ActOnTask(ctx, in.ID, in.Body)
+}
+
+func (s *Service) actOnCase(ctx context.Context, in *caseActionInput) (*rest.StatusReply[cases.ActionResult], error) {
+	return s.Cases.ActOnCase(ctx, in.Number, in.Body, s.Auth.RequireProof)
+}
+
+func (s *Service) readCopy(ctx context.Context, in *rest.IDPath) (*rest.StatusReply[cases.ActionResult], error) {
+	return s.Cases.ReadCopy(ctx, in.ID)
+}
+
+func (s *Service) startCase(ctx context.Context, in *rest.Body[cases.CaseInput]) (*rest.StatusReply[cases.FilingResult], error) {
+	return s.Cases.Start(ctx, in.Body)
+}
+
+// standings says how many open cases are in each part of a procedure, in its order.
+func (s *Service) standings(ctx context.Context, in *rest.KindPath) (*rest.Reply[[]record.Standing], error) {
+	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
+	if !ok {
+		return nil, cases.ErrNoProcedure
+	}
+	counted, err := s.Reader.Standings(ctx, access.From(ctx).Scope, p.Kind)
+	all := make([]record.Standing, len(p.Segments))
+	for i, segment := range p.Segments {
+		all[i].Segment = segment
+	}
+	for _, c := range counted {
+		if i := slices.Index(p.Segments, c.Segment); i >= 0 {
+			all[i] = c
+		} else {
+			all = append(all, c) // it has entered no stage yet
+		}
+	}
+	return rest.Answer(all), err
+}
+
+func (s *Service) counts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
+	c, err := s.Cases.Counts(ctx, access.From(ctx))
+	return rest.Answer(c), err
+}
+
+func (s *Service) listCopies(ctx context.Context, in *copiesInput) (*rest.Reply[record.Page[record.Copy]], error) {
+	page, err := s.Reader.Copies(ctx, access.From(ctx).Scope, in.Unread, in.After, in.Limit)
+	return rest.Answer(page), err
+}

@@ -1,0 +1,66 @@
+package caseapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply[[]ProcedureCard], error) {
+	who := access.From(ctx)
+	cards := []ProcedureCard{}
+	for _, p := range s.Cases.Catalog() {
+		if !p.Offered(cmp.Or(who.District, p.District)) {
+			continue
+		}
+		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: whoDecides(p),
+			Start: p.Start, Refuses: p.Refuses}
+		if err := cases.MayStartKind(who, p, p.Starts); err != nil {
+			card.WhyNot = err.Message
+		}
+		card.MayStart = card.WhyNot == ""
+		cards = append(cards, card)
+	}
+	return rest.Answer(cards), nil
+}
+
+// listRoles gives every kind of post there is, in the order in which an administrator chooses.
+func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView], error) {
+	views := []RoleView{}
+	for _, r := range procedure.Roles() {
+		views = append(views, RoleView{Role: r, Name: r.Title()})
+	}
+	return rest.Answer(views), nil
+}
+
+// whoDecides lists the posts whose answer can end a case, in the order of the stages.
+func whoDecides(p procedure.Procedure) []string {
+	if p.Voters != "" {
+		return []string{"由" + p.Voters + "决定"}
+	}
+	var titles []string
+	for _, stage := range p.Stages {
+		stops := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Stop })
+		if title := stage.Seat.Role.Title(); stops && stage.Amends == nil && stage.Seat.Where != procedure.AtInitiator && !slices.Contains(titles, title) {
+			titles = append(titles, title)
+		}
+	}
+	return titles
+}
+
+func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
+	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
+	if district := access.From(ctx).District; !ok || district != "" && p.District != "" && p.District != district {
+		return nil, cases.ErrNoProcedure
+	}
+	var err error
+	if p.UI, err = p.Layout(""); err != nil {
+		return nil, err
+	}
+	return rest.Answer(p.Described()), nil
+}

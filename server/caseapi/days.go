@@ -1,0 +1,93 @@
+package caseapi
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// CaseDays is every day of a case that is planned from one.
+type CaseDays struct {
+	Line     []cases.DayMark     `json:"line"`
+	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
+}
+
+// caseDays lays out the days of a case, as they were taken and as they are planned.
+func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[CaseDays], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !cases.PlansDays(s.Cases.Intakes[kase.Kind]) {
+		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "这个办件没有按日期排定的计划。")
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	days, err := s.Cases.Schedule(ctx, cal, kase, calendar.Date{})
+	if err != nil {
+		return nil, err
+	}
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	waits, err := s.Reader.CaseWaits(ctx, in.Number)
+	return rest.Answer(CaseDays{Line: progress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now())), Findings: days.Plan.Findings}), err
+}
+
+// progress says what of a plan is under way. A step whose task is open lasts until that is due, whatever was planned; one that no plan knows
+// has a line as long as it lasts. While a remedy holds the case, the steps that nobody can take are held; each time that it did has a line too.
+func progress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date) []cases.DayMark {
+	line, held := slices.Clone(plan), false
+	for _, t := range tasks {
+		day, err := calendar.ParseDate(t.Day)
+		if !t.Unfinished() || err != nil || slices.ContainsFunc(line, func(m cases.DayMark) bool { return m.Stage == t.Stage }) {
+			continue
+		}
+		stage, _ := kind.Stage(t.Stage)
+		line = append(line, cases.DayMark{DayStep: procedure.DayStep{Key: t.ID, Title: t.Title, Stage: t.Stage, Day: day, Basis: stage.Basis}, State: "running"})
+	}
+	for _, w := range waits {
+		if w.What != procedure.WaitRemedy {
+			continue
+		}
+		m := cases.DayMark{DayStep: procedure.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis}, State: "held"}
+		m.Title = strings.TrimSuffix(w.For, "处理完毕") + "期间停止办理"
+		if w.Closed != nil {
+			m.Title += "，到" + calendar.DateOf(*w.Closed).Long()
+		}
+		line, held = append(line, m), held || w.Closed == nil
+	}
+	for i := range line {
+		m := &line[i]
+		if m.Stage == "" && m.State == "done" && m.Day.After(today) {
+			m.State = "coming" // a right that others still have, however far the case has come
+		}
+		if m.State == "done" || m.Stage == "" {
+			continue
+		}
+		at := slices.IndexFunc(tasks, func(t record.Task) bool { return t.Stage == m.Stage && t.Unfinished() })
+		switch {
+		case at >= 0:
+			m.State = "running"
+			if due, err := calendar.ParseDate(tasks[at].Day); err == nil {
+				m.Day = due
+			}
+			if tasks[at].Card == procedure.CardYellow {
+				m.Risk = "快要到期"
+			}
+			if m.Day.Before(today) {
+				m.State = "late"
+			}
+		case held:
+			m.State = "held"
+		}
+	}
+	slices.SortStableFunc(line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) })
+	return line
+}

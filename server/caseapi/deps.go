@@ -1,0 +1,87 @@
+// Package caseapi has the routes of cases: the catalogue, filing, tasks, drafts, attachments, notices, archives and the lists of duties.
+// What may be read and done is decided in package cases.
+package caseapi
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access      *access.Directory
+	Cases       *cases.Service
+	Auth        *auth.Service
+	Reader      Reader
+	Audit       AuditLog
+	Retention   personal.Store
+	Periods     personal.Periods // how long the people on rolls are kept; the zero value: for ever
+	ArchiveKeys func(ctx context.Context, number string) (ArchiveKeys, error)
+	Lists       ListKeeper // optional: without it nobody imports a list
+	Forecaster  Forecaster // optional: without it nothing is played ahead
+	PublicURL   string     // see rest.Proxies.Origin
+	Proxies     rest.Proxies
+	Clock       clock.Clock
+	Logger      *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	exporting sync.Mutex // an archive is made in memory: one at a time
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "cases", Routes: s.routes()}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Attachment(ctx context.Context, id string) (record.Attachment, error)
+	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Copies(ctx context.Context, scope record.Scope, unreadOnly bool, after string, limit int) (record.Page[record.Copy], error)
+	Draft(ctx context.Context, user, id string) (record.Draft, error)
+	Drafts(ctx context.Context, user string) ([]record.Draft, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	// List gives one version with its items; the empty version is the newest.
+	List(ctx context.Context, district, version string) (record.ListVersion, error)
+	// Lists gives the versions without their items, newest first; the empty district means all.
+	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
+	Notice(ctx context.Context, id string) (record.Notice, error)
+	Notices(ctx context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error)
+	Standings(ctx context.Context, scope record.Scope, kind procedure.Kind) ([]record.Standing, error)
+	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
+	VerifyCase(ctx context.Context, number string) (record.Verification, error)
+	// Visible tells which of the cases a scope sees.
+	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+}
+
+// AuditLog is the audit log (管理记录).
+type AuditLog interface {
+	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	NoteDeed(ctx context.Context, d record.Deed) error
+}

@@ -1,0 +1,107 @@
+package caseapi
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DraftView], error) {
+	drafts, err := s.Reader.Drafts(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return nil, err
+	}
+	views, err := s.draftViews(ctx, drafts)
+	return rest.Answer(views), err
+}
+
+func (s *Service) getDraft(ctx context.Context, in *rest.IDPath) (*rest.Reply[DraftView], error) {
+	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return s.draftView(ctx, d)
+}
+
+func (s *Service) draftView(ctx context.Context, d record.Draft) (*rest.Reply[DraftView], error) {
+	views, err := s.draftViews(ctx, []record.Draft{d})
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(views[0]), nil
+}
+
+// draftViews describes the files of drafts, so that a form opened again shows them by name.
+func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]DraftView, error) {
+	var ids []string
+	for _, d := range drafts {
+		ids = append(ids, d.Files...)
+	}
+	files, err := s.Reader.Attachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	views := make([]DraftView, 0, len(drafts))
+	for _, d := range drafts {
+		v := DraftView{Draft: d}
+		for _, id := range d.Files {
+			if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == id }); i >= 0 {
+				v.Attachments = append(v.Attachments, files[i])
+			}
+		}
+		views = append(views, v)
+	}
+	return views, nil
+}
+
+func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*rest.Reply[DraftView], error) {
+	who := access.From(ctx)
+	if _, ok := s.Cases.Procedure(in.Body.Kind); !ok {
+		return nil, cases.ErrNoProcedure
+	}
+	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
+		return nil, err
+	}
+	d, err := s.Cases.Drafts.SaveDraft(ctx, record.Draft{
+		ID: rest.NewID(), User: who.User.ID, Unit: who.Active.Unit, Kind: in.Body.Kind, Title: in.Body.Title,
+		Form: in.Body.Form, Files: in.Body.Files, Saved: s.Clock.Now(),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.draftView(ctx, d)
+}
+
+func (s *Service) saveDraft(ctx context.Context, in *draftSaveInput) (*rest.Reply[DraftView], error) {
+	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if d.Version != in.Body.Version {
+		return nil, procedure.Errorf(procedure.Conflict, "draft.stale", "这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。", cases.ClockTime(d.Saved, s.Clock.Now()))
+	}
+	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
+		return nil, err
+	}
+	d.Title = in.Body.Title
+	d.Form = in.Body.Form
+	d.Files = in.Body.Files
+	d.Saved = s.Clock.Now()
+	if d, err = s.Cases.Drafts.SaveDraft(ctx, d); err != nil {
+		return nil, err
+	}
+	return s.draftView(ctx, d)
+}
+
+func (s *Service) deleteDraft(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	who := access.From(ctx)
+	if _, err := s.Reader.Draft(ctx, who.User.ID, in.ID); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Cases.Drafts.DeleteDraft(ctx, who.User.ID, in.ID)
+}

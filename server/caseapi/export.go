@@ -1,0 +1,196 @@
+package caseapi
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/mod/sumdb/note"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/archive"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ExportInput says how a case leaves.
+type ExportInput struct {
+	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, mobile telephones and identity numbers, and take out the papers"`
+	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
+}
+
+type exportInput struct {
+	rest.CasePath
+	Body ExportInput
+}
+
+// ArchiveKey is the public key by which the archives of a case are checked.
+type ArchiveKey struct {
+	Key string `json:"key"`
+}
+
+// archiveKey answers for any number: whether there is such a case is nobody's business here.
+func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
+	secret, err := s.ArchiveKeys(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	key, err := secret.Verifier(archive.KeyName)
+	return rest.Answer(ArchiveKey{key}), err
+}
+
+// exportCase gives a case as one signed archive to somebody who may read all of it.
+func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream, error) {
+	kase, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if len(hidden) > 0 {
+		return nil, procedure.Errorf(procedure.Forbidden, "archive.hidden", "这件办件有您的岗位看不到的栏目。档案请发起单位或者审计导出。")
+	}
+	s.exporting.Lock()
+	defer s.exporting.Unlock()
+	a, err := s.signedArchive(ctx, kase)
+	if errors.Is(err, archive.ErrTooLarge) {
+		err = rest.Invalid("archive.size", "%v。请逐份下载材料。", err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	what := "档案"
+	if in.Body.BlackOut || len(in.Body.Words) > 0 {
+		if what, err = "档案（已涂黑）", a.BlackOut(in.Body.Words, nil); err != nil {
+			return nil, rest.Invalid("archive.word", "%v。", err)
+		}
+	}
+	file, err := a.Zip()
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(in.Number+" "+what+".zip", "application/zip", file),
+		s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedExport, What: "导出" + what, Thing: in.Number})
+}
+
+func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive.Archive, error) {
+	number := kase.Number
+	checked, err := s.Reader.VerifyCase(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if !checked.Whole() {
+		return nil, rest.Conflict("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
+	}
+	files, err := s.recordFiles(ctx, checked)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.paperFiles(ctx, kase, checked, files); err != nil {
+		return nil, err
+	}
+	secret, err := s.ArchiveKeys(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	signer, err := secret.Signer(archive.KeyName)
+	key, keyErr := secret.Verifier(archive.KeyName)
+	if err := errors.Join(err, keyErr); err != nil {
+		return nil, err
+	}
+	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, archiveTime(s.Clock.Now())), files, signer, key)
+}
+
+func archiveTime(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
+
+// namedPeople finds logins and names as procedure.Actor and procedure.Holder have them, wherever these stand in an event.
+var namedPeople = regexp.MustCompile(`"(?:user|for)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name)":("(?:[^"\\]|\\.)+")`)
+
+// recordFiles are the application and the record as far as it was checked, for programs and in words.
+func (s *Service) recordFiles(ctx context.Context, checked record.Verification) (map[string][]byte, error) {
+	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
+	if err != nil {
+		return nil, err
+	}
+	events, err := s.Reader.Events(ctx, checked.Case, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	var lines, words bytes.Buffer
+	for _, e := range events[:checked.Events] {
+		if err := json.NewEncoder(&lines).Encode(e); err != nil {
+			return nil, err
+		}
+		text, _ := e.Text()
+		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, archiveTime(e.At), oneLine(text))
+		for line := range strings.Lines(e.Note) {
+			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
+		}
+	}
+	var people []string
+	for _, found := range namedPeople.FindAllSubmatch(lines.Bytes(), -1) {
+		for _, quoted := range found[1:] {
+			var name string
+			_ = json.Unmarshal(quoted, &name) // a string that was just encoded
+			people = append(people, name+"\n")
+		}
+	}
+	slices.Sort(people)
+	form, err := json.MarshalIndent(filing, "", "  ")
+	return map[string][]byte{"申请表.json": form, "记录.ndjson": lines.Bytes(), "经过.txt": words.Bytes(),
+		archive.People: []byte(strings.Join(slices.Compact(people), ""))}, err
+}
+
+// oneLine keeps what somebody wrote from passing for a line of ours.
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// paperFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
+func (s *Service) paperFiles(ctx context.Context, kase record.Case, checked record.Verification, files map[string][]byte) error {
+	parts, err := s.Cases.Archive(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	index := fmt.Appendf(nil, "%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。末条摘要 %s\n"+
+		"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n", kase.Number, kase.KindName, oneLine(kase.Title), checked.Head)
+	n, size := 0, 0
+	for _, part := range parts {
+		index = fmt.Appendf(index, "\n%s\n", part.Title)
+		for _, p := range part.Papers {
+			index = fmt.Appendf(index, "　%s　%s（%s）\n", archiveTime(p.At), oneLine(p.Name), oneLine(p.What))
+			for _, name := range []string{p.By.Name, p.By.ForName} { // he may have acted in a linked case only
+				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
+					files[archive.People] = append(files[archive.People], name+"\n"...)
+				}
+			}
+			if p.Content == nil {
+				continue
+			}
+			n++
+			name := fmt.Sprintf("公告/%03d.txt", n)
+			if p.File {
+				name = fmt.Sprintf("%s%03d%s", archive.Papers, n, path.Ext(p.Name))
+			}
+			if files[name], err = p.Content(ctx); err != nil {
+				return err
+			}
+			if size += len(files[name]); size > archive.MostBytes {
+				return archive.ErrTooLarge
+			}
+			index = fmt.Appendf(index, "　　→ %s\n", name)
+		}
+	}
+	files["目录.txt"] = index
+	return nil
+}
+
+// ArchiveKeys are the keys with which the archives of a case are signed.
+type ArchiveKeys interface {
+	Signer(name string) (note.Signer, error)
+	Verifier(name string) (string, error)
+}

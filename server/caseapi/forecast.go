@@ -1,0 +1,86 @@
+package caseapi
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Forecaster plays a case ahead (试算). A filing without a number is one that would be filed now.
+type Forecaster interface {
+	Forecast(ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (procedure.Forecast, error)
+}
+
+// forecastWithin is how long a forecast may take.
+const forecastWithin = 20 * time.Second
+
+// Assumptions are the days on which bodies are taken to answer.
+type Assumptions struct {
+	Assumed []procedure.Assumption `json:"assumed,omitempty" maxItems:"100"`
+}
+
+// FormAssumptions are those about an application that is not filed yet.
+type FormAssumptions struct {
+	Assumptions
+	Form json.RawMessage `json:"form"`
+}
+
+type caseForecastInput struct {
+	rest.CasePath
+	Body Assumptions
+}
+
+type formForecastInput struct {
+	rest.KindPath
+	Body FormAssumptions
+}
+
+func (s *Service) caseForecast(ctx context.Context, in *caseForecastInput) (*rest.Reply[procedure.Forecast], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if !kase.State.Open() {
+		return nil, procedure.CaseOver()
+	}
+	filing, form, err := s.Cases.FiledForm(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	return s.forecast(ctx, filing, form, in.Body)
+}
+
+func (s *Service) formForecast(ctx context.Context, in *formForecastInput) (*rest.Reply[procedure.Forecast], error) {
+	intake, who, err := s.Cases.IntakeFor(ctx, procedure.Kind(in.Kind), procedure.Procedure.Starts)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Cases.Admissible(ctx, intake, in.Body.Form, who); err != nil {
+		return nil, err
+	}
+	filing, _, err := intake.File(ctx, in.Body.Form, who, s.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	return s.forecast(ctx, filing, in.Body.Form, in.Body.Assumptions)
+}
+
+func (s *Service) forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
+	if s.Forecaster == nil {
+		return nil, rest.ErrNotFound
+	}
+	if slices.ContainsFunc(a.Assumed, func(one procedure.Assumption) bool { return one.Day.String() < s.Clock.Today() }) {
+		return nil, rest.Invalid("forecast.past", "假设的日期不能早于今天。")
+	}
+	ctx, cancel := context.WithTimeout(ctx, forecastWithin)
+	defer cancel()
+	f, err := s.Forecaster.Forecast(ctx, filing, form, a.Assumed)
+	if err != nil && ctx.Err() != nil {
+		err = rest.Conflict("forecast.long", "这件事的步骤太多，或者系统正忙，没有算完。请稍后再试。")
+	}
+	return rest.Answer(f), err
+}

@@ -1,0 +1,142 @@
+package caseapi
+
+import (
+	"encoding/json"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// correctionInput is a corrected application that is still being typed.
+type correctionInput struct {
+	rest.TaskPath
+	Body CheckInput
+}
+
+// DistrictPath names a district by its unit code.
+type DistrictPath struct {
+	District string `path:"district" maxLength:"32"`
+}
+
+// CheckInput is a form to be judged.
+type CheckInput struct {
+	Form  json.RawMessage `json:"form"`
+	Draft string          `json:"draft,omitempty" maxLength:"80"`
+}
+
+// NewDraft is a draft to be kept.
+type NewDraft struct {
+	Kind  procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
+	Title string          `json:"title" maxLength:"200"`
+	Form  json.RawMessage `json:"form"`
+	Files []string        `json:"files" maxItems:"50" required:"false"`
+}
+
+// DraftSave is a further save of a draft; Version is the one it was read with.
+type DraftSave struct {
+	Version int64           `json:"version" minimum:"1"`
+	Title   string          `json:"title" maxLength:"200"`
+	Form    json.RawMessage `json:"form"`
+	Files   []string        `json:"files" maxItems:"50" required:"false"`
+}
+
+type draftSaveInput struct {
+	rest.IDPath
+	Body DraftSave
+}
+
+type casesInput struct {
+	rest.Paging
+	Segment string `query:"segment" maxLength:"32" doc:"part of the stage bar"`
+	Kind    string `query:"kind" maxLength:"64"`
+	State   string `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
+	Open    string `query:"open" enum:"true,false"`
+	Card    string `query:"card" enum:"yellow,red"`
+	Unit    string `query:"unit" maxLength:"32" doc:"subtree of this unit"`
+	Mine    bool   `query:"mine"`
+	Text    string `query:"text" maxLength:"100"`
+	Sort    string `query:"sort" enum:"due,started,changed" default:"due"`
+}
+
+type eventsInput struct {
+	rest.CasePath
+	AfterSeq int64 `query:"after_seq" minimum:"0"`
+	Limit    int   `query:"limit" minimum:"1" maximum:"500" default:"200"`
+}
+
+type ClockPath struct {
+	rest.CasePath
+	Clock string `path:"clock" maxLength:"80"`
+}
+
+type caseActionInput struct {
+	rest.CasePath
+	Body cases.CaseAction
+}
+
+type tasksInput struct {
+	rest.Paging
+	Box  string `query:"box" enum:"todo,done,overdue" default:"todo"`
+	Due  string `query:"due" enum:"today,yellow,red"`
+	Text string `query:"text" maxLength:"100"`
+	Kind string `query:"kind" maxLength:"40" doc:"of one procedure"`
+	Sort string `query:"sort" enum:"due,opened" doc:"opened: the newest first. What is done always begins with the last"`
+}
+
+type taskActionInput struct {
+	rest.TaskPath
+	Body cases.TaskAction
+}
+
+type copiesInput struct {
+	rest.Paging
+	Unread bool `query:"unread"`
+}
+
+type listsInput struct {
+	District string `query:"district" maxLength:"32"`
+}
+
+type listInput struct {
+	DistrictPath
+	Version string `path:"version" maxLength:"32" doc:"a version such as 2026.3, or current"`
+}
+
+type diffInput struct {
+	DistrictPath
+	From string `query:"from" required:"true" maxLength:"32"`
+	To   string `query:"to" maxLength:"32" doc:"the newest when left out"`
+}
+
+type searchInput struct {
+	DistrictPath
+	Q string `query:"q" required:"true" minLength:"1" maxLength:"500"`
+}
+
+type noticesInput struct {
+	rest.Paging
+	Kind     string `query:"kind" enum:"list,case" doc:"list: announces a version of a list; case: any other notice"`
+	District string `query:"district" maxLength:"32"`
+	Text     string `query:"text" maxLength:"100"`
+	Open     bool   `query:"open" doc:"only those still displayed and in force, or to which one may still object"`
+}
+
+type uploadInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		File huma.FormFile `form:"file" required:"true"`
+	}]
+}
+
+type checkInput struct {
+	rest.KindPath
+	Body CheckInput
+}
+
+// previewInput is an answer that somebody is about to give.
+type previewInput struct {
+	rest.TaskPath
+	Body cases.PreviewInput
+}

@@ -1,0 +1,49 @@
+package caseapi
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// caseList shows what the list and its notice will say when the case is published.
+func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	view := procedure.ListPreview{Changes: []ItemChange{}}
+	if p, ok := s.Cases.Intakes[kase.Kind].(procedure.Publisher); ok && kase.State.Open() {
+		view, err = p.Publishes(ctx, in.Number)
+	}
+	return rest.Answer(view), err
+}
+
+// alikeCases warns whoever decides that the same work is being applied for elsewhere.
+func (s *Service) alikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	found := []procedure.AlikeCase{}
+	p, ok := s.Cases.Intakes[kase.Kind].(procedure.Comparer)
+	if !ok || !kase.State.Open() {
+		return rest.Answer(found), nil
+	}
+	alike, err := p.Alike(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	numbers := make([]string, len(alike))
+	for i, a := range alike {
+		numbers[i] = a.Number
+	}
+	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
+	for _, a := range alike {
+		a.Visible = visible[a.Number]
+		found = append(found, a)
+	}
+	return rest.Answer(found), err
+}

@@ -1,0 +1,157 @@
+package caseapi
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ListKeeper stores the lists that an office brings.
+type ListKeeper interface {
+	// BringList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
+	BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
+}
+
+// mostFaults is how many faults a report lists.
+const mostFaults = 500
+
+// ListReport is what a file would make of the list in force. Nothing is stored.
+type ListReport struct {
+	Base    string            `json:"base" doc:"the version compared with; empty for none"`
+	Items   int               `json:"items"`
+	Kept    int               `json:"kept" doc:"items that cases admitted: they stay whatever the file says"`
+	Changes []ItemChange      `json:"changes"`
+	Bad     []lists.ListFault `json:"bad" doc:"what must be mended first"`
+	Unused  []string          `json:"unused" doc:"headings of which nothing is taken"`
+	Notes   []string          `json:"notes"`
+	// Questions are what only a person can tell. Nothing is imported while one is open.
+	Questions []table.Question `json:"questions"`
+}
+
+type listCheckInput struct {
+	DistrictPath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+	}]
+}
+
+type listImportInput struct {
+	DistrictPath
+	RawBody huma.MultipartFormFiles[struct {
+		File    huma.FormFile `form:"file" required:"true"`
+		Accept  bool          `form:"accept" required:"false" doc:"true: the differences were read and the list is to be published"`
+		Base    string        `form:"base" required:"false" maxLength:"32" doc:"the version that the differences were shown to; empty for none"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what has changed, for the notice"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
+	}]
+}
+
+// listTable gives the list in force as a table to fill in; without one it is empty.
+func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
+	current, err := s.current(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	content, err := lists.Write(lists.Own(current.Items))
+	if err != nil {
+		return nil, err
+	}
+	name := "社区工作清单.xlsx"
+	if current.Version != "" {
+		name = "社区工作清单（" + current.Version + "）.xlsx"
+	}
+	return rest.File(name, rest.XLSX, content), nil
+}
+
+// current is the list in force; one without a version when there is none.
+func (s *Service) current(ctx context.Context, district string) (record.ListVersion, error) {
+	list, err := s.Reader.List(ctx, district, "")
+	if absent(err) {
+		return record.ListVersion{District: district}, nil
+	}
+	return list, err
+}
+
+// readList reads a file for the caller's own district.
+func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
+	defer file.Close()
+	if access.From(ctx).District != district {
+		return lists.Report{}, record.ListVersion{}, procedure.Errorf(procedure.Forbidden, "list.district", "只能导入本区的清单。")
+	}
+	answers := map[string]string{}
+	if answered != "" {
+		if err := rest.ReadJSON(answered, &answers); err != nil {
+			return lists.Report{}, record.ListVersion{}, err
+		}
+	}
+	name, err := rest.FileName(file.Filename)
+	if err != nil {
+		return lists.Report{}, record.ListVersion{}, err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, lists.MostBytes+1))
+	if err != nil {
+		return lists.Report{}, record.ListVersion{}, err
+	}
+	current, err := s.current(ctx, district)
+	if err != nil {
+		return lists.Report{}, current, err
+	}
+	report, err := lists.Read(name, content, current.Items, answers)
+	return report, current, err
+}
+
+func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Reply[ListReport], error) {
+	form := in.RawBody.Data()
+	r, current, err := s.readList(ctx, in.District, form.File, form.Answers)
+	if err != nil {
+		return nil, err
+	}
+	next := lists.Next(r.Items, current.Items)
+	view := ListReport{Base: current.Version, Items: len(r.Items), Kept: len(next) - len(r.Items), Bad: r.Bad[:min(len(r.Bad), mostFaults)],
+		Unused: r.Unused, Notes: r.Notes, Questions: append([]table.Question{}, r.Questions...), Changes: lists.Diff(current.Items, next)}
+	if view.Changes == nil {
+		view.Changes = []ItemChange{}
+	}
+	return rest.Answer(view), nil
+}
+
+// importList publishes a list that the office brings. Nothing is stored unless a person has seen what it changes.
+func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Reply[record.ListVersion], error) {
+	form := in.RawBody.Data()
+	if !form.Accept {
+		return nil, rest.Invalid("list.accept", "请先核对与现行清单的差别，确认后再导入。")
+	}
+	why := strings.TrimSpace(form.Why)
+	if err := rest.OneLine("why", why); err != nil {
+		return nil, err
+	}
+	r, current, err := s.readList(ctx, in.District, form.File, form.Answers)
+	switch {
+	case err != nil:
+		return nil, err
+	case table.Open(r.Questions) > 0:
+		return nil, rest.Invalid("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
+	case len(r.Bad) > 0:
+		return nil, rest.Invalid("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
+	case form.Base != current.Version:
+		return nil, procedure.Errorf(procedure.Conflict, "list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
+	}
+	next := lists.Next(r.Items, current.Items)
+	if len(lists.Diff(current.Items, next)) == 0 {
+		return nil, rest.Invalid("list.same", "与现行清单没有差别，不用导入。")
+	}
+	v, err := s.Lists.BringList(ctx, record.ListVersion{District: in.District, Base: current.Version, Why: lists.Why(why, current.Version),
+		By: access.From(ctx).Actor().Title(), Published: s.Clock.Now(), Items: next})
+	v.Items = nil
+	return rest.Answer(v), err
+}

@@ -1,0 +1,26 @@
+package caseapi
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// One item of the negative list outweighs all others; what is on no list has to be admitted first.
+func TestListAnswer(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		kinds []string
+		want  string
+	}{
+		{nil, "ask"}, {[]string{"assist"}, "yes"}, {[]string{"assist", "duty"}, "yes"}, {[]string{"duty", "negative"}, "no"},
+	} {
+		var hits []procedure.ListHit
+		for _, k := range c.kinds {
+			hits = append(hits, procedure.ListHit{Kind: k})
+		}
+		require.Equal(t, c.want, listAnswer(hits).Is, "%v", c.kinds)
+	}
+}

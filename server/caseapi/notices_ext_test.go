@@ -1,0 +1,76 @@
+package caseapi_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/paper"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/caseapi"
+	"gongzhi/server/servertest"
+)
+
+// TestNotices: everybody may read every notice; only its case is closed to those who do not see it.
+func TestNotices(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	page := servertest.Read[record.Page[cases.NoticeView]](t, w.As("stranger").Do(http.MethodGet, "/notices?kind=case&district=XW&text=x&open=true&after=c&limit=2", nil))
+	require.Equal(t, record.NoticeFilter{Kind: "case", District: "XW", Text: "x", Open: true, Today: "2026-09-21", After: "c", Limit: 2}, w.Asked)
+	require.Equal(t, "more", page.Next)
+	require.Equal(t, []cases.NoticeView{
+		{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
+			ObjectLeft: &procedure.TimeLeft{Text: "今天届满", Tone: procedure.ToneYellow}, Body: []paper.Block{}},
+		{Notice: page.Items[1].Notice, DistrictName: "星梧区", Body: []paper.Block{}},
+	}, page.Items)
+	require.Equal(t, []string{"XW-ZR-2026-014.n6", "XW.2026.2"}, []string{page.Items[0].ID, page.Items[1].ID})
+
+	for login, visible := range map[string]bool{"clerk": true, "stranger": false} {
+		n := servertest.Read[cases.NoticeView](t, w.As(login).Do(http.MethodGet, "/notices/XW-ZR-2026-014.n6", nil))
+		require.Equal(t, "方案公示", n.Title)
+		require.Equal(t, visible, n.CaseVisible, login)
+	}
+	c := w.As("clerk")
+	require.False(t, servertest.Read[cases.NoticeView](t, c.Do(http.MethodGet, "/notices/XW.2026.2", nil)).CaseVisible, "there is no case")
+	servertest.RefusedWith(t, c.Do(http.MethodGet, "/notices/XW-ZR-2026-014.n9", nil), 404, "notice.not_found")
+	require.Equal(t, 422, c.Do(http.MethodGet, "/notices?kind=guess", nil).Code)
+}
+
+// TestRoles: every role a post may have is in the catalogue, under the name that posts show.
+func TestRoles(t *testing.T) {
+	t.Parallel()
+	roles := servertest.Read[[]caseapi.RoleView](t, servertest.New(t).As("street").Do(http.MethodGet, "/roles", nil))
+	require.Len(t, roles, len(procedure.Roles()))
+	for i, r := range procedure.Roles() {
+		require.Equal(t, caseapi.RoleView{Role: r, Name: r.Title()}, roles[i])
+		require.True(t, servertest.Chinese(roles[i].Name), r)
+	}
+}
+
+// TestDraftsDescribeTheirFiles: each answer about a draft names its files, in their order.
+func TestDraftsDescribeTheirFiles(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	for _, id := range []string{"f1", "f2", "f3"} {
+		w.Uploaded(servertest.Attachment(id, "clerk"))
+	}
+	c := w.As("clerk")
+	d := servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{},"files":["f2","f1"]}`))
+	want := []record.Attachment{w.File("f2"), w.File("f1")}
+	require.Equal(t, want, d.Attachments)
+	require.Equal(t, want, servertest.Read[caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts/"+d.ID, nil)).Attachments)
+	servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{},"files":["f3"]}`))
+	for _, each := range servertest.Read[[]caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts", nil)) {
+		if each.ID == d.ID {
+			require.Equal(t, want, each.Attachments)
+		} else {
+			require.Equal(t, []record.Attachment{w.File("f3")}, each.Attachments)
+		}
+	}
+	w.Exec("DELETE FROM attachments WHERE id = 'f2'")
+	d = servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPut, "/drafts/"+d.ID, `{"version":1,"title":"x","form":{},"files":["f1"]}`))
+	require.Equal(t, []record.Attachment{w.File("f1")}, d.Attachments)
+}

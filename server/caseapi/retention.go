@@ -1,0 +1,64 @@
+package caseapi
+
+import (
+	"context"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// RetentionView says how long the people on the roll of a case are kept (保存期限).
+type RetentionView struct {
+	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll"`
+	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
+	MayHold bool           `json:"may_hold"`
+}
+
+// RetainedPart is what is erased of a roll at one time.
+type RetainedPart struct {
+	Part     personal.Part `json:"part" enum:"phones,names"`
+	Title    string        `json:"title"`
+	Sentence string        `json:"sentence"`
+	Erased   bool          `json:"erased"`
+}
+
+// HoldInput holds a roll beyond its periods, or lets it go.
+type HoldInput struct {
+	Held bool   `json:"held"`
+	Why  string `json:"why" maxLength:"500"`
+}
+
+type holdInput struct {
+	rest.CasePath
+	Body HoldInput
+}
+
+func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply[RetentionView], error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
+	v := RetentionView{Hold: hold}
+	for _, e := range parts {
+		v.Parts = append(v.Parts, RetainedPart{e.Part, e.Part.Title(), s.Periods.Sentence(e, hold != nil, s.Clock.Now()), !e.Erased.IsZero()})
+		v.MayHold = e.Erased.IsZero() && access.From(ctx).Active.Role == procedure.Auditor // the names come last
+	}
+	return rest.Answer(v), err
+}
+
+func (s *Service) holdRoll(ctx context.Context, in *holdInput) (*rest.Reply[RetentionView], error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	why := strings.TrimSpace(in.Body.Why)
+	if why == "" {
+		return nil, rest.Invalid("hold.why", "请写明原因。")
+	}
+	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Name, Why: why, At: s.Clock.Now()}); err != nil {
+		return nil, err
+	}
+	return s.retention(ctx, &in.CasePath)
+}

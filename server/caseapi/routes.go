@@ -1,0 +1,80 @@
+package caseapi
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)),
+		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)),
+		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.check)).WithoutKey().
+			Described("什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
+				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
+		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.formForecast)).WithoutKey(),
+		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步", rest.Bind(s.standings)),
+
+		rest.Get("/drafts", "drafts", access.Owns, "草稿箱", rest.Bind(s.listDrafts)),
+		rest.Post("/drafts", "createDraft", access.Owns, "保存新草稿", rest.Once(s.createDraft)),
+		rest.Get("/drafts/{id}", "draft", access.Owns, "草稿", rest.Bind(s.getDraft)).
+			Described("files 各附件的名称、大小、类型和摘要在 attachments 里。"),
+		rest.Put("/drafts/{id}", "saveDraft", access.Owns, "保存草稿", rest.Once(s.saveDraft)),
+		rest.Delete("/drafts/{id}", "deleteDraft", access.Owns, "删除草稿", rest.Once(s.deleteDraft)),
+		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)),
+		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)),
+
+		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.Bind(s.startCase)).Creating().MayBePending(),
+		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)),
+		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)),
+		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.caseEvents)),
+		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账", rest.Bind(s.caseDeadline)),
+		rest.Get("/cases/{number}/days", "caseDays", access.Sees, "按日期排定的计划", rest.Bind(s.caseDays)),
+		rest.Post("/cases/{number}/forecast", "caseForecast", access.Sees, "试算哪天办结", rest.Bind(s.caseForecast)).WithoutKey(),
+		rest.Get("/cases/{number}/archive", "caseArchive", access.Sees, "办件的全部材料", rest.Bind(s.caseArchive)),
+		rest.Post("/cases/{number}/archive.zip", "exportCase", access.Sees, "导出档案", rest.Bind(s.exportCase)).WithoutKey(),
+		rest.Get("/public/archive-keys/{number}", "archiveKey", access.Public, "核验档案用的公钥", rest.Bind(s.archiveKey)),
+		rest.Get("/cases/{number}/verify", "verifyCase", access.Sees, "校验记录链", rest.Bind(s.verifyCase)),
+		rest.Get("/cases/{number}/retention", "retention", access.Sees, "名单的保存期限", rest.Bind(s.retention)),
+		rest.Put("/cases/{number}/retention", "holdRoll", access.Audits, "暂缓删除名单", rest.Once(s.holdRoll)),
+		rest.Get("/cases/{number}/list", "caseList", access.Sees, "办件将怎样改清单", rest.Bind(s.caseList)).
+			Described("公布以后清单和公告的样子。"),
+		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.alikeCases)).
+			Described("相同工作的其他在办申请，只有编号、申请单位和状态。"),
+		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.Bind(s.actOnCase)).MayBePending(),
+
+		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)),
+		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.counts)),
+		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)),
+		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.Bind(s.actOnTask)).MayBePending(),
+		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).WithoutKey(),
+		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
+			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
+		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),
+		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅", rest.Bind(s.readCopy)).MayBePending(),
+		rest.Get("/commands/{id}", "command", access.Owns, "操作结果", rest.Bind(s.getCommand)),
+
+		rest.Get("/lists", "lists", access.SignedIn, "清单版本", rest.Bind(s.listLists)),
+		rest.Get("/lists/{district}/versions/{version}", "list", access.SignedIn, "清单", rest.Bind(s.getList)),
+		rest.Get("/lists/{district}/diff", "listDiff", access.SignedIn, "清单对比", rest.Bind(s.diffLists)).
+			Described("op 是 add、change 或 remove；新增的没有 old，移出的没有 new。" +
+				"办件新增的事项由系统编号：2026.3-1 是 2026.3 版新增的第一项。"),
+		rest.Get("/lists/{district}/search", "searchList", access.SignedIn, "清单检索", rest.Bind(s.searchList)).
+			Described("还没有清单的区回答 404 list.not_found。"),
+		rest.Get("/lists/{district}/question", "askList", access.SignedIn, "一件事能不能要求社区做", rest.Bind(s.askList)),
+		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）", rest.Bind(s.listTable)),
+		rest.Post("/lists/{district}/check", "checkList", access.KeepsLists, "清单导入前核对", rest.Bind(s.checkList)).WithoutKey().
+			Described("与现行清单的差别；什么也不保存。bad 有内容时不能导入。"),
+		rest.Post("/lists/{district}/versions", "importList", access.KeepsLists, "导入清单", rest.Once(s.importList)).
+			Described("整份清单一起换，经准入列入的照旧保留。base 是核对时的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。"),
+
+		rest.Get("/notices", "notices", access.SignedIn, "公告", rest.Bind(s.listNotices)).
+			Described("登录的人都看得到全部公告，最近公布的在前；case_visible 说明能不能打开它的办件。" +
+				"until、objections 是公示、异议的最后一天（含当天）。open 指仍在公示（公布清单的，还须是现行版本）或仍可提异议。"),
+		rest.Get("/notices/{id}", "notice", access.SignedIn, "一份公告", rest.Bind(s.getNotice)),
+		rest.Get("/notices/{id}/docx", "noticeFile", access.SignedIn, "下载公告的 Word 文件", rest.Bind(s.noticeFile)).
+			Described("按《党政机关公文格式》（GB/T 9704-2012）排版，可以接着改。"),
+
+		rest.Get("/roles", "roles", access.SignedIn, "岗位种类", rest.Bind(s.listRoles)),
+	}
+}

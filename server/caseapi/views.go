@@ -1,0 +1,61 @@
+package caseapi
+
+import (
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// ProcedureCard is one procedure of the catalogue (发起).
+type ProcedureCard struct {
+	Kind       procedure.Kind `json:"kind"`
+	Name       string         `json:"name"`
+	Summary    string         `json:"summary"`
+	Duration   string         `json:"duration"`
+	Prepare    []string       `json:"prepare"`
+	WhoDecides []string       `json:"who_decides"`
+	MayStart   bool           `json:"may_start"`
+	Start      string         `json:"start,omitempty" doc:"the button that leads to its form"`
+	Refuses    bool           `json:"refuses,omitempty" doc:"with it a community refuses work that is on no list"`
+	WhyNot     string         `json:"why_not,omitempty"`
+}
+
+// ListAnswer says whether a piece of work may be asked of a community, by the list in force.
+type ListAnswer struct {
+	Is    string              `json:"is" enum:"no,yes,ask" doc:"ask: on no list; it has to be admitted first"`
+	Title string              `json:"title"`
+	Text  string              `json:"text"`
+	Hits  []procedure.ListHit `json:"hits"`
+}
+
+// CommandView is where a command is.
+type CommandView struct {
+	ID     string              `json:"id"`
+	State  record.CommandState `json:"state" enum:"pending,done,refused"`
+	Code   string              `json:"code,omitempty"`
+	Reason string              `json:"reason,omitempty"`
+	Case   string              `json:"case"`
+	Seq    int64               `json:"seq,omitempty"`
+}
+
+// ListDiff is what changed between two versions of a list.
+type ListDiff struct {
+	District string       `json:"district"`
+	From     string       `json:"from"`
+	To       string       `json:"to"`
+	Changes  []ItemChange `json:"changes"`
+}
+
+// ItemChange is an item that two versions of a list do not have alike.
+type ItemChange = procedure.ItemChange
+
+// DraftView is a draft with its files described.
+type DraftView struct {
+	record.Draft
+	Attachments []record.Attachment `json:"attachments"`
+}
+
+// RoleView is a kind of post, with its name.
+type RoleView struct {
+	Role procedure.Role `json:"role"`
+	Name string         `json:"name"`
+}

@@ -1,0 +1,324 @@
+package definitions
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// Definitions keeps the procedures that districts write as data (事项定义).
+type Definitions interface {
+	Definitions(ctx context.Context, district string) ([]record.Definition, error)
+	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
+	// SaveDefinition refuses with definition.stale when the revision is not the one that is stored.
+	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, deed record.Deed) error
+	// Published is one version; nil: there is none.
+	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
+}
+
+// DefinitionRow is a procedure of the district in a list.
+type DefinitionRow struct {
+	Kind     procedure.Kind `json:"kind"`
+	Name     string         `json:"name"`
+	Summary  string         `json:"summary"`
+	Template string         `json:"template,omitempty"`
+	Public   bool           `json:"public,omitempty"`
+	Version  int            `json:"version" doc:"in force; 0: none yet"`
+	Drafted  bool           `json:"drafted" doc:"it has changes that are not published"`
+	Proposer string         `json:"proposer,omitempty" doc:"by name, while the draft waits for a second person"`
+	Retired  bool           `json:"retired,omitempty"`
+}
+
+// TemplateRow is a procedure of the library.
+type TemplateRow struct {
+	Template string   `json:"template"`
+	Name     string   `json:"name"`
+	Summary  string   `json:"summary"`
+	Stages   []string `json:"stages"`
+}
+
+// DefinitionList is what a district has, and what it can copy.
+type DefinitionList struct {
+	Items     []DefinitionRow `json:"items"`
+	Templates []TemplateRow   `json:"templates"`
+	Posts     []PostLevel     `json:"posts" doc:"that a stage can have"`
+	MayEdit   bool            `json:"may_edit"`
+}
+
+// PostLevel is a kind of post, with the units that have it.
+type PostLevel struct {
+	Role  procedure.Role  `json:"role"`
+	Name  string          `json:"name"`
+	Level procedure.Level `json:"level"`
+}
+
+// DefinitionView is one with its versions.
+type DefinitionView struct {
+	DefinitionRow
+	Revision   int64           `json:"revision" doc:"to be sent with every change"`
+	Definition flow.Definition `json:"definition" doc:"the draft, or else the version in force"`
+	Declined   string          `json:"declined,omitempty" doc:"why the second person has sent the draft back"`
+	Versions   []VersionView   `json:"versions" doc:"the newest first"`
+	MayEdit    bool            `json:"may_edit"`
+	MayConfirm bool            `json:"may_confirm"`
+	Second     bool            `json:"second" doc:"publishing needs a second person here"`
+}
+
+// VersionView is one with what it has changed.
+type VersionView struct {
+	record.DefinitionVersion
+	Changes []flow.Difference `json:"changes"`
+}
+
+// NewDefinition says from what one is made: a template, or the text of a file.
+type NewDefinition struct {
+	Template string `json:"template,omitempty" maxLength:"40"`
+	File     string `json:"file,omitempty" maxLength:"100000" text:"lines"`
+}
+
+// DefinitionDraft is what an administrator has written: a definition, or the text of a file.
+type DefinitionDraft struct {
+	Revision   int64            `json:"revision"`
+	Definition *flow.Definition `json:"definition,omitempty"`
+	File       string           `json:"file,omitempty" maxLength:"100000" text:"lines"`
+}
+
+type draftDefinitionInput struct {
+	rest.KindPath
+	Body DefinitionDraft
+}
+
+type definitionFileInput struct {
+	rest.KindPath
+	Version int `query:"version" minimum:"0" doc:"absent: the draft, or else the version in force"`
+}
+
+var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
+
+// defined is a definition as it is stored, with the text that counts: its draft, or else the version in force.
+type defined struct {
+	record.Definition
+	text    *flow.Definition
+	inForce *flow.Definition // nil: none
+}
+
+func (s *Service) allDefined(ctx context.Context) ([]defined, error) {
+	stored, err := s.Definitions.Definitions(ctx, access.From(ctx).District)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]defined, len(stored))
+	for i, d := range stored {
+		all[i].Definition = d
+		if d.Version > 0 {
+			p, err := s.Definitions.Published(ctx, d.Kind, d.Version)
+			if err != nil {
+				return nil, err
+			}
+			all[i].text, all[i].inForce = p.Definition, p.Definition
+		}
+		if d.Draft != nil {
+			if all[i].text, err = decodeDefinition(d.Draft); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return all, nil
+}
+
+func decodeDefinition(text []byte) (*flow.Definition, error) {
+	var d flow.Definition
+	if err := json.Unmarshal(text, &d); err != nil {
+		return nil, fmt.Errorf("a stored definition: %w", err)
+	}
+	return &d, nil
+}
+
+func (s *Service) defined(ctx context.Context, kind string) (defined, error) {
+	all, err := s.allDefined(ctx)
+	i := slices.IndexFunc(all, func(d defined) bool { return string(d.Kind) == kind })
+	if i < 0 {
+		return defined{}, cmp.Or[error](err, errNoDefinition)
+	}
+	return all[i], nil
+}
+
+// definedAt is one as whoever changes it has seen it.
+func (s *Service) definedAt(ctx context.Context, kind string, revision int64) (defined, error) {
+	d, err := s.defined(ctx, kind)
+	if err == nil && d.Revision != revision {
+		err = record.StaleDefinition()
+	}
+	return d, err
+}
+
+func (d defined) row() DefinitionRow {
+	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
+		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
+}
+
+func (d defined) deed(what string) record.Deed {
+	return record.Deed{Kind: record.DeedDefinition, What: what, Thing: string(d.Kind), Name: d.text.Name}
+}
+
+func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
+	all, err := s.allDefined(ctx)
+	list := DefinitionList{MayEdit: access.From(ctx).Active.Role == procedure.Admin}
+	for _, d := range all {
+		list.Items = append(list.Items, d.row())
+	}
+	for _, name := range flow.Templates() {
+		t := flow.Template(name)
+		list.Templates = append(list.Templates, TemplateRow{name, t.Name, t.Summary, t.Procedure().Decides})
+	}
+	for _, r := range procedure.Roles() {
+		if !slices.Contains(procedure.Separated(), r) {
+			list.Posts = append(list.Posts, PostLevel{r, r.Title(), r.Level()})
+		}
+	}
+	return rest.Answer(list), err
+}
+
+func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.Reply[DefinitionView], error) {
+	d, err := s.defined(ctx, in.Kind)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	view := DefinitionView{DefinitionRow: d.row(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
+		MayEdit: who.Active.Role == procedure.Admin, MayConfirm: d.mayConfirm(who) == nil}
+	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
+		return nil, err
+	}
+	versions, err := s.Definitions.DefinitionVersions(ctx, d.Kind)
+	if err != nil {
+		return nil, err
+	}
+	var before *flow.Definition
+	for _, v := range versions {
+		text, err := decodeDefinition(v.Text)
+		if err != nil {
+			return nil, err
+		}
+		view.Versions, before = slices.Insert(view.Versions, 0, VersionView{v, changes(before, text)}), text
+	}
+	return rest.Answer(view), nil
+}
+
+// changes are those against the version before; of a first one, against its template.
+func changes(before, text *flow.Definition) []flow.Difference {
+	if before = cmp.Or(before, flow.Template(text.Template)); before == nil {
+		return nil
+	}
+	return flow.Differences(before, text)
+}
+
+func (s *Service) saveDefined(ctx context.Context, d defined, v *record.DefinitionVersion, deed record.Deed) (*rest.Reply[DefinitionView], error) {
+	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, deed); err != nil {
+		return nil, err
+	}
+	return s.getDefinition(ctx, &rest.KindPath{Kind: string(d.Kind)})
+}
+
+// mostDefinitions is how many a district may have: every program holds all of them.
+const mostDefinitions = 200
+
+func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
+	district := access.From(ctx).District
+	if district == "" {
+		return nil, rest.Conflict("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
+	}
+	text := flow.Template(in.Body.Template)
+	if in.Body.File != "" {
+		var err error
+		if text, err = flow.Read([]byte(in.Body.File)); err != nil {
+			return nil, err
+		}
+	}
+	if text == nil {
+		return nil, rest.Invalid("definition.template", "请选择一个模板，或者一个文件。")
+	}
+	if flow.Template(text.Template) == nil {
+		text.Template = ""
+	}
+	all, err := s.allDefined(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(all) >= mostDefinitions {
+		return nil, rest.Conflict("definition.many", "一个区最多 %d 个自己设计的事项。", mostDefinitions)
+	}
+	d := defined{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
+	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
+	d.Kind = procedure.Kind(base)
+	for n := 2; slices.ContainsFunc(all, func(o defined) bool { return o.Kind == d.Kind }); n++ {
+		d.Kind = procedure.Kind(fmt.Sprint(base, "-", n))
+	}
+	return s.saveDefined(ctx, d, nil, d.deed("新建事项"))
+}
+
+// written is what comes from the editor, as a text of a definition. Which template it comes from is not the editor's to change.
+func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
+	if len(text.Text()) > flow.MostBytes {
+		return nil, rest.Invalid("definition.large", "事项定义最多 %d KB。", flow.MostBytes>>10)
+	}
+	text.NameLines()
+	text.Template = d.text.Template
+	return text, nil
+}
+
+// draftDefinition keeps what has been written, whatever is wrong with it. What waited for a second person waits no more.
+func (s *Service) draftDefinition(ctx context.Context, in *draftDefinitionInput) (*rest.Reply[DefinitionView], error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err != nil {
+		return nil, err
+	}
+	text := in.Body.Definition
+	if text == nil {
+		if text, err = flow.Read([]byte(in.Body.File)); err != nil {
+			return nil, err
+		}
+	}
+	if d.text, err = d.written(text); err != nil {
+		return nil, err
+	}
+	d.Draft, d.Proposer, d.ProposerName = text.Text(), "", ""
+	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
+		d.Draft, d.Declined = nil, ""
+	}
+	return s.saveDefined(ctx, d, nil, record.Deed{})
+}
+
+func (s *Service) discardDefinition(ctx context.Context, in *revisionInput) (*rest.Done, error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err != nil {
+		return nil, err
+	}
+	d.Draft, d.Proposer, d.ProposerName, d.Declined = nil, "", "", ""
+	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.deed("放弃事项的草稿"))
+}
+
+func (s *Service) definitionFile(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {
+	d, err := s.defined(ctx, in.Kind)
+	if err != nil {
+		return nil, err
+	}
+	if in.Version > 0 {
+		p, err := s.Definitions.Published(ctx, d.Kind, in.Version)
+		if p == nil {
+			return nil, cmp.Or[error](err, errNoDefinition)
+		}
+		d.text = p.Definition
+	}
+	file, err := d.text.File()
+	return rest.File(d.text.Name+".yaml", "application/yaml", file), err
+}

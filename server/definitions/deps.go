@@ -1,0 +1,46 @@
+// Package definitions has the routes by which a district drafts, checks and publishes procedures of its own.
+package definitions
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access      *access.Directory
+	Cases       *cases.Service
+	Reader      Reader
+	Definitions Definitions
+	Rehearser   Rehearser
+	Clock       clock.Clock
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "definitions", Routes: s.routes(), Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// Officers gives the posts of some roles that people with open accounts hold on a day.
+	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
+}

@@ -1,0 +1,129 @@
+package definitions
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// linkFindings judges a draft together with the procedures that it opens and with those that open it.
+func (s *Service) linkFindings(ctx context.Context, d defined, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
+	all, err := s.allDefined(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	inForce := map[procedure.Kind]*flow.Definition{d.Kind: d.text}
+	for _, other := range all {
+		if other.inForce != nil && other.Kind != d.Kind {
+			inForce[other.Kind] = other.inForce
+		}
+	}
+	for _, l := range d.text.Lines() {
+		if l.Open == nil {
+			continue
+		}
+		child, ok := s.Cases.Procedure(l.Open.Kind)
+		if !ok || !child.Offered(d.District) || child.Kind == d.Kind {
+			flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: "要发起的事项须是本区在用的另一个事项"})
+			continue
+		}
+		intake, err := s.Cases.IntakeOf(ctx, child)
+		if err != nil {
+			return nil, nil, err
+		}
+		found, warned, err := s.checkOpen(ctx, d.text, *l, child, intake, applicantOf(d.text, d.District, posts))
+		if err != nil {
+			return nil, nil, err
+		}
+		flaws, warnings = append(flaws, found...), append(warnings, warned...)
+	}
+	broken, err := s.brokenParents(ctx, d, all, posts)
+	return slices.Concat(flaws, flow.Nesting(d.Kind, inForce), broken), warnings, err
+}
+
+// brokenParents finds the procedures in use that can open the version in force, and could not open the draft.
+func (s *Service) brokenParents(ctx context.Context, d defined, all []defined, posts []record.Post) (flaws []flow.Flaw, err error) {
+	if d.inForce == nil {
+		return nil, nil
+	}
+	var versions [2]*flow.Published
+	for i, text := range []*flow.Definition{d.inForce, d.text} {
+		if versions[i], err = flow.Publish(text.Text(), d.District, d.Kind, d.Version+i); err != nil {
+			return nil, err
+		}
+		versions[i].Procedure.Name = d.text.Name // so that the same flaw has the same words
+	}
+	for _, parent := range all {
+		if parent.inForce == nil || parent.Retired || parent.Kind == d.Kind {
+			continue
+		}
+		for _, l := range parent.inForce.Lines() {
+			if l.Open == nil || l.Open.Kind != d.Kind {
+				continue
+			}
+			var found [2][]flow.Flaw
+			for i, v := range versions {
+				found[i], _, err = s.checkOpen(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), applicantOf(parent.inForce, d.District, posts))
+				if err != nil {
+					return nil, err
+				}
+			}
+			if i := slices.IndexFunc(found[1], func(f flow.Flaw) bool { return !slices.Contains(found[0], f) }); i >= 0 {
+				flaws = append(flaws, flow.Flaw{Code: "open.parent", Message: fmt.Sprintf(
+					"「%[1]s」会发起本事项，这样改了就发起不了（%[2]s）。请先发布一个新旧都能用的版本（新栏目可以不填，旧栏目和选项留着），改好「%[1]s」再改这里；或者先停用「%[1]s」",
+					parent.inForce.Name, found[1][i].Message)})
+			}
+		}
+	}
+	return flaws, nil
+}
+
+// applicantOf is somebody who could file a definition; without a unit where nobody could.
+func applicantOf(d *flow.Definition, district string, posts []record.Post) procedure.Filer {
+	who := procedure.Filer{District: district}
+	if i := slices.IndexFunc(posts, func(p record.Post) bool { return slices.Contains(d.Starts, p.Role) }); i >= 0 {
+		who.Actor = procedure.Actor{User: posts[i].User, Unit: posts[i].Unit, Role: posts[i].Role}
+	}
+	return who
+}
+
+// checkOpen judges a line by the child's schema, and then lets the child's own check judge the values that the definition determines.
+func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
+	who procedure.Filer) (flaws, warnings []flow.Flaw, err error) {
+	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {
+		return flaws, warnings, nil
+	}
+	samples, refusals := d.ChildSamples(*l.Open), []string{}
+	for _, sample := range samples {
+		form := map[string]json.RawMessage{}
+		for field, value := range sample {
+			raw, _ := json.Marshal(value) // it was read from JSON
+			form[field] = flow.Coded(child, field, raw)
+		}
+		raw, _ := json.Marshal(form)
+		check, err := intake.Check(ctx, raw, who, s.Clock.Now())
+		if err != nil && procedure.AsError(err) == nil {
+			return nil, nil, err
+		}
+		// What the applicant will type is missing from a sample. Only findings on a field of the sample count, and on one that is never given.
+		if i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool {
+			return cases.IsBlocking(f) && f.Field != "" && (sample[f.Field] != nil || l.Open.Take[f.Field] == "")
+		}); i >= 0 {
+			refusals = append(refusals, check.Findings[i].Message)
+		}
+	}
+	switch len(refusals) {
+	case 0:
+	case len(samples):
+		flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: fmt.Sprintf("这样带过去，「%s」不会受理：%s", child.Name, refusals[0])})
+	default:
+		warnings = append(warnings, flow.Flaw{Code: "open.choices", Line: l.Name, Message: fmt.Sprintf("选了某些选项时，「%s」不会受理：%s", child.Name, refusals[0])})
+	}
+	return flaws, warnings, nil
+}

@@ -1,0 +1,269 @@
+package definitions
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// Rehearser plays a way through a definition in a district, from a moment on (预演).
+type Rehearser interface {
+	Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error)
+}
+
+// ProofRequest is a definition that is being written, and the way through it that is to be played.
+type ProofRequest struct {
+	Definition flow.Definition `json:"definition"`
+	Way        int             `json:"way,omitempty" minimum:"0" doc:"its place among the ways; one beyond them is the first"`
+	From       calendar.Date   `json:"from,omitzero" doc:"the day on which it is filed; absent: now"`
+}
+
+type proofInput struct {
+	rest.KindPath
+	Body ProofRequest
+}
+
+// DefinitionProof is what has been found of a definition.
+type DefinitionProof struct {
+	Flaws    []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
+	Warnings []flow.Flaw           `json:"warnings" doc:"what is probably not meant; they do not keep it from being published"`
+	Words    []flow.Wording        `json:"words" doc:"its order"`
+	Changes  []flow.Difference     `json:"changes" doc:"against the version in force, or else its template"`
+	Ways     []string              `json:"ways" doc:"few that together pass every answer; none while it has flaws of its own"`
+	Way      int                   `json:"way"`
+	Diary    []procedure.DiaryLine `json:"diary" doc:"of that way"`
+}
+
+// Revision names the state of a definition that somebody has looked at.
+type Revision struct {
+	Revision int64 `json:"revision"`
+}
+
+type revisionInput struct {
+	rest.KindPath
+	Body Revision
+}
+
+// DefinitionReview is what the second person says of a draft.
+type DefinitionReview struct {
+	Revision int64  `json:"revision"`
+	Agree    bool   `json:"agree"`
+	Reason   string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed when he does not"`
+}
+
+type reviewInput struct {
+	rest.KindPath
+	Body DefinitionReview
+}
+
+// Retirement ends the filing of a procedure, or allows it again.
+type Retirement struct {
+	Revision int64 `json:"revision"`
+	Retired  bool  `json:"retired"`
+}
+
+type retirementInput struct {
+	rest.KindPath
+	Body Retirement
+}
+
+// proveDefinition checks one while it is written, and plays one of its ways. It never writes.
+func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Reply[DefinitionProof], error) {
+	d, err := s.defined(ctx, in.Kind)
+	if err != nil {
+		return nil, err
+	}
+	if d.text, err = d.written(&in.Body.Definition); err != nil {
+		return nil, err
+	}
+	found, err := s.findingsOf(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	ways := found.ways
+	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: changes(d.inForce, d.text)}
+	for _, way := range ways {
+		out.Ways = append(out.Ways, d.text.Told(way))
+	}
+	if len(ways) == 0 {
+		return rest.Answer(out), nil
+	}
+	if in.Body.Way < len(ways) {
+		out.Way = in.Body.Way
+	}
+	from := s.Clock.Now().Truncate(time.Minute)
+	if !in.Body.From.IsZero() {
+		from = in.Body.From.Start().Add(9 * time.Hour)
+	}
+	out.Diary, err = s.Rehearser.Rehearse(ctx, d.District, d.text, ways[out.Way], from)
+	if no := procedure.AsError(err); no != nil {
+		out.Flaws, err = append(out.Flaws, flow.Flaw{Code: no.Code, Message: no.Message}), nil
+	}
+	return rest.Answer(out), err
+}
+
+// findings are what the checker says of a definition in its district.
+type findings struct {
+	flaws, warnings []flow.Flaw
+	ways            []flow.Way
+}
+
+// findingsOf are those of a definition itself, and what stands against it in its district.
+func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
+	proof := flow.Check(d.text)
+	if len(proof.Flaws) > 0 {
+		return findings{flaws: proof.Flaws}, nil
+	}
+	posts, staff, err := s.staffing(ctx, d.District)
+	if err != nil {
+		return findings{}, err
+	}
+	found := findings{ways: proof.Ways, warnings: d.text.Warnings(staff), flaws: d.text.Unheld(func(r procedure.Role) bool {
+		return slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role == r })
+	})}
+	if len(found.flaws) > 0 {
+		found.ways = nil // nobody is there to play them
+	}
+	if template := flow.Template(d.text.Template); template != nil {
+		found.flaws = append(found.flaws, flow.Weakened(template, d.text)...)
+	}
+	for _, p := range s.Cases.Catalog() {
+		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
+			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
+		}
+	}
+	flaws, warnings, err := s.linkFindings(ctx, d, posts)
+	found.flaws, found.warnings = append(found.flaws, flaws...), append(found.warnings, warnings...)
+	return found, err
+}
+
+// staffing are the posts that are held in a district today: all of them, and unit by unit.
+func (s *Service) staffing(ctx context.Context, district string) ([]record.Post, flow.Staffing, error) {
+	posts, err := s.Reader.Officers(ctx, s.Clock.Today(), procedure.Roles()...)
+	if err != nil {
+		return nil, nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	posts = slices.DeleteFunc(posts, func(p record.Post) bool { return access.DistrictOf(p.Unit, units) != district })
+	held, staff := map[string][]procedure.Role{}, flow.Staffing{}
+	for _, p := range posts {
+		held[p.Unit] = append(held[p.Unit], p.Role)
+	}
+	for code, u := range units {
+		if !u.Disabled && access.DistrictOf(code, units) == district {
+			staff[u.Level] = append(staff[u.Level], held[code])
+		}
+	}
+	return posts, staff, nil
+}
+
+// provenDraft refuses one that has a flaw, or a way that cannot be played.
+func (s *Service) provenDraft(ctx context.Context, d defined) error {
+	if d.Draft == nil {
+		return rest.Conflict("definition.unchanged", "没有要发布的修改。")
+	}
+	found, err := s.findingsOf(ctx, d)
+	if err != nil {
+		return err
+	}
+	if flaws := found.flaws; len(flaws) > 0 {
+		return rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
+	}
+	for _, way := range found.ways {
+		if _, err := s.Rehearser.Rehearse(ctx, d.District, d.text, way, s.Clock.Now()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// publishDefinition puts a draft in force. Where the three officers have been appointed it waits for a second person: a definition says
+// who decides, and who reads what.
+func (s *Service) publishDefinition(ctx context.Context, in *revisionInput) (*rest.Reply[DefinitionView], error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.provenDraft(ctx, d); err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	second, err := s.Access.DutiesSeparated(ctx, who.Area)
+	if err != nil {
+		return nil, err
+	}
+	if d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""; second {
+		return s.saveDefined(ctx, d, nil, d.deed("提请发布事项"))
+	}
+	return s.putInForce(ctx, d, "")
+}
+
+func (s *Service) putInForce(ctx context.Context, d defined, confirmed string) (*rest.Reply[DefinitionView], error) {
+	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
+	d.Version, d.Draft, d.Retired, d.Proposer, d.ProposerName = d.Version+1, nil, false, "", ""
+	deed := d.deed(fmt.Sprintf("发布事项第 %d 版", d.Version))
+	deed.Changes = []record.DeedChange{{Name: "摘要", After: flow.Digest(v.Text)}}
+	for _, c := range changes(d.inForce, d.text) {
+		deed.Changes = append(deed.Changes, record.DeedChange{Name: c.What, Before: c.Before, After: c.After})
+	}
+	return s.saveDefined(ctx, d, v, deed)
+}
+
+// mayConfirm says why somebody is not the second person of a draft.
+func (d defined) mayConfirm(who *access.Principal) error {
+	switch {
+	case d.Proposer == "":
+		return rest.Conflict("definition.unproposed", "没有等待复核的修改。")
+	case d.Proposer == who.User.ID || !slices.Contains(access.Reviewers, who.Active.Role):
+		return procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
+	}
+	return nil
+}
+
+func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.Reply[DefinitionView], error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err = cmp.Or(err, d.mayConfirm(access.From(ctx))); err != nil {
+		return nil, err
+	}
+	if in.Body.Agree {
+		if err := s.provenDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
+			return nil, err
+		}
+		return s.putInForce(ctx, d, access.From(ctx).User.Name)
+	}
+	if d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason); d.Declined == "" {
+		return nil, rest.Invalid("reason.required", "请写明为什么不同意。")
+	}
+	deed := d.deed("不同意发布事项")
+	deed.Changes = []record.DeedChange{{Name: "理由", After: d.Declined}}
+	return s.saveDefined(ctx, d, nil, deed)
+}
+
+// retireDefinition lets running cases go on.
+func (s *Service) retireDefinition(ctx context.Context, in *retirementInput) (*rest.Reply[DefinitionView], error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err != nil {
+		return nil, err
+	}
+	if d.Version == 0 {
+		return nil, rest.Conflict("definition.unpublished", "这个事项还没有发布。")
+	}
+	what := "恢复事项"
+	if d.Retired = in.Body.Retired; d.Retired {
+		what = "停用事项"
+	}
+	return s.saveDefined(ctx, d, nil, d.deed(what))
+}

@@ -1,0 +1,11 @@
+package server
+
+import "github.com/gin-gonic/gin"
+
+// What the external tests of this package need of its internals.
+
+const (
+	ReplayMost = replayMost
+)
+
+func (s *Server) GinRoutes() gin.RoutesInfo { return s.gin.Routes() }

@@ -1,0 +1,84 @@
+package server_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+)
+
+// TestStrictInput sends bodies that encoding/json would take, or take wrongly.
+func TestStrictInput(t *testing.T) {
+	t.Parallel()
+	deep := strings.Repeat("[", 40) + strings.Repeat("]", 40)
+	for _, c := range []struct {
+		name, body, code string
+		status           int
+	}{
+		{"control: a good one", `{"kind":"admission","title":"x","form":{"a":1}}`, "", 200},
+		{"another writing of a name", `{"kind":"admission","Title":"x","form":{}}`, "input.unknown", 422},
+		{"the name twice", `{"kind":"admission","title":"x","title":"y","form":{}}`, "input.duplicate", 400},
+		{"twice, once escaped", `{"kind":"admission","title":"x","t\u0069tle":"y","form":{}}`, "input.duplicate", 400},
+		{"twice in free JSON", `{"kind":"admission","title":"x","form":{"a":1,"a":2}}`, "input.duplicate", 400},
+		{"an unknown name", `{"kind":"admission","title":"x","form":{},"user":"admin"}`, "input.unknown", 422},
+		{"a second value", `{"kind":"admission","title":"x","form":{}}{}`, "input.trailing", 400},
+		{"text after the value", `{"kind":"admission","title":"x","form":{}} x`, "input.trailing", 400},
+		{"broken UTF-8", "{\"kind\":\"admission\",\"title\":\"\xff\",\"form\":{}}", "input.encoding", 400},
+		{"half a surrogate", `{"kind":"admission","title":"\ud800","form":{}}`, "input.control", 400},
+		{"NUL", `{"kind":"admission","title":"a\u0000b","form":{}}`, "input.control", 400},
+		{"line break in a title", `{"kind":"admission","title":"a\nb","form":{}}`, "input.control", 422},
+		{"carriage return", `{"kind":"admission","title":"a\rb","form":{}}`, "input.control", 400},
+		{"line separator", `{"kind":"admission","title":"a\u2028b","form":{}}`, "input.control", 400},
+		{"direction override", `{"kind":"admission","title":"a\u202eb","form":{}}`, "input.control", 400},
+		{"control character in a name", `{"kind":"admission","title":"a","form":{"a\u0007":1}}`, "input.control", 400},
+		{"too deep", `{"kind":"admission","title":"a","form":` + deep + `}`, "input.depth", 400},
+		{"not JSON", `kind=admission`, "input.malformed", 400},
+		{"half", `{"kind":"admission"`, "input.malformed", 400},
+		{"empty", ``, "input.malformed", 400},
+		{"missing", `{"kind":"admission","form":{}}`, "input.required", 422},
+		{"wrong type", `{"kind":"admission","title":7,"form":{}}`, "input.type", 422},
+		{"too long", `{"kind":"admission","title":"` + strings.Repeat("字", 201) + `","form":{}}`, "input.long", 422},
+		{"too big", `{"kind":"admission","title":"a","form":"` + strings.Repeat("x", rest.MaxBody) + `"}`, "input.too_large", 413},
+		{"null for a list", `{"kind":"admission","title":"a","form":{},"files":null}`, "", 200},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			w := servertest.New(t)
+			r := w.As("clerk").Do(http.MethodPost, "/drafts", c.body)
+			if c.status == 200 {
+				require.Equal(t, 200, r.Code, r.Body.String())
+				require.Equal(t, 1, w.Rows("drafts"))
+				return
+			}
+			p := servertest.RefusedWithin(t, r, c.status, c.code)
+			require.NotContains(t, r.Body.String(), "strict")
+			require.NotContains(t, p.Detail, "expected")
+			require.Zero(t, w.Rows("drafts"))
+		})
+	}
+}
+
+func TestOpinionMayHaveLines(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "一、依据不足\n\t二、经费未落实"})
+	require.Equal(t, 200, r.Code, r.Body.String())
+	require.Equal(t, "一、依据不足\n\t二、经费未落实", w.Sent[0].Opinion)
+}
+
+func TestMediaTypes(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("clerk")
+	for _, kind := range []string{"text/plain", "application/x-www-form-urlencoded", "application/cbor", "multipart/form-data; boundary=x"} {
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/drafts", `{}`, "Content-Type", kind), 415, "input.media_type")
+	}
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", `{}`), 415, "input.media_type")
+	servertest.RefusedWithin(t, c.Do(http.MethodGet, "/tasks?box=x", nil), 422, "input.choice")
+	servertest.RefusedWithin(t, c.Do(http.MethodGet, "/tasks?limit=201", nil), 422, "input.large")
+	servertest.RefusedWithin(t, c.Do(http.MethodGet, "/tasks?colour=red", nil), 422, "input.unknown")
+}

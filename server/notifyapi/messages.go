@@ -1,0 +1,71 @@
+package notifyapi
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Reply[record.Page[MessageView]], error) {
+	page, err := s.Notifying.Messages.Messages(ctx, access.From(ctx).User.ID, in.Unread, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	out := record.Page[MessageView]{Next: page.Next, Items: make([]MessageView, 0, len(page.Items))}
+	for _, d := range page.Items {
+		var communities []string
+		for _, e := range d.Message.Ending {
+			communities = append(communities, e.Community)
+		}
+		out.Items = append(out.Items, MessageView{
+			Communities: communities, Contract: d.Message.Contract,
+			ID: d.ID, Kind: d.Kind, KindTitle: d.Kind.Title(), Case: d.Case, Task: d.Task, Subject: d.Subject, Text: d.Text, At: d.At,
+			Unread: d.State == notify.Sent, ReadAt: d.ReadAt,
+		})
+	}
+	return rest.Answer(out), nil
+}
+
+func (s *Service) readMessage(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	return &rest.Done{}, s.Notifying.Messages.ReadMessage(ctx, access.From(ctx).User.ID, in.ID, s.Clock.Now())
+}
+
+func (s *Service) readMessages(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
+	return &rest.Done{}, s.Notifying.Messages.ReadMessages(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
+}
+
+// caseDeliveries is the proof: who was told what of a case, when it was sent and when it was read. Addresses are personal and not
+// part of it.
+func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*rest.Reply[record.Page[DeliveryView]], error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	page, err := s.Notifying.Messages.CaseDeliveries(ctx, in.Number, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	out := record.Page[DeliveryView]{Next: page.Next, Items: make([]DeliveryView, 0, len(page.Items))}
+	for _, d := range page.Items {
+		v := DeliveryView{
+			ID: d.ID, Kind: d.Kind, KindTitle: d.Kind.Title(), Channel: d.Channel, ChannelTitle: d.Channel.Title(), User: d.Person.User,
+			Name: d.Person.Name, For: d.Person.For, Task: d.Task, Subject: d.Subject, State: d.State, At: d.At, Attempts: d.Attempts,
+			Next: d.Next, Reason: d.Reason, SentAt: d.SentAt, ReadAt: d.ReadAt,
+		}
+		if d.State == notify.Queued && d.Held.After(s.Clock.Now()) {
+			v.Held = &d.Held
+		}
+		out.Items = append(out.Items, v)
+	}
+	return rest.Answer(out), nil
+}
+
+// retryDelivery sends what was given up once more: the robot's address was wrong, the mail server was away for a day.
+func (s *Service) retryDelivery(ctx context.Context, in *deliveryPath) (*rest.Done, error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Notifying.Messages.RetryDelivery(ctx, in.Number, in.ID, s.Clock.Engine())
+}

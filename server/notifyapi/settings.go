@@ -1,0 +1,199 @@
+package notifyapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// channels says which channels outside of the platform are set up.
+func (s *Service) channels() []ChannelView {
+	var list []ChannelView
+	for _, c := range notify.Outside() {
+		v := ChannelView{Channel: c, Title: c.Title(), Ready: slices.Contains(s.Notifying.Channels, c)}
+		if !v.Ready {
+			v.Why = notify.Unconfigured(c)
+		}
+		list = append(list, v)
+	}
+	return list
+}
+
+func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[ChoiceView], error) {
+	refusal := ""
+	if c.Wants(notify.Webhook) && c.URL != "" {
+		var err error
+		if refusal, err = s.Notifying.Messages.RobotRefusal(ctx, c.URL); err != nil {
+			return nil, err
+		}
+	}
+	return rest.Answer(ChoiceView{
+		Available: s.channels(), Channels: c.Channels, Address: c.Address, Phone: c.Phone, URL: c.URL, Form: c.Form, HasSecret: c.Secret != "",
+		Lost: c.Lost, Refusal: refusal, Quiet: c.Quiet, From: c.From, To: c.To, Digest: c.Digest,
+	}), nil
+}
+
+func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[ChoiceView], error) {
+	c, err := s.Notifying.Messages.NotifyChoice(ctx, access.From(ctx).User.ID)
+	if err != nil {
+		return nil, err
+	}
+	return s.choiceView(ctx, c)
+}
+
+// saveChoice replaces a choice as a whole, which may be repeated: its answer, which holds the address of a robot, is not kept for that.
+func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
+	user := access.From(ctx).User.ID
+	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)
+	if err != nil {
+		return nil, err
+	}
+	b := in.Body
+	c := notify.Choice{
+		Channels: b.Channels, Address: b.Address, Phone: b.Phone, URL: b.URL, Form: b.Form, Secret: old.Secret, Quiet: b.Quiet, From: b.From,
+		To: b.To, Digest: b.Digest,
+	}
+	if b.Secret != nil {
+		c.Secret = *b.Secret
+	}
+	if err := c.Check(); err != nil {
+		return nil, err
+	}
+	for _, ch := range c.Channels {
+		if !slices.Contains(s.Notifying.Channels, ch) {
+			return nil, procedure.Errorf(procedure.Invalid, "notify.unconfigured", "%s，不能选择。请联系系统管理员。", notify.Unconfigured(ch))
+		}
+	}
+	if c.Wants(notify.Webhook) {
+		if err := s.Notifying.Webhook(c.URL); err != nil {
+			return nil, procedure.Errorf(procedure.Invalid, notify.CodeChoice, "机器人地址不能使用：%s。请联系系统管理员。", err.Error())
+		}
+	}
+	if err := s.Notifying.Messages.SaveNotifyChoice(ctx, user, c); err != nil {
+		return nil, err
+	}
+	return s.choiceView(ctx, c)
+}
+
+// tryRobot sends a message to the person's own robot, as it was saved, and says what the robot answered.
+func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[RobotTrial], error) {
+	who := access.From(ctx)
+	c, err := s.Notifying.Messages.NotifyChoice(ctx, who.User.ID)
+	if err != nil {
+		return nil, err
+	}
+	if !c.Wants(notify.Webhook) || s.Notifying.Robot == nil {
+		return nil, procedure.Errorf(procedure.Conflict, "notify.no_robot", "还没有设置机器人，请先填写并保存。")
+	}
+	err = s.Notifying.Robot(ctx, notify.Parcel{
+		ID: rest.NewID(), Kind: notify.Trial, At: s.Clock.Now(), Person: notify.Person{User: who.User.ID, Name: who.User.Name}, Choice: c,
+		Letter: notify.Letter{Subject: "测试消息", Text: "这是共治发出的测试消息。收到它，说明机器人已经设置好：" + who.User.Name + "的待办、催办和到期提醒会发到这里。"},
+	})
+	if err != nil {
+		return rest.Answer(RobotTrial{Reason: err.Error()}), nil
+	}
+	return rest.Answer(RobotTrial{Sent: true}), nil
+}
+
+func (s *Service) listTemplates(ctx context.Context, _ *rest.None) (*rest.Reply[TemplateList], error) {
+	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
+	if err != nil {
+		return nil, err
+	}
+	out := TemplateList{Fields: notify.FieldNames()}
+	for _, k := range notify.Kinds() {
+		out.Items = append(out.Items, templateView(k, edits))
+	}
+	return rest.Answer(out), nil
+}
+
+func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
+	own := notify.Default(k)
+	v := TemplateView{Kind: k, Title: k.Title(), Subject: own.Subject, Text: own.Text, Default: TemplateWords{Subject: own.Subject, Text: own.Text}}
+	for _, e := range edits {
+		if e.Kind != k {
+			continue
+		}
+		v.By, v.ByName, v.At = e.By, e.ByName, &e.At
+		if e.Subject != "" {
+			v.Subject, v.Text, v.Changed = e.Subject, e.Text, true
+		}
+	}
+	return v
+}
+
+func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
+	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(templateView(in.Kind, edits)), nil
+}
+
+func (s *Service) saveTemplate(ctx context.Context, in *messageTemplateInput) (*rest.Reply[TemplateView], error) {
+	if err := s.Access.RequireCityAdmin(ctx); err != nil {
+		return nil, err
+	}
+	t := notify.Template{Kind: in.Kind, Subject: in.Body.Subject, Text: in.Body.Text}
+	if err := s.Notifying.Messages.SaveNotifyTemplate(ctx, t, access.From(ctx).User.ID, s.Clock.Now()); err != nil {
+		return nil, templateProblem(err)
+	}
+	return s.getTemplate(ctx, &in.MessageKindPath)
+}
+
+// templateProblem names the field that a refused template is refused for.
+func templateProblem(err error) error {
+	var part *notify.PartError
+	if !errors.As(err, &part) {
+		return err
+	}
+	p := rest.NewProblem(http.StatusUnprocessableEntity, part.Refusal.Code, procedure.FullStop(part.Refusal.Message))
+	p.Errors = []rest.ProblemError{{Path: part.Part, Code: part.Refusal.Code, Message: p.Detail}}
+	return p
+}
+
+// previewTemplate fills a template in with samples, and writes nothing.
+func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (*rest.Reply[TemplatePreview], error) {
+	words, err := notify.Template{Kind: in.Kind, Subject: in.Body.Subject, Text: in.Body.Text}.Parse()
+	if err != nil {
+		return nil, templateProblem(err)
+	}
+	var out TemplatePreview
+	for _, f := range notify.Samples(in.Kind) {
+		l, err := words.Write(f)
+		if err != nil {
+			return nil, templateProblem(err)
+		}
+		const link = "https://gongzhi.example/cases/XW-ZR-2026-014"
+		out.Samples = append(out.Samples, TemplateSample{Subject: l.Subject, Text: l.Text, HTML: l.HTML(link), Markdown: l.Markdown(link), SMS: l.Short()})
+	}
+	return rest.Answer(out), nil
+}
+
+func (s *Service) notifyHealth(ctx context.Context, _ *rest.None) (*rest.Reply[NotifyHealth], error) {
+	b, err := s.backlog(ctx)
+	return rest.Answer(NotifyHealth{Channels: s.channels(), Backlog: b}), err
+}
+
+func (s *Service) backlog(ctx context.Context) (notify.Backlog, error) {
+	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{Engine: s.Clock.Engine(), Case: s.Clock.Now(), Channels: s.Notifying.Channels})
+}
+
+func undelivered(b notify.Backlog) []module.Condition {
+	var all []module.Condition
+	if b.Failed > 0 {
+		all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("%d 条提醒没有送达，不再重试", b.Failed)})
+	}
+	if b.Retrying > 0 {
+		all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("%d 条提醒发送失败，正在重试", b.Retrying)})
+	}
+	return all
+}

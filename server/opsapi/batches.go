@@ -1,0 +1,224 @@
+package opsapi
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// createBatch chooses the cases once and for all, and finds out what would happen to each. Nothing is done yet.
+func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
+	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
+	details, err := s.fit(ctx, in.Body, order)
+	if err != nil {
+		return nil, err
+	}
+	set, err := s.freeze(ctx, in.Body)
+	if err != nil {
+		return nil, err
+	}
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	raw, err := json.Marshal(order)
+	if err != nil {
+		return nil, fmt.Errorf("batch cannot be kept: %w", err)
+	}
+	who := access.From(ctx)
+	b := ops.Batch{ID: rest.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
+		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Name,
+		At: s.Clock.Now(), Area: area, Order: raw}
+	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
+	items, err := s.rehearseAll(ctx, order, set.cases)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Batches.SaveBatch(ctx, b, items); err != nil {
+		return nil, err
+	}
+	if b, err = s.Batches.Batch(ctx, area, b.ID); err != nil {
+		return nil, err
+	}
+	return rest.Answer(batchView(who, b)), nil
+}
+
+// fit refuses an order that can be carried out on no case whatever, and says what exactly it asks for.
+func (s *Service) fit(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
+	action, _ := order.Remedy.Action()
+	switch {
+	case (in.Cases == nil) == (in.Incidents == nil):
+		return "", rest.Invalid("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
+	case in.Incidents != nil && !slices.Contains(batched(in.Incidents.Kind), order.Remedy):
+		return "", rest.Invalid("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
+	case in.Cases != nil && !slices.Contains(batched(""), order.Remedy):
+		return "", rest.Invalid("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
+	}
+	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: remediesNeed[order.Remedy]}}
+	if err := cases.Unexpected(o, cases.TaskAction{Days: order.Days}); err != nil {
+		return "", err
+	}
+	if action == procedure.ActExtend && order.Days < 1 {
+		return "", rest.Invalid("extend.days", "请填写延长的天数。")
+	}
+	target, err := s.Cases.Target(ctx, o, order.Target)
+	if err != nil {
+		return "", err
+	}
+	var parts []string
+	if target != nil {
+		parts = append(parts, "交给 "+target.Title()+target.RoleName)
+	}
+	if order.Days > 0 {
+		parts = append(parts, fmt.Sprintf("%d 天，单位与各件的原期限相同", order.Days))
+	}
+	return strings.Join(parts, "；"), nil
+}
+
+// batched are the remedies that many cases may get at once: those of a kind of incident, or without one those of any case. To where a
+// case goes back, and what is displayed again, is another matter for each.
+func batched(kind ops.Kind) []ops.Remedy {
+	all := []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue, ops.Terminate}
+	if kind == "" {
+		return all
+	}
+	all = append(all, ops.Retry, ops.Hold, ops.Rewind, ops.Reconcile, ops.Redeliver)
+	return slices.DeleteFunc(slices.Clone(kind.Remedies()), func(c ops.Remedy) bool { return !slices.Contains(all, c) })
+}
+
+func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyOffer], error) {
+	offers := []RemedyOffer{}
+	for _, remedy := range batched(in.Kind) {
+		offers = append(offers, RemedyOffer{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second(), Allowed: true, Needs: remediesNeed[remedy]})
+	}
+	return rest.Answer(offers), nil
+}
+
+// batchView is a batch as somebody sees it: whoever watches reads, operators act.
+func batchView(who *access.Principal, b ops.Batch) BatchView {
+	acts := slices.Contains(access.Operators, who.Active.Role)
+	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
+	left := b.Counts.Planned+b.Counts.Sent > 0
+	return BatchView{Batch: b, May: BatchRights{
+		Confirm: b.Second && b.State == ops.BatchDraft && b.Confirmer == "" && b.By != who.User.ID && slices.Contains(access.Confirmers, who.Active.Role),
+		Run:     acts && b.State == ops.BatchDraft && other && left,
+		Stop:    acts && b.State == ops.BatchRunning,
+		Resume:  acts && b.State == ops.BatchStopped && other && left,
+	}}
+}
+
+func (s *Service) listBatches(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[BatchView]], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	page, err := s.Batches.Batches(ctx, area, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	views := record.Page[BatchView]{Items: make([]BatchView, len(page.Items)), Next: page.Next}
+	for i, b := range page.Items {
+		views.Items[i] = batchView(access.From(ctx), b)
+	}
+	return rest.Answer(views), nil
+}
+
+func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[BatchView], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	b, err := s.Batches.Batch(ctx, area, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(batchView(access.From(ctx), b)), nil
+}
+
+func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := s.Batches.Batch(ctx, area, in.ID); err != nil {
+		return nil, err
+	}
+	page, err := s.Batches.BatchItems(ctx, in.ID, in.State, in.After, in.Limit)
+	return rest.Answer(page), err
+}
+
+func (s *Service) confirmBatch(ctx context.Context, in *batchOpinionInput) (*rest.Reply[BatchView], error) {
+	if err := s.provenForBatch(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
+}
+
+func (s *Service) runBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+	return s.startBatch(ctx, in, ops.BatchRun)
+}
+
+func (s *Service) resumeBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+	return s.startBatch(ctx, in, ops.BatchResume)
+}
+
+// stopBatch lets the case whose turn it is come to its end, and no other begin.
+func (s *Service) stopBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
+}
+
+// startBatch has a batch carried out. That it runs is on record: where the engine cannot be told now, housekeeping tells it.
+func (s *Service) startBatch(ctx context.Context, in *batchInput, what string) (*rest.Reply[BatchView], error) {
+	if err := s.provenForBatch(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	out, err := s.actOnBatch(ctx, in.ID, ops.BatchAct{What: what, Version: in.Body.Version, Text: in.Body.Text})
+	if err != nil {
+		return nil, err
+	}
+	waiting, cancel := context.WithTimeout(ctx, cases.SendBudget)
+	defer cancel()
+	if err := s.Starter.StartBatch(waiting, in.ID); err != nil {
+		s.Logger.WarnContext(ctx, "the engine does not know of the batch yet", "batch", in.ID, "error", err)
+	}
+	return out, nil
+}
+
+// provenForBatch asks for a proof where a batch does what cannot be undone.
+func (s *Service) provenForBatch(ctx context.Context, id string) error {
+	area, err := s.area(ctx)
+	if err != nil {
+		return err
+	}
+	b, err := s.Batches.Batch(ctx, area, id)
+	if err != nil || !b.Second {
+		return err
+	}
+	return s.Auth.RequireProof(ctx)
+}
+
+func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	a.By = who.User.ID
+	a.ByName = who.User.Name
+	a.Post = who.Active.ID
+	a.At = s.Clock.Now()
+	b, err := s.Batches.ActOnBatch(ctx, area, id, a)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(batchView(who, b)), nil
+}

@@ -1,0 +1,288 @@
+package opsapi
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// prepare checks what an order would do to a case, as it is checked when it is done: nothing is stored.
+func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
+	onTask, onMatter, err := order.asAction(action, a)
+	switch {
+	case err != nil:
+		return cases.Prepared{}, err
+	case onTask == nil:
+		return s.Cases.PrepareOnCase(ctx, a.Number, *onMatter)
+	}
+	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
+}
+
+// beside says what a remedy that works beside the case, in the machine or on its messages, would do, or why there is nothing to remedy.
+func (s *Service) beside(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
+	plan = remedy.Label() + "。"
+	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
+		return plan, nil
+	}
+	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
+		return "", err
+	}
+	if remedy != ops.Redeliver {
+		return plan, s.idle(ctx, remedy, number)
+	}
+	failed, err := s.undelivered(ctx, number)
+	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
+}
+
+// idle refuses a remedy of the machine where the machine has nothing to remedy.
+func (s *Service) idle(ctx context.Context, remedy ops.Remedy, number string) error {
+	in, known, err := s.Machine.Inside(ctx, number)
+	switch {
+	case err != nil:
+		return err
+	case remedy == ops.Rewind && (!known || in.Attempt == 0):
+		return rest.Conflict("machine.sound", "这件办件的程序没有出错，不需要重做。")
+	case remedy != ops.Rewind && (!known || len(in.Pending) == 0):
+		return rest.Conflict("machine.idle", "引擎里没有这件办件正在重试的动作，可能已经恢复。")
+	}
+	return nil
+}
+
+// atOnce is how many cases are rehearsed at the same time: somebody waits for the answer.
+const atOnce = 4
+
+// rehearseAll finds out what would happen to each case.
+func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
+	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
+	now := s.Clock.Now()
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(atOnce)
+	for i, a := range affected {
+		items[i] = ops.BatchItem{N: int64(i + 1), Number: a.Number, Title: a.Title, Task: a.Task, At: now}
+		g.Go(func() (err error) {
+			acts[i], err = s.rehearse(ctx, order, &items[i])
+			return err
+		})
+	}
+	if err := g.Wait(); err != nil {
+		return nil, err
+	}
+	skipSecondSeats(items, acts)
+	return items, nil
+}
+
+// skipSecondSeats leaves one seat of each 会签 in a batch that gives all its tasks to the same holder.
+func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
+	given := map[string]bool{}
+	for i, a := range acts {
+		if items[i].State != ops.ItemPlanned || a.Command.Action != procedure.ActTransfer {
+			continue
+		}
+		round := cases.Cosigned(*a.Task)
+		if given[round] {
+			items[i].State, items[i].Plan, items[i].Place = ops.ItemSkipped, rest.Refusal(cases.SecondSeat(*a.Command.Target, a.Task.Title)), ""
+		}
+		given[round] = round != ""
+	}
+}
+
+// rehearse finds out what would happen to a case (预演), or why nothing would.
+func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
+	item.State = ops.ItemPlanned
+	if action, onCase := order.Remedy.Action(); onCase {
+		a, err = s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
+		item.Place, item.Plan = a.Place, plan(a, order)
+	} else {
+		item.Plan, err = s.beside(ctx, order.Remedy, item.Number)
+	}
+	if why := rest.Refusal(err); why != "" {
+		item.State, item.Plan, item.Place = ops.ItemSkipped, why, ""
+		return a, nil
+	}
+	return a, err
+}
+
+// plan says what would happen: «催办：「形式审查」，现由区委社会工作部准入办办理。»
+func plan(a cases.Prepared, order RemedyOrder) string {
+	text := order.Remedy.Label()
+	if a.Command.Target != nil {
+		text += "，交给 " + a.Command.Target.Title() + a.Command.Target.RoleName
+	}
+	if a.Command.Days > 0 {
+		text += fmt.Sprintf(" %d 天", a.Command.Days)
+	}
+	if a.Task != nil {
+		text += "：「" + a.Task.Title + "」，现由" + a.Task.Holder.Title() + a.Task.Holder.RoleName + "办理"
+	}
+	return text + "。"
+}
+
+// askAgain is how long a batch waits before it goes on after a case that did not answer.
+const askAgain = 15 * time.Second
+
+// RunItems does what a batch says to its next cases, at most n of them. beat is called before each; where it is false somebody else
+// goes on. more: there is something left to do, after a while where one is given.
+func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error) {
+	for range n {
+		if !beat() {
+			return true, 0, nil
+		}
+		b, err := s.Batches.Batch(ctx, "", id)
+		if err != nil || b.State != ops.BatchRunning {
+			return false, 0, err
+		}
+		item, found, err := s.Batches.NextItem(ctx, id)
+		if err != nil {
+			return false, 0, err
+		}
+		if !found {
+			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchEnd, Text: "每一件都有了结果。"})
+		}
+		acting, why, err := s.inTheNameOf(ctx, b, item)
+		if err != nil {
+			return false, 0, err
+		}
+		if why != "" {
+			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchStop, Text: why})
+		}
+		state, text, err := s.runItem(acting, b, item)
+		if err != nil {
+			return false, 0, err
+		}
+		// What was done is noted even when this program is told to stop.
+		if err := s.Batches.SettleItem(context.WithoutCancel(ctx), id, item.N, state, text, s.Clock.Now()); err != nil {
+			return false, 0, err
+		}
+		if state == ops.ItemSent {
+			return true, askAgain, nil
+		}
+	}
+	return true, 0, nil
+}
+
+// endBatch is an act of the program. Somebody may have stopped the batch at the same moment: then there is nothing to end.
+func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error {
+	a.At = s.Clock.Now()
+	_, err := s.Batches.ActOnBatch(ctx, "", id, a)
+	if rest.Refusal(err) != "" {
+		return nil
+	}
+	return err
+}
+
+// inTheNameOf makes the context in which whoever runs a batch does the next item, as that person is today; why says that the person
+// may not do it any more.
+func (s *Service) inTheNameOf(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
+	gone := "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。"
+	account, err := s.Access.Account(ctx, b.Runner)
+	if rest.Refusal(err) != "" {
+		return ctx, gone, nil
+	}
+	if err != nil {
+		return ctx, "", err
+	}
+	post, ok := access.PostByID(account.Posts, b.Post)
+	if !ok || account.User.Disabled || !slices.Contains(access.Operators, post.Role) {
+		return ctx, gone, nil
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return ctx, "", err
+	}
+	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), access.NewPrincipal(account, post, units)), "", nil
+}
+
+// itemKey is the key under which a case is done: however often it is tried, it is done once.
+func itemKey(batch string, item ops.BatchItem) string {
+	return rest.SubKey(batch, item.Number+"\n"+item.Task)
+}
+
+// runItem does what a batch says to one case, and says what came of it. An error is a fault of the database: it is tried again.
+func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
+	var order RemedyOrder
+	if err := json.Unmarshal(b.Order, &order); err != nil {
+		return ops.ItemFailed, "这一批的内容无法读取。", nil
+	}
+	if b.Confirmer != "" {
+		order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + b.ConfirmerName + "复核）"
+	}
+	action, onCase := order.Remedy.Action()
+	if !onCase {
+		return s.itemOutcome(ctx, order, item, s.repairItem(ctx, order, item))
+	}
+	stored, err := s.itemCommand(ctx, order, action, item)
+	if err != nil {
+		return s.itemOutcome(ctx, order, item, err)
+	}
+	_, err = s.Cases.Send(ctx, stored)
+	var refusal *procedure.Error
+	var answered *rest.Problem
+	switch {
+	case errors.As(err, &answered):
+	case errors.As(err, &refusal):
+		if err := s.Cases.Commands.SettleCommand(context.WithoutCancel(ctx), stored.ID, record.Refused(refusal)); err != nil {
+			return "", "", err
+		}
+	case err != nil:
+		s.Logger.WarnContext(ctx, "a case of a batch is not confirmed yet", "batch", b.ID, "case", item.Number, "error", err)
+		return ops.ItemSent, "已提交，办件还没有答复；会继续询问。", nil
+	}
+	return s.itemOutcome(ctx, order, item, err)
+}
+
+func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.BatchItem) error {
+	if _, err := s.beside(ctx, order.Remedy, item.Number); err != nil {
+		return err
+	}
+	return s.inMachine(ctx, order, item.Number)
+}
+
+// itemCommand is the command of an item: the one that is stored already, whatever the case has come to since, or a new one that has been
+// checked as the person's own request would be.
+func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (record.Command, error) {
+	key := rest.CallOf(ctx).Key
+	old, err := s.Reader.Command(ctx, key)
+	var refusal *procedure.Error
+	if err == nil || !errors.As(err, &refusal) {
+		return old, err
+	}
+	a, err := s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
+	if err != nil {
+		return record.Command{}, err
+	}
+	if item.Task == "" && a.Place != item.Place {
+		return record.Command{}, rest.Conflict("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
+	}
+	c := a.Command
+	c.ID, c.At, c.Head = key, s.Clock.Now(), a.Case.Seq
+	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{Command: c, Opinion: strings.TrimSpace(a.Input.Opinion), Request: key,
+		State: record.CommandPending, Stored: s.Clock.Engine()})
+	return stored, err
+}
+
+// itemOutcome says what came of a case. What a fault says is for the log.
+func (s *Service) itemOutcome(ctx context.Context, order RemedyOrder, item ops.BatchItem, err error) (ops.ItemState, string, error) {
+	switch why := rest.Refusal(err); {
+	case why != "":
+		return ops.ItemSkipped, why, nil
+	case ctx.Err() != nil:
+		return "", "", ctx.Err()
+	case err != nil:
+		s.Logger.ErrorContext(ctx, "a case of a batch failed", "remedy", order.Remedy, "case", item.Number, "error", err)
+		return ops.ItemFailed, "没有办成，系统出错；请稍后单独处置或联系运维。", nil
+	}
+	return ops.ItemDone, "已" + order.Remedy.Label() + "。", nil
+}

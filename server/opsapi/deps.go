@@ -1,0 +1,150 @@
+// Package opsapi has the routes of the operations console (运行监控): incidents, remedies, batches and the health page. Its Service also runs
+// batches for the worker, through the same checks.
+package opsapi
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access     *access.Directory
+	Cases      *cases.Service
+	Auth       *auth.Service
+	Reader     Reader
+	Incidents  Incidents
+	Views      Views
+	Proposals  Proposals
+	Batches    Batches
+	Deliveries Deliveries
+	Sweeper    Sweeper
+	Machine    Machine
+	Starter    BatchStarter
+	Vitals     Vitals
+	// Checks are the lines that other modules add to the health page.
+	Checks       []module.Check
+	UnnamedProxy *rest.UnnamedProxy
+	Version      string // of the program
+	// Console returns the address of a workflow run in Temporal's own console. It is optional.
+	Console func(workflow, run string) string
+	Clock   clock.Clock
+	Logger  *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	checkup     checkup
+	sweepWithin time.Duration // how long a request waits for a sweep; the sweep itself goes on
+	partWithin  time.Duration // how long a part of the machine may take to answer
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d, sweepWithin: sweepWithin, partWithin: partWithin}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "ops", Routes: s.routes(), Schemas: rest.Schemas{
+		Prefixes: map[string]string{rest.PackageOf[ops.Counts](): "Ops"},
+		Aliases:  []rest.Alias{rest.AliasOf[ops.Kind, incidentKind](), rest.AliasOf[ops.Remedy, remedyName]()},
+	}}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Post(ctx context.Context, id string) (record.Post, error)
+	// PostsOf gives the posts that are in force on a day.
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+}
+
+// Deliveries lists and repeats the messages of a case.
+type Deliveries interface {
+	CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
+	RetryDelivery(ctx context.Context, number, id string, now time.Time) error
+}
+
+// Incidents is the list of what does not move. area is the path of the units that the reader watches over; the cases of an incident
+// are read within the scope of the session.
+type Incidents interface {
+	Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error)
+	Incident(ctx context.Context, area, id string) (ops.Incident, error)
+	IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error)
+	IncidentCases(ctx context.Context, scope record.Scope, id, after string, limit int) (record.Page[ops.Affected], error)
+	// FirstCases are up to n cases of each of several incidents, by their ids.
+	FirstCases(ctx context.Context, scope record.Scope, ids []string, n int) (map[string][]ops.Affected, error)
+	IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error)
+	// Runs are the last runs of the detectors.
+	Runs(ctx context.Context) ([]ops.Run, error)
+	// ActOnIncident refuses with incident.stale when somebody else was first.
+	ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error)
+}
+
+// Views keeps filters under names. The one who saves gives the id.
+type Views interface {
+	Views(ctx context.Context, user, page string) ([]ops.View, error)
+	View(ctx context.Context, id string) (ops.View, error)
+	SaveView(ctx context.Context, v ops.View) (ops.View, error)
+	DeleteView(ctx context.Context, user, id string) error
+}
+
+// Sweeper has the detectors look now. It returns when they have looked, or ctx ends; they go on looking then. The same id again
+// waits for the same sweep.
+type Sweeper interface {
+	Sweep(ctx context.Context, id string) error
+}
+
+// Proposals keeps the remedies that wait for a second person.
+type Proposals interface {
+	Propose(ctx context.Context, p ops.Proposal) error
+	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
+	Proposal(ctx context.Context, area, id string) (ops.Proposal, error)
+	// DecideProposal refuses with remedy.same_person whoever proposed it, and with remedy.decided the one who comes second.
+	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name string, at time.Time) (ops.Proposal, error)
+}
+
+// Machine sets going again what stands still in the engine.
+type Machine interface {
+	Inside(ctx context.Context, number string) (in record.Inside, known bool, err error)
+	Retry(ctx context.Context, number string, by record.Hand) error
+	Hold(ctx context.Context, number string, by record.Hand) error
+	Rewind(ctx context.Context, number string, by record.Hand) error
+	Reconcile(ctx context.Context, number string, by record.Hand) error
+}
+
+// Batches keeps frozen sets of cases with what is to be done to each. area is as in Incidents; the empty one is everything.
+type Batches interface {
+	SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error
+	Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error)
+	Batch(ctx context.Context, area, id string) (ops.Batch, error)
+	BatchItems(ctx context.Context, id string, state ops.ItemState, after string, limit int) (record.Page[ops.BatchItem], error)
+	// ActOnBatch refuses with batch.stale when somebody else was first.
+	ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (ops.Batch, error)
+	// NextItem is the one whose turn it is: found is false when each has its result.
+	NextItem(ctx context.Context, id string) (item ops.BatchItem, found bool, err error)
+	// SettleItem notes a result. The first result stands.
+	SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error
+}
+
+// BatchStarter has somebody carry out a batch that runs. It may be told twice.
+type BatchStarter interface {
+	StartBatch(ctx context.Context, id string) error
+}

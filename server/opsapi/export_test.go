@@ -1,0 +1,45 @@
+package opsapi
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/internal/ops"
+)
+
+// What the external tests of this package need of its internals.
+
+const (
+	CheckupKeeps = checkupKeeps
+	MostBatched  = mostBatched
+	MostFiltered = mostFiltered
+	MostRemedied = mostRemedied
+	ShownCases   = shownCases
+)
+
+var (
+	Batched          = batched
+	ErrDelivered     = errDelivered
+	MachineIncidents = machineIncidents
+	Weigh            = weigh
+)
+
+type (
+	Frozen = frozen
+)
+
+func (s *Service) Freeze(ctx context.Context, o BatchOrder) (*Frozen, error) { return s.freeze(ctx, o) }
+func (s *Service) Chosen(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
+	return s.chosen(ctx, i, numbers)
+}
+func (s *Service) Beside(ctx context.Context, r ops.Remedy, number string) (string, error) {
+	return s.beside(ctx, r, number)
+}
+func (s *Service) Redeliver(ctx context.Context, number string) error {
+	return s.redeliver(ctx, number)
+}
+func (s *Service) Examined(ctx context.Context) HealthView { return s.examined(ctx) }
+func (s *Service) SetPartWithin(d time.Duration)           { s.partWithin = d }
+func (s *Service) SetSweepWithin(d time.Duration)          { s.sweepWithin = d }
+
+func (f *Frozen) Cases() []ops.Affected { return f.cases }

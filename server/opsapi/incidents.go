@@ -1,0 +1,225 @@
+package opsapi
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// shownCases is how many cases a line of the list shows.
+const shownCases = 3
+
+// area is the subtree that the session watches over: the district of its post, or the unit of a post above districts. Where there is
+// none it is a path that no unit has.
+func (s *Service) area(ctx context.Context) (string, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return "", err
+	}
+	who := access.From(ctx)
+	code := who.District
+	if code == "" {
+		code = who.Active.Unit
+	}
+	if path := units[code].Path; path != "" {
+		return path, nil
+	}
+	return "?", nil
+}
+
+func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.Reply[record.Page[IncidentView]], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f := ops.Filter{
+		Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Text: in.Text, After: in.After, Limit: in.Limit,
+	}
+	if f.Assignee == "me" {
+		f.Assignee = access.From(ctx).User.ID
+	}
+	page, err := s.Incidents.Incidents(ctx, area, f)
+	if err != nil {
+		return nil, err
+	}
+	views, err := s.incidentViews(ctx, page.Items)
+	return rest.Answer(record.Page[IncidentView]{Items: views, Next: page.Next}), err
+}
+
+func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]IncidentView, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]string, len(list))
+	for i, one := range list {
+		ids[i] = one.ID
+	}
+	cases, err := s.Incidents.FirstCases(ctx, access.From(ctx).Scope, ids, shownCases)
+	if err != nil {
+		return nil, err
+	}
+	views := make([]IncidentView, len(list))
+	for i, one := range list {
+		views[i] = IncidentView{
+			Incident: one, KindTitle: one.Kind.Title(), UnitName: units[one.Unit].Name, Cases: cases[one.ID], May: incidentRights(access.From(ctx), one),
+		}
+	}
+	return views, nil
+}
+
+// incidentRights: an operator acts, the others read.
+func incidentRights(who *access.Principal, i ops.Incident) IncidentRights {
+	acts, live := slices.Contains(access.Operators, who.Active.Role), i.State != ops.Resolved
+	return IncidentRights{Acknowledge: acts && i.State == ops.Open, Assign: acts && live, Comment: acts, Resolve: acts && live}
+}
+
+func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Reply[IncidentPage], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i, err := s.Incidents.Incident(ctx, area, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	views, err := s.incidentViews(ctx, []ops.Incident{i})
+	if err != nil {
+		return nil, err
+	}
+	p := IncidentPage{Incident: views[0]}
+	if p.Remedies, err = s.remedyOffers(ctx, i, views[0].Cases); err != nil {
+		return nil, err
+	}
+	if p.History, err = s.Incidents.IncidentHistory(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	p.Cases, err = s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, in.ID, in.After, in.Limit)
+	return rest.Answer(p), err
+}
+
+func (s *Service) incidentCounts(ctx context.Context, _ *rest.None) (*rest.Reply[ops.Counts], error) {
+	c, err := s.countIncidents(ctx)
+	return rest.Answer(c), err
+}
+
+func (s *Service) countIncidents(ctx context.Context) (ops.Counts, error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return ops.Counts{}, err
+	}
+	return s.Incidents.IncidentCounts(ctx, area, calendar.DateOf(s.Clock.Now()))
+}
+
+func (s *Service) incidentRuns(ctx context.Context, _ *rest.None) (*rest.Reply[RunsView], error) {
+	v, err := s.runs(ctx)
+	return rest.Answer(v), err
+}
+
+func (s *Service) runs(ctx context.Context) (RunsView, error) {
+	runs, err := s.Incidents.Runs(ctx)
+	if err != nil {
+		return RunsView{}, err
+	}
+	v := RunsView{Now: s.Clock.Now()}
+	for _, r := range runs {
+		v.Runs = append(v.Runs, RunView{
+			Kind: r.Kind, Title: r.Kind.Title(), At: r.At, TookMS: r.Took.Milliseconds(), Found: r.Found, Error: r.Error, LastOK: r.LastOK,
+		})
+		switch {
+		case v.Lag < 0:
+		case r.LastOK == nil:
+			v.Lag = -1
+		default:
+			v.Lag = max(v.Lag, int64(v.Now.Sub(*r.LastOK)/time.Second))
+		}
+	}
+	v.Fresh = v.fresh()
+	return v, nil
+}
+
+// sweepWithin is how long people wait for a sweep.
+const sweepWithin = 10 * time.Second
+
+func (s *Service) sweepNow(ctx context.Context, _ *rest.None) (*rest.Reply[Swept], error) {
+	waiting, cancel := context.WithTimeout(ctx, s.sweepWithin)
+	defer cancel()
+	err := s.Sweeper.Sweep(waiting, rest.CallOf(ctx).Key)
+	switch {
+	case err == nil:
+		return rest.Answer(Swept{Done: true}), nil
+	case errors.Is(waiting.Err(), context.DeadlineExceeded) && ctx.Err() == nil:
+		return rest.Answer(Swept{}), nil
+	}
+	return nil, err
+}
+
+func (s *Service) acknowledgeIncident(ctx context.Context, in *incidentNoteInput) (*rest.Reply[IncidentView], error) {
+	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Acknowledge, Version: in.Body.Version, Text: in.Body.Text})
+}
+
+func (s *Service) commentIncident(ctx context.Context, in *incidentReasonInput) (*rest.Reply[IncidentView], error) {
+	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Comment, Version: in.Body.Version, Text: in.Body.Text})
+}
+
+func (s *Service) resolveIncident(ctx context.Context, in *incidentReasonInput) (*rest.Reply[IncidentView], error) {
+	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
+}
+
+// assignIncident gives an incident to somebody who can see it: a post of those who watch over the area.
+func (s *Service) assignIncident(ctx context.Context, in *incidentAssignInput) (*rest.Reply[IncidentView], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {
+		return nil, err // before anything is said of other people
+	}
+	to, _, err := s.Reader.UserByLogin(ctx, in.Body.User)
+	if err != nil {
+		return nil, err
+	}
+	posts, err := s.Reader.PostsOf(ctx, to.ID, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	watches := func(p record.Post) bool {
+		return slices.Contains(access.Watchers, p.Role) && access.InArea(units[p.Unit], area)
+	}
+	if to.Disabled || !slices.ContainsFunc(posts, watches) {
+		return nil, procedure.Errorf(procedure.Conflict, "incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Name)
+	}
+	return s.actOnIncident(ctx, in.ID, ops.Act{
+		What: ops.Assign, Version: in.Body.Version, To: to.ID, ToName: to.Name, Text: in.Body.Text,
+	})
+}
+
+func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*rest.Reply[IncidentView], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	who := access.From(ctx)
+	a.By, a.ByName, a.At = who.User.ID, who.User.Name, s.Clock.Now()
+	i, err := s.Incidents.ActOnIncident(ctx, area, id, a)
+	if err != nil {
+		return nil, err
+	}
+	views, err := s.incidentViews(ctx, []ops.Incident{i})
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(views[0]), nil
+}

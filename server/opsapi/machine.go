@@ -1,0 +1,50 @@
+package opsapi
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// inMachine does what an order says to a case in the engine.
+func (s *Service) inMachine(ctx context.Context, order RemedyOrder, number string) error {
+	by := record.Hand{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
+	switch order.Remedy {
+	case ops.Retry:
+		return s.Machine.Retry(ctx, number, by)
+	case ops.Hold:
+		return s.Machine.Hold(ctx, number, by)
+	case ops.Rewind:
+		return s.Machine.Rewind(ctx, number, by)
+	case ops.Reconcile:
+		return s.Machine.Reconcile(ctx, number, by)
+	case ops.Redeliver:
+		return s.redeliver(ctx, number)
+	}
+	return fmt.Errorf("remedy %s does nothing", order.Remedy)
+}
+
+// caseInside is what the engine knows of a case, for those who operate it.
+func (s *Service) caseInside(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
+	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+		return nil, err
+	}
+	inside, known, err := s.Machine.Inside(ctx, in.Number)
+	if err == nil && !known {
+		err = procedure.Errorf(procedure.NotFound, "machine.unknown", "引擎里没有这件办件：它的历史已过保留期，或从未启动。")
+	}
+	for i, p := range inside.Pending {
+		inside.Pending[i].Title = ops.ActivityTitle(p.Type)
+	}
+	v := InsideView{Inside: inside}
+	if console := s.Console; console != nil && slices.Contains(access.Operators, access.From(ctx).Active.Role) {
+		v.URL = console(inside.Workflow, inside.Run)
+	}
+	return rest.Answer(v), err
+}

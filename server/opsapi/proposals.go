@@ -1,0 +1,208 @@
+package opsapi
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// mayConfirm says why the session's person may not decide a proposal; nil: he may. A remedy is confirmed by those who know the work, what is
+// done about one of the three officers by somebody in another of these posts than whoever proposed it, who is not that officer.
+func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
+	who := access.From(ctx)
+	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
+	if p.Incident != "" {
+		if slices.Contains(access.Confirmers, who.Active.Role) {
+			return nil, nil
+		}
+		return no, nil
+	}
+	var w record.Watched
+	if err := json.Unmarshal(p.Order, &w); err != nil {
+		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
+	}
+	by, err := s.Reader.Post(ctx, p.Post)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.Contains(procedure.Separated(), who.Active.Role) || who.Active.Role == by.Role || who.User.ID == w.Subject() {
+		return no, nil
+	}
+	return nil, nil
+}
+
+// confirmWatched has done what was proposed about one of the three officers. Whoever holds a lost telephone is signed out.
+func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal) (*rest.Reply[RemedyResult], error) {
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	var w record.Watched
+	if err := json.Unmarshal(p.Order, &w); err != nil {
+		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
+	}
+	defer s.Cases.StaffChanged(ctx)
+	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Name, s.Clock.Now()); err != nil {
+		return nil, err
+	}
+	if w.Factor {
+		if err := s.Auth.EndSessions(ctx, w.User, func(auth.StoredSession) bool { return true }); err != nil {
+			return nil, err
+		}
+	}
+	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Mended: true, Outcome: ops.Mended, Text: "已" + p.Label + "：" + p.Sentence + "。"}), nil
+}
+
+func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.Reply[[]ProposalView], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	list, err := s.Proposals.Proposals(ctx, area, in.State, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	views := make([]ProposalView, len(list))
+	for i, p := range list {
+		if views[i], err = s.proposalView(ctx, p); err != nil {
+			return nil, err
+		}
+	}
+	return rest.Answer(views), nil
+}
+
+// proposalView: whoever proposed it does not confirm it.
+func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalView, error) {
+	v := ProposalView{Proposal: p}
+	if p.State != ops.Pending {
+		return v, nil
+	}
+	own := p.By == access.From(ctx).User.ID
+	if own && p.Incident == "" {
+		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中另一岗位的人复核。"
+		return v, nil
+	}
+	no, err := s.mayConfirm(ctx, p)
+	if err != nil || no != nil {
+		return v, err
+	}
+	if v.MayDecide = !own; own {
+		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
+	}
+	return v, nil
+}
+
+// confirmProposal has a proposal carried out in the name of whoever made it, as far as that person may still do so.
+func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest.Reply[RemedyResult], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.Proposals.Proposal(ctx, area, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if no, err := s.mayConfirm(ctx, p); err != nil || no != nil {
+		return nil, cmp.Or(err, error(no))
+	}
+	if p.Incident == "" {
+		return s.confirmWatched(ctx, area, p)
+	}
+	var order RemedyOrder
+	if err := json.Unmarshal(p.Order, &order); err != nil {
+		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
+	}
+	proposer, err := s.proposer(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	if p.State == ops.Pending { // otherwise it is said who was first
+		if err := s.possible(access.NewContext(ctx, proposer), order, p.Cases); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	i, p, err := s.decideProposal(ctx, area, in, ops.Confirmed)
+	if err != nil {
+		return nil, err
+	}
+	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Name + "复核）"
+	r, err := s.carryOut(access.NewContext(ctx, proposer), area, i, order, p.Cases)
+	return rest.Answer(r), err
+}
+
+// possible refuses an order that no case allows: nobody is asked to look at it, and it is not on record as decided and yet not done. What
+// the engine must mend it looks at itself, when it does.
+func (s *Service) possible(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
+	if _, onCase := order.Remedy.Action(); !onCase {
+		return nil
+	}
+	items, err := s.rehearseAll(ctx, order, cases)
+	if err != nil || slices.ContainsFunc(items, func(i ops.BatchItem) bool { return i.State == ops.ItemPlanned }) {
+		return err
+	}
+	return rest.Conflict("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
+}
+
+// proposer is whoever made a proposal, in the post of that time. Without it the proposal stays open: it can be declined and made anew.
+func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
+	account, err := s.Access.Account(ctx, p.By)
+	if err != nil {
+		return nil, err
+	}
+	post, ok := access.PostByID(account.Posts, p.Post)
+	if !ok || account.User.Disabled {
+		return nil, rest.Conflict("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return access.NewPrincipal(account, post, units), nil
+}
+
+func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest.Done, error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.Proposals.Proposal(ctx, area, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if no, err := s.mayConfirm(ctx, p); err != nil || no != nil {
+		return nil, cmp.Or(err, error(no))
+	}
+	_, _, err = s.decideProposal(ctx, area, in, ops.Declined)
+	return &rest.Done{}, err
+}
+
+// decideProposal notes what the second person says, in the proposal and in the history of its incident.
+func (s *Service) decideProposal(ctx context.Context, area string, in *proposalInput, state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
+	who := access.From(ctx)
+	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Name, s.Clock.Now())
+	if err != nil || p.Incident == "" {
+		return ops.Incident{}, p, err
+	}
+	i, err := s.Incidents.Incident(ctx, area, p.Incident)
+	if err != nil {
+		return i, p, err
+	}
+	text := "同意" + p.Label
+	if state == ops.Declined {
+		text = "不同意" + p.Label
+	}
+	// Whoever comments on the incident at this moment must not keep from being done what was confirmed.
+	return i, p, s.noteOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: text + "：" + in.Body.Reason})
+}

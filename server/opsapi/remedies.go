@@ -1,0 +1,200 @@
+package opsapi
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// mostRemedied is how many cases one remedy may touch; more is the business of a batch.
+const mostRemedied = 50
+
+// remedyOffers are the remedies of an incident, with why one may not be used now.
+func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyOffer, error) {
+	offers := []RemedyOffer{}
+	var m *cases.Loaded
+	var task *record.Task
+	if i.Count == 1 && len(affected) == 1 { // of one case it is known what it allows; of many each says for itself
+		one, err := s.Cases.Load(ctx, affected[0].Number)
+		var refusal *procedure.Error
+		switch {
+		case err == nil:
+			m = &one
+			if n := slices.IndexFunc(one.Tasks, func(t record.Task) bool { return t.ID == affected[0].Task }); n >= 0 {
+				task = &one.Tasks[n]
+			}
+		case !errors.As(err, &refusal):
+			return nil, err
+		}
+	}
+	for _, remedy := range i.Kind.Remedies() {
+		o := RemedyOffer{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second()}
+		action, onCase := remedy.Action()
+		if onCase {
+			o.Needs = remediesNeed[remedy]
+		}
+		if onCase && m != nil {
+			o.take(*m, task, action)
+		}
+		if remedy == ops.Republish && m != nil && m.Case.State.Open() {
+			o.concern(i.Facts, m.Notices)
+		}
+		if remedy == ops.SendBack && m == nil { // each has been through other stages
+			o.WhyNot = "涉及多件办件，请打开各办件分别退回。"
+		}
+		switch {
+		case !slices.Contains(access.Operators, access.From(ctx).Active.Role):
+			o.WhyNot = "只有运行监控岗位可以处置。"
+		case i.State == ops.Resolved:
+			o.WhyNot = "这件事已经解决。"
+		}
+		o.Allowed = o.WhyNot == ""
+		offers = append(offers, o)
+	}
+	return offers, nil
+}
+
+// take says what one case allows.
+func (o *RemedyOffer) take(m cases.Loaded, task *record.Task, action procedure.Action) {
+	offers := m.CaseActions()
+	if task != nil {
+		offers = append(m.TaskActions(*task), offers...)
+	}
+	found, err := cases.FindAction(offers, action, "")
+	if err != nil {
+		o.WhyNot = "这件办件目前没有可以「" + o.Label + "」的待办。"
+		return
+	}
+	o.Needs, o.WhyNot = found.Needs, found.WhyNot
+	o.Needs.Ground, o.Needs.Removable = nil, nil
+}
+
+// concern keeps of the notices of a case those that the incident is about, with the days it misses. One that was never displayed has
+// no text that could be displayed again: the operator cannot write what the organiser has to say.
+func (o *RemedyOffer) concern(facts map[string]string, notices []record.Notice) {
+	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
+		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
+	})
+	o.Needs.Least, _ = strconv.Atoi(facts[ops.FactLeast]) // without one, any number of days will do
+	if len(o.Needs.Notice) == 0 {
+		o.WhyNot = "「" + facts[ops.FactTitle] + "」没有公示过，没有正文可以补。请召集协调，由组织者纠正；不能纠正的，终止后重新发起。"
+	}
+}
+
+// remediesNeed is what the remedies that act on cases ask for, where many cases are concerned.
+var remediesNeed = map[ops.Remedy]cases.Needs{
+	ops.Reassign: {Target: true}, ops.Copy: {Target: true}, ops.Extend: {Days: 30},
+}
+
+// remedy carries out a remedy on the cases of an incident, or keeps it for a second person. What it did, and whether that helped, goes
+// into the history of the incident; what was done to a case is in that case's record as well.
+func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[RemedyResult], error) {
+	area, err := s.area(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i, err := s.Incidents.Incident(ctx, area, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	order := in.Body
+	if !slices.Contains(i.Kind.Remedies(), order.Remedy) {
+		return nil, rest.Invalid("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
+	}
+	cases, err := s.chosen(ctx, i, order.Cases)
+	if err != nil {
+		return nil, err
+	}
+	if order.Remedy.Second() {
+		if err := s.possible(ctx, order, cases); err != nil {
+			return nil, err
+		}
+		if err := s.Auth.RequireProof(ctx); err != nil {
+			return nil, err
+		}
+	}
+	who := access.From(ctx)
+	act := ops.Act{What: ops.ActRemedy, Version: order.Version, By: who.User.ID, ByName: who.User.Name, At: s.Clock.Now(),
+		Text: fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason)}
+	if order.Remedy.Second() {
+		act.Text = "提出" + act.Text + "，等另一位同事复核"
+	}
+	if _, err := s.Incidents.ActOnIncident(ctx, area, i.ID, act); err != nil {
+		return nil, err
+	}
+	if !order.Remedy.Second() {
+		r, err := s.carryOut(ctx, area, i, order, cases)
+		return rest.Answer(r), err
+	}
+	offers, err := s.remedyOffers(ctx, i, cases)
+	if err != nil {
+		return nil, err
+	}
+	raw, err := json.Marshal(order)
+	if err != nil {
+		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
+	}
+	p := ops.Proposal{ID: rest.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details(order, offers), Sentence: i.Sentence.Text,
+		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Name, Post: who.Active.ID, At: act.At, State: ops.Pending}
+	if err := s.Proposals.Propose(ctx, p); err != nil {
+		return nil, err
+	}
+	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), nil
+}
+
+// details say what exactly an order asks for, so that a second person knows what is confirmed.
+func details(order RemedyOrder, offers []RemedyOffer) string {
+	var parts []string
+	if order.ReturnTo != "" {
+		title := order.ReturnTo
+		for _, o := range offers {
+			for _, ref := range o.Needs.ReturnTo {
+				if o.Remedy == order.Remedy && ref.Stage == order.ReturnTo {
+					title = ref.Title
+				}
+			}
+		}
+		how := "其后各环节重走"
+		if order.Mode == procedure.Straight {
+			how = "补办后直达"
+		}
+		parts = append(parts, "退回到「"+title+"」，"+how)
+	}
+	if order.Target != nil {
+		parts = append(parts, "交给 "+order.Target.Unit+" "+order.Target.User+order.Target.Role.Title())
+	}
+	return strings.Join(parts, "；")
+}
+
+// chosen are the cases of an incident that a remedy is for: those named, or all of them.
+func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
+	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", mostRemedied)
+	if err != nil {
+		return nil, err
+	}
+	cases := page.Items
+	if number := i.Facts[ops.FactCase]; len(cases) == 0 && number != "" {
+		cases = []ops.Affected{{Number: number}}
+	}
+	if len(numbers) > 0 {
+		cases = slices.DeleteFunc(cases, func(a ops.Affected) bool { return !slices.Contains(numbers, a.Number) })
+	}
+	switch {
+	case len(cases) == 0:
+		return nil, rest.Conflict("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
+	case len(numbers) == 0 && page.Next != "":
+		return nil, rest.Invalid("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", mostRemedied)
+	}
+	return cases, nil
+}

@@ -1,0 +1,162 @@
+package opsapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// carryOut does what an order says to each case, has the detectors look, and tells what came of it.
+func (s *Service) carryOut(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
+	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
+	done := 0
+	for n, a := range cases {
+		r.Results[n] = CaseRemedied{Case: a.Number, Title: a.Title, Done: true, Text: "已" + order.Remedy.Label() + "。"}
+		err := s.remedyCase(ctx, order, a)
+		if refusal := rest.Refusal(err); refusal != "" {
+			r.Results[n].Done, r.Results[n].Text = false, refusal
+		} else if err != nil {
+			s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
+			r.Results[n].Done, r.Results[n].Text = false, "没有办成，系统出错；请稍后再试或联系运维。"
+		} else {
+			done++
+		}
+	}
+	// Before the detectors look: what they find then is told apart from what happened by itself.
+	outcome := ops.Act{What: ops.RemedyResult, Cured: done > 0,
+		Text: fmt.Sprintf("%s：%d 件办成，%d 件未成。", order.Remedy.Label(), done, len(cases)-done)}
+	if err := s.noteOutcome(ctx, area, i.ID, outcome); err != nil {
+		return r, err
+	}
+	v, err := s.judge(ctx, area, ops.Look{Remedy: order.Remedy, Done: done, Before: i}, cases)
+	if err != nil {
+		return r, err
+	}
+	r.Outcome, r.Text, r.Until = v.Outcome, v.Text, v.Until
+	r.Mended = v.Outcome == ops.Mended || v.Outcome == ops.Gone
+	if v.Outcome == ops.Mended { // the detectors have written so themselves
+		return r, nil
+	}
+	return r, s.noteOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
+}
+
+// judge has the detectors look, and says what that shows. What was done is done: a sweep that fails is told, and no error.
+func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
+	waiting, cancel := context.WithTimeout(ctx, s.sweepWithin)
+	defer cancel()
+	err := s.Sweeper.Sweep(waiting, rest.SubKey(rest.CallOf(ctx).Key, "sweep"))
+	l.Swept = err == nil
+	if err != nil {
+		s.Logger.WarnContext(ctx, "no sweep after a remedy", "incident", l.Before.ID, "error", err)
+	}
+	if l.After, err = s.Incidents.Incident(ctx, area, l.Before.ID); err != nil {
+		return ops.Verdict{}, err
+	}
+	runs, err := s.Incidents.Runs(ctx)
+	if err != nil {
+		return ops.Verdict{}, err
+	}
+	if n := slices.IndexFunc(runs, func(r ops.Run) bool { return r.Kind == l.Before.Kind }); n >= 0 {
+		l.Run = runs[n]
+	}
+	if l.After.State == ops.Resolved || l.After.Missing != nil {
+		if l.Other, err = s.otherwise(ctx, area, l.Before, cases); err != nil {
+			return ops.Verdict{}, err
+		}
+	}
+	return l.Judge(), nil
+}
+
+// otherwise finds another incident of the kind that holds up one of some tasks, or one of some cases that have none, all the same.
+func (s *Service) otherwise(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
+	for _, a := range cases {
+		page, err := s.Incidents.Incidents(ctx, area, ops.Filter{Kind: i.Kind, Case: a.Number})
+		if err != nil {
+			return nil, err
+		}
+		for _, other := range page.Items {
+			if other.ID == i.ID {
+				continue
+			}
+			if held, err := s.holds(ctx, other.ID, a); held || err != nil {
+				return &other, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// holds tells whether an incident, which is about a case, holds up a certain task of it; without a task it is the case.
+func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (bool, error) {
+	same := func(h ops.Affected) bool { return h.Number == a.Number && h.Task == a.Task }
+	for after := ""; a.Task != ""; {
+		page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, incident, after, 200)
+		if err != nil || slices.ContainsFunc(page.Items, same) {
+			return err == nil, err
+		}
+		if after = page.Next; after == "" {
+			return false, nil
+		}
+	}
+	return true, nil
+}
+
+// noteOutcome writes into the history of an incident, whoever else writes there.
+func (s *Service) noteOutcome(ctx context.Context, area, id string, a ops.Act) error {
+	who := access.From(ctx)
+	a.By, a.ByName, a.At = who.User.ID, who.User.Name, s.Clock.Now()
+	var refusal *procedure.Error
+	for range 5 {
+		now, err := s.Incidents.Incident(ctx, area, id)
+		if err != nil {
+			return err
+		}
+		a.Version = now.Version
+		_, err = s.Incidents.ActOnIncident(ctx, area, id, a)
+		if !errors.As(err, &refusal) || refusal.Code != ops.CodeStale {
+			return err
+		}
+	}
+	return refusal
+}
+
+// remedyCase does what an order says to one case: as an action of the operator, checked and recorded like any other, or in the machine.
+func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
+	c := rest.CallOf(ctx)
+	c.Key = rest.SubKey(c.Key, a.Number+a.Task)
+	ctx = rest.WithCall(ctx, c)
+	action, onCase := order.Remedy.Action()
+	if !onCase {
+		return s.inMachine(ctx, order, a.Number)
+	}
+	onTask, onMatter, err := order.asAction(action, a)
+	switch {
+	case err != nil:
+		return err
+	case onTask != nil:
+		_, err = s.Cases.ActOnTask(ctx, a.Task, *onTask)
+	default:
+		_, err = s.Cases.ActOnCase(ctx, a.Number, *onMatter, s.Auth.RequireProof)
+	}
+	return err
+}
+
+// asAction is an order as the action that it is: on a task, or on the case.
+func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cases.TaskAction, *cases.CaseAction, error) {
+	switch {
+	case order.Remedy.OfCase():
+		return nil, &cases.CaseAction{
+			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days}, nil
+	case a.Task == "":
+		return nil, nil, rest.Conflict("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
+	}
+	return &cases.TaskAction{
+		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode}, nil, nil
+}

@@ -1,0 +1,32 @@
+package opsapi
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) listViews(ctx context.Context, in *viewsInput) (*rest.Reply[[]ops.View], error) {
+	views, err := s.Views.Views(ctx, access.From(ctx).User.ID, in.Page)
+	return rest.Answer(views), err
+}
+
+// getView opens a view by its link, whoever keeps it: a view is only words, what is behind them is read with one's own rights.
+func (s *Service) getView(ctx context.Context, in *ViewPath) (*rest.Reply[ops.View], error) {
+	v, err := s.Views.View(ctx, in.ID)
+	return rest.Answer(v), err
+}
+
+func (s *Service) saveView(ctx context.Context, in *viewInput) (*rest.Reply[ops.View], error) {
+	who := access.From(ctx)
+	v, err := s.Views.SaveView(ctx, ops.View{
+		ID: in.ID, User: who.User.ID, UserName: who.User.Name, Page: in.Body.Page, Name: in.Body.Name, Query: in.Body.Query, Saved: s.Clock.Now(),
+	})
+	return rest.Answer(v), err
+}
+
+func (s *Service) deleteView(ctx context.Context, in *ViewPath) (*rest.Done, error) {
+	return &rest.Done{}, s.Views.DeleteView(ctx, access.From(ctx).User.ID, in.ID)
+}

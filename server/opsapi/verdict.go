@@ -1,0 +1,204 @@
+package opsapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/module"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+)
+
+// Trouble is what is wrong with a part of the machine.
+type Trouble struct {
+	Part string `json:"part" enum:"queues,database,engine"`
+	module.Condition
+}
+
+// HealthVerdict is whether the machine is well enough to rely on what the screens show.
+type HealthVerdict struct {
+	Level module.Level `json:"level" enum:"normal,degraded,down"`
+	Word  string       `json:"word" doc:"正常, 降级 or 故障"`
+	Why   []string     `json:"why" doc:"each reason in a sentence, the worst first"`
+}
+
+// verdict weighs all that is known: the parts of the machine, the detectors with what they found of it, and the checks of the modules.
+func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
+	var all []module.Condition
+	for _, t := range h.Troubles {
+		all = append(all, t.Condition)
+	}
+	if h.Database.Error == "" { // else the reason is said, and nothing more can be read
+		own := []module.Check{module.NewCheck("检测的情况", s.runs, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, machineIncidents)}
+		for _, check := range append(own, s.Checks...) {
+			found, _ := part(ctx, s, check.What, check.Run)
+			if found == nil {
+				found = &[]module.Condition{{Level: module.LevelDegraded, Text: "没有取到" + check.What + "，原因已写入日志"}}
+			}
+			all = append(all, *found...)
+		}
+	}
+	return weigh(all)
+}
+
+var levelWords = map[module.Level]string{module.LevelNormal: "正常", module.LevelDegraded: "降级", module.LevelDown: "故障"}
+
+// weigh is as bad as the worst.
+func weigh(all []module.Condition) HealthVerdict {
+	v := HealthVerdict{Level: module.LevelNormal, Why: []string{}}
+	all = slices.DeleteFunc(all, func(c module.Condition) bool { return c.Level == module.LevelNormal })
+	slices.SortStableFunc(all, func(a, b module.Condition) int { return cmp.Compare(badness(b.Level), badness(a.Level)) })
+	for _, c := range all {
+		v.Why = append(v.Why, procedure.FullStop(c.Text))
+	}
+	if len(all) > 0 {
+		v.Level = all[0].Level
+	}
+	v.Word = levelWords[v.Level]
+	return v
+}
+
+func badness(l module.Level) int {
+	return slices.Index([]module.Level{module.LevelNormal, module.LevelDegraded, module.LevelDown}, l)
+}
+
+// fresh says how old the list may be: since the oldest of the last good runs of the detectors.
+func (v RunsView) fresh() module.Condition {
+	var never []string
+	for _, r := range v.Runs {
+		if r.LastOK == nil {
+			never = append(never, "「"+r.Title+"」")
+		}
+	}
+	lag := time.Duration(v.Lag) * time.Second
+	switch {
+	case len(v.Runs) == 0:
+		return module.Condition{Level: module.LevelDown, Text: "还没有检测过"}
+	case len(never) > 0:
+		return module.Condition{Level: module.LevelDown, Text: strings.Join(never, "、") + "的检测从未成功，清单不完整"}
+	case lag > ops.LostAfter:
+		return module.Condition{Level: module.LevelDown, Text: "数据滞后 " + ops.Span(lag) + "，清单不能作为依据"}
+	case lag > ops.LateAfter:
+		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.Span(lag)}
+	}
+	return module.Condition{Level: module.LevelNormal, Text: "检测于 " + ops.Span(lag) + "前"}
+}
+
+func (v RunsView) conditions() []module.Condition {
+	all := []module.Condition{v.Fresh}
+	for _, r := range v.Runs {
+		if r.Error != "" {
+			all = append(all, module.Condition{Level: module.LevelDegraded, Text: "「" + r.Title + "」上一次检测出错"})
+		}
+	}
+	return all
+}
+
+// machineIncidents are those of the machine itself: that people are late is not its fault.
+func machineIncidents(c ops.Counts) []module.Condition {
+	var all []module.Condition
+	for _, k := range c.Kinds {
+		if k.Count == 0 || !k.Kind.OfMachine() {
+			continue
+		}
+		level := module.LevelDegraded
+		if k.Kind == ops.NoWorker || k.Kind == ops.NoEngine {
+			level = module.LevelDown
+		}
+		all = append(all, module.Condition{Level: level, Text: fmt.Sprintf("%s：%d 件未解决", k.Title, k.Count)})
+	}
+	return all
+}
+
+// troubles are what is wrong with the queues, the database and the engine.
+func (v HealthView) troubles() []Trouble {
+	found := []Trouble{}
+	in := func(part string, all []module.Condition) {
+		for _, c := range all {
+			found = append(found, Trouble{part, c})
+		}
+	}
+	for _, q := range v.Queues {
+		if q.Error == "" || v.Engine.Error == "" { // an engine that does not answer is said once
+			in("queues", q.troubles())
+		}
+	}
+	in("database", v.Database.troubles())
+	in("engine", v.Engine.troubles())
+	return found
+}
+
+func (q QueueView) troubles() []module.Condition {
+	if q.Error != "" {
+		return []module.Condition{{Level: module.LevelDegraded, Text: q.Error}}
+	}
+	var deserted []LaneView
+	var found []module.Condition
+	for _, l := range q.Lanes {
+		name := "「" + q.Title + "」的" + l.Title + "任务"
+		switch l.State {
+		case "deserted":
+			deserted = append(deserted, l)
+			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + waits(l) + "：这类事项不会前进。"})
+		case "slow":
+			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + waits(l) + "：程序可能太少、太慢，或刚刚停了。"})
+		}
+	}
+	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
+		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + waits(deserted...) + "：" + q.Stops + "。"}}
+	}
+	return found
+}
+
+// waits says after a comma what lies there; nothing where nothing does.
+func waits(lanes ...LaneView) string {
+	n, oldest := int64(0), int64(0)
+	for _, l := range lanes {
+		n, oldest = n+l.Backlog, max(oldest, l.Oldest)
+	}
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.Span(time.Duration(oldest)*time.Second))
+}
+
+func (v DatabaseView) troubles() []module.Condition {
+	f := v.Figures
+	if f == nil {
+		return []module.Condition{{Level: module.LevelDown, Text: v.Error}}
+	}
+	var found []module.Condition
+	if lag := time.Duration(f.Lag) * time.Second; lag > ops.LateAfter {
+		level := module.LevelDegraded
+		if lag > ops.LostAfter {
+			level = module.LevelDown
+		}
+		found = append(found, module.Condition{Level: level, Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。", ops.Span(lag), f.Pending)})
+	}
+	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
+		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.Span(lag), f.Outbox)})
+	}
+	if slow(f.TookMS) {
+		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS)})
+	}
+	if f.MaxClients > 0 && f.Clients*100 >= f.MaxClients*ops.FullServer {
+		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("数据库的连接快用完了：已有 %d 个，上限 %d 个。", f.Clients, f.MaxClients)})
+	}
+	return found
+}
+
+func (v EngineView) troubles() []module.Condition {
+	switch {
+	case v.Figures == nil:
+		return []module.Condition{{Level: module.LevelDown, Text: v.Error + "查询照常；新的操作存着，恢复后办成；期限不丢。"}}
+	case slow(v.Figures.TookMS):
+		return []module.Condition{{Level: module.LevelDegraded, Text: fmt.Sprintf("流程引擎答得慢：最简单的一问用了 %d 毫秒。", v.Figures.TookMS)}}
+	}
+	return nil
+}
+
+func slow(ms int64) bool { return time.Duration(ms)*time.Millisecond > ops.SlowAnswer }

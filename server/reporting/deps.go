@@ -1,0 +1,53 @@
+// Package reporting has the routes that sum cases up: the deadline board, the performance report, registers and indicators.
+package reporting
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access     *access.Directory
+	Cases      *cases.Service
+	Reader     Reader
+	Registers  Registers
+	Indicators Indicators
+	Clock      clock.Clock
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "reporting", Routes: s.routes(), Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[indicators.Sheet](): "Indicator"}}}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// Calendar gives the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
+	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)
+	// SpellCases counts the cases in which something was answered, by procedure.
+	SpellCases(ctx context.Context, scope record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error)
+	// SpellSums counts working days by the calendar given.
+	SpellSums(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]record.SpellSum, error)
+}

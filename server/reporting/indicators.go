@@ -1,0 +1,169 @@
+package reporting
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// 指标: the sheet of a district, reckoned for one unit at a time. No route sets units side by side, and none names a person.
+
+// Indicators keeps the sheets of districts, and counts their sources in the units that a scope oversees.
+type Indicators interface {
+	IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error)
+	SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.DeedChange) error
+	IndicatorTally(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question) (indicators.Tally, error)
+	IndicatorItems(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question, l indicators.Listing) (record.Page[indicators.Item], error)
+}
+
+// IndicatorChoice says about whom and when the sheet is reckoned.
+type IndicatorChoice struct {
+	Unit string `query:"unit" maxLength:"32" doc:"with those below it; without: one's district if one oversees it, or else one's own unit"`
+	From string `query:"from" maxLength:"7" doc:"first month, 2026-01; without both: this year"`
+	To   string `query:"to" maxLength:"7" doc:"last month"`
+}
+
+type indicatorItemsInput struct {
+	IndicatorChoice
+	rest.Paging
+	Indicator string `query:"indicator" required:"true" minLength:"1" maxLength:"30" doc:"its title"`
+	Counts    string `query:"counts" enum:"yes,no" doc:"those that count, or the others; without: all that were looked at"`
+}
+
+// IndicatorsView is the sheet of a district as it comes out for a unit and a period.
+type IndicatorsView struct {
+	Unit        string         `json:"unit"`
+	Name        string         `json:"name"`
+	District    string         `json:"district"`
+	Communities int            `json:"communities" doc:"in use, at or below the unit"`
+	From        string         `json:"from"`
+	To          string         `json:"to"`
+	Default     bool           `json:"default" doc:"weights and targets are product defaults (tag D): the district has not made its own"`
+	Oversees    []string       `json:"oversees" doc:"paths of the units that can be chosen, with all below them"`
+	MayChange   bool           `json:"may_change"`
+	Sum         indicators.Sum `json:"sum"`
+	Systems     []ScoredSystem `json:"systems"`
+}
+
+// ScoredSystem is one system (体系) of it.
+type ScoredSystem struct {
+	Title      string            `json:"title"`
+	Sum        indicators.Sum    `json:"sum"`
+	Indicators []ScoredIndicator `json:"indicators"`
+}
+
+// ScoredIndicator is one indicator with what it comes to.
+type ScoredIndicator struct {
+	indicators.Indicator
+	From   string           `json:"from" doc:"the source in words"`
+	Absent bool             `json:"absent,omitempty" doc:"the catalogue lacks its procedure"`
+	Score  indicators.Score `json:"score"`
+}
+
+// indicatorQuestion is what a session asks, once it may, with the sheet that applies.
+func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice, units map[string]record.Unit) (indicators.Question, indicators.Sheet, error) {
+	who := access.From(ctx)
+	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
+	if q.Unit == "" {
+		q.Unit = who.Active.Unit
+		if all := districtsOf(who, units); len(all) > 0 && oversees(who, units[all[0]]) {
+			q.Unit = all[0]
+		}
+	}
+	// A city has no sheet: each of its districts measures in its own way.
+	if q.District = access.DistrictOf(q.Unit, units); q.District == "" || !oversees(who, units[q.Unit]) {
+		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found", "指标按区、街道、社区查看。没有这个单位，或者它不在您的查看范围内。")
+	}
+	var err error
+	if q.Period, err = indicators.ReadPeriod(in.From, in.To, calendar.DateOf(q.Now)); err != nil {
+		return q, indicators.Sheet{}, err
+	}
+	sheet, err := s.Indicators.IndicatorSheet(ctx, q.District)
+	return q, sheet, err
+}
+
+func (s *Service) reckonIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	q, sheet, err := s.indicatorQuestion(ctx, *in, units)
+	if err != nil {
+		return nil, err
+	}
+	who, catalog := access.From(ctx), s.Cases.Catalog()
+	v := IndicatorsView{
+		Unit: q.Unit, Name: units[q.Unit].Name, District: q.District, Communities: communitiesOf(units[q.Unit], units),
+		From: q.Period.First.Start().Format(indicators.MonthLayout), To: q.Period.Last().Start().Format(indicators.MonthLayout),
+		Default: sheet.Version == 0, MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) && access.InArea(units[q.District], who.Area),
+	}
+	for _, g := range who.Scope {
+		if len(g.Kinds) == 0 {
+			v.Oversees = append(v.Oversees, g.Paths...)
+		}
+	}
+	for _, system := range sheet.Systems {
+		scored := ScoredSystem{Title: system.Title}
+		for _, one := range system.Indicators {
+			line := ScoredIndicator{Indicator: one, From: one.Source.Text(catalog), Absent: unpublished(one.Source, catalog)}
+			var tally indicators.Tally
+			if !line.Absent {
+				if tally, err = s.Indicators.IndicatorTally(ctx, who.Scope, one.Source, q); err != nil {
+					return nil, err
+				}
+			}
+			line.Score = one.Score(tally, q.Period, v.Communities)
+			scored.Sum.Add(one, line.Score)
+			v.Sum.Add(one, line.Score)
+			scored.Indicators = append(scored.Indicators, line)
+		}
+		v.Systems = append(v.Systems, scored)
+	}
+	return rest.Answer(v), nil
+}
+
+// unpublished tells whether a source stands on a procedure that is not there.
+func unpublished(source indicators.Source, catalog []procedure.Procedure) bool {
+	_, known := source.Procedure(catalog)
+	return !known && !source.Way.OfRegister()
+}
+
+func communitiesOf(top record.Unit, units map[string]record.Unit) int {
+	n := 0
+	for _, u := range units {
+		if u.Level == procedure.Community && !u.Disabled && access.InArea(u, top.Path) {
+			n++
+		}
+	}
+	return n
+}
+
+func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	q, sheet, err := s.indicatorQuestion(ctx, in.IndicatorChoice, units)
+	if err != nil {
+		return nil, err
+	}
+	one, known := sheet.Find(in.Indicator)
+	if !known {
+		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found", "没有这项指标，可能刚刚改过名称。请刷新页面。")
+	}
+	if unpublished(one.Source, s.Cases.Catalog()) {
+		return rest.Answer(record.Page[indicators.Item]{}), nil
+	}
+	l := indicators.Listing{After: in.After, Limit: in.Limit}
+	if in.Counts != "" {
+		l.Counts = new(in.Counts == "yes")
+	}
+	page, err := s.Indicators.IndicatorItems(ctx, access.From(ctx).Scope, one.Source, q, l)
+	return rest.Answer(page), err
+}

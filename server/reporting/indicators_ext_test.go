@@ -1,0 +1,144 @@
+package reporting_test
+
+import (
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/reporting"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+func scores(w *servertest.World, login, query string) reporting.IndicatorsView {
+	w.T.Helper()
+	var v reporting.IndicatorsView
+	shows(w, login, "/indicators"+query, &v)
+	return v
+}
+
+func behind(w *servertest.World, login, indicator, query string) []indicators.Item {
+	w.T.Helper()
+	var page record.Page[indicators.Item]
+	shows(w, login, "/indicators/items?indicator="+url.QueryEscape(indicator)+query, &page)
+	return page.Items
+}
+
+func TestIndicators(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	require.NoError(t, w.Store.SaveUnit(t.Context(), record.Unit{
+		Code: "0102", Name: "石榴巷社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0102/", District: "XW",
+	}))
+	w.Hires("city", "示例-市", "YT", procedure.Auditor)
+	w.Pairs(1, "结对中", `{"name":"示例医院"}`)
+	w.Pairs(2, "已解除", `{"name":"示例小学"}`)
+	own := scores(w, "director", "")
+	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{own.Unit, own.From, own.To, own.Default, own.MayChange})
+	require.Equal(t, indicators.Score{Part: 1, Whole: 2, Percent: 50, Target: 3, Tenths: 26}, own.Systems[0].Indicators[0].Score)
+	require.Equal(t, indicators.Sum{Tenths: 26, Of: 8, Weight: 100, Without: 15}, own.Sum)
+	require.Equal(t, 6, scores(w, "street", "").Systems[0].Indicators[0].Score.Target, "of two communities")
+	require.Zero(t, scores(w, "street", "?from=2026-07&to=2026-08").Sum.Of)
+	require.Equal(t, "XW", scores(w, "office", "").Unit)
+	require.Equal(t, "HC", scores(w, "city", "").Unit)
+	require.True(t, scores(w, "admin", "").MayChange)
+
+	require.Len(t, behind(w, "director", "结对的驻区单位", ""), 2)
+	for counts, want := range map[string]string{"yes": "示例医院", "no": "示例小学"} {
+		items := behind(w, "director", "结对的驻区单位", "&counts="+counts)
+		require.Len(t, items, 1)
+		require.Equal(t, want, items[0].Title)
+	}
+
+	for _, path := range []string{"/indicators?", "/indicators/items?indicator=" + url.QueryEscape("结对的驻区单位") + "&"} {
+		for login, unit := range map[string]string{"street2": "0101", "director": "XW-01", "stranger": "XW", "city": "YT", "admin": "none"} {
+			servertest.RefusedWith(t, w.As(login).Do(http.MethodGet, path+"unit="+unit, nil), 404, "unit.not_found")
+		}
+		for _, login := range []string{"street", "city"} {
+			require.Equal(t, http.StatusOK, w.As(login).Do(http.MethodGet, path+"unit=0101", nil).Code)
+		}
+		servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422, "indicators.period")
+	}
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404, "indicator.not_found")
+}
+
+// A deputy for some procedures reads their cases, and does not oversee the unit; one for all does.
+func TestIndicatorsOfADeputy(t *testing.T) {
+	t.Parallel()
+	for status, kinds := range map[int][]procedure.Kind{http.StatusNotFound: {"admission"}, http.StatusOK: nil} {
+		w := servertest.New(t)
+		d := servertest.Delegation("g1", "street", "street2")
+		d.Kinds = kinds
+		w.Delegates(d)
+		require.Equal(t, status, w.As("street2").Do(http.MethodGet, "/indicators?unit=0101", nil).Code)
+	}
+}
+
+// The default sheet counts a template once the district has published it.
+func TestIndicatorsOfAProcedureThatIsNotThere(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	s := storetest.File(t, w.Store, "xw-conference", "XW", "0101", storetest.Now, `{}`).Ends(procedure.Completed)
+	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+	require.NoError(t, err)
+	one := scores(w, "director", "").Systems[0].Indicators[1]
+	require.Equal(t, []any{true, 0}, []any{one.Absent, one.Score.Whole})
+	require.Empty(t, behind(w, "director", one.Title, ""))
+	w.Kind.Kind = "xw-conference"
+	one = scores(w, "director", "").Systems[0].Indicators[1]
+	require.Equal(t, []any{false, 1}, []any{one.Absent, one.Score.Part})
+	require.Equal(t, s.Number, behind(w, "director", one.Title, "")[0].Case)
+}
+
+func TestIndicatorSheet(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Hires("admin2", "示例-海", "HC", procedure.Admin)
+	w.Pairs(1, "", `{"name":"示例医院"}`)
+	const path = "/indicators/sheets/XW"
+	var e reporting.IndicatorEditing
+	shows(w, "admin", path, &e)
+	require.Equal(t, e.Default, e.Sheet.Systems)
+	require.Equal(t, storetest.Partners, e.Registers[0].Title)
+	require.Len(t, e.Procedures[0].Stages, 1, "a stage without a choice has no share")
+	sheet := e.Sheet
+	sheet.Systems[0].Indicators[0].Source = indicators.Source{Way: indicators.Cases, Kind: "admission"}
+	deeds := func() int { return w.Number("SELECT count(*) FROM deeds WHERE kind = 'indicators'") }
+
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPut, path, sheet), 403, "auth.forbidden")
+	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodPut, path, sheet), 404, "unit.not_found")
+	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodGet, path, nil), 404, "unit.not_found")
+	admin, key := w.As("admin"), servertest.NewKey()
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/indicators/sheets/XW-01", sheet), 404, "district.not_found")
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: append(e.Default[:1:1], e.Default[0])}), 422, indicators.CodeSheet)
+	require.True(t, scores(w, "director", "").Default)
+
+	for range 2 {
+		require.Equal(t, http.StatusNoContent, admin.Keyed(key, http.MethodPut, path, sheet).Code)
+	}
+	require.Equal(t, 1, deeds())
+	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE kind = 'indicators'"), "「社区工作准入」办结的件数")
+	v := scores(w, "director", "")
+	require.False(t, v.Default)
+	require.Equal(t, 1, v.Systems[0].Indicators[0].Score.Part)
+	require.True(t, scores(w, "stranger", "").Default, "another district")
+
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: e.Default}), 409, indicators.CodeMoved)
+	sheet.Version = 1
+	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, sheet).Code)
+	require.Equal(t, 1, deeds(), "nothing has changed")
+	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, indicators.Sheet{Version: 1, Systems: e.Default}).Code)
+	require.Equal(t, 2, deeds())
+
+	for district, want := range map[string]int{"XW": 1, "HC": 0} {
+		w.Kind.District = district
+		var choices reporting.IndicatorEditing
+		shows(w, "admin", path, &choices)
+		require.Len(t, choices.Procedures, want, "what another district has published is no source here")
+	}
+}

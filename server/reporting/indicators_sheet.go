@@ -1,0 +1,100 @@
+package reporting
+
+import (
+	"context"
+	"reflect"
+
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+type indicatorSheetPath struct {
+	District string `path:"district" maxLength:"32"`
+}
+
+type indicatorSheetInput struct {
+	District string `path:"district" maxLength:"32"`
+	Body     indicators.Sheet
+}
+
+// IndicatorEditing is the sheet of a district with what its administrator can choose from.
+type IndicatorEditing struct {
+	Name       string               `json:"name" doc:"of the district"`
+	Sheet      indicators.Sheet     `json:"sheet"`
+	Default    []indicators.System  `json:"default"`
+	Procedures []IndicatorProcedure `json:"procedures"`
+	Registers  []record.Register    `json:"registers"`
+}
+
+// IndicatorProcedure is a procedure that can be a source.
+type IndicatorProcedure struct {
+	Kind   procedure.Kind   `json:"kind"`
+	Name   string           `json:"name"`
+	Stages []IndicatorStage `json:"stages" doc:"those with more than one answer"`
+}
+
+// IndicatorStage is a stage whose answers can be counted.
+type IndicatorStage struct {
+	Name    string             `json:"name"`
+	Title   string             `json:"title"`
+	Options []procedure.Option `json:"options"`
+}
+
+// governedDistrict finds a district of the session's administrator.
+func (s *Service) governedDistrict(ctx context.Context, code string) (record.Unit, error) {
+	u, err := s.Access.GovernedUnit(ctx, code)
+	if err == nil && u.Level != procedure.District {
+		err = procedure.Errorf(procedure.NotFound, "district.not_found", "%s不是区：指标由各区统一设定。", u.Name)
+	}
+	return u, err
+}
+
+func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
+	district, err := s.governedDistrict(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	v := IndicatorEditing{Name: district.Name, Default: indicators.Default(district.Code).Systems}
+	if v.Sheet, err = s.Indicators.IndicatorSheet(ctx, district.Code); err != nil {
+		return nil, err
+	}
+	if v.Registers, err = s.Registers.Registers(ctx, district.Code); err != nil {
+		return nil, err
+	}
+	for _, p := range s.Cases.Catalog() {
+		if p.District != "" && p.District != district.Code { // a retired one stays: its cases still count
+			continue
+		}
+		choice := IndicatorProcedure{Kind: p.Kind, Name: p.Name}
+		for _, stage := range p.Stages {
+			if len(stage.Options) > 1 {
+				choice.Stages = append(choice.Stages, IndicatorStage{Name: stage.Name, Title: stage.Title, Options: stage.Options})
+			}
+		}
+		v.Procedures = append(v.Procedures, choice)
+	}
+	return rest.Answer(v), nil
+}
+
+func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInput) (*rest.Done, error) {
+	district, err := s.governedDistrict(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	catalog := s.Cases.Catalog()
+	sheet, err := in.Body.Checked(catalog)
+	if err != nil {
+		return nil, err
+	}
+	// The store refuses unless this is still the version that the sheet replaces, so the changes are those that take place.
+	before, err := s.Indicators.IndicatorSheet(ctx, district.Code)
+	if err != nil {
+		return nil, err
+	}
+	if reflect.DeepEqual(before, sheet) {
+		return &rest.Done{}, nil
+	}
+	return &rest.Done{}, s.Indicators.SaveIndicatorSheet(ctx, district, sheet, indicators.Changes(before, sheet, catalog))
+}

@@ -1,0 +1,204 @@
+package reporting
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// 台账: tables that cases fill. Nothing here writes. All officials of a district read all rows, for that is how nobody is asked twice; the
+// cases behind a row stay as closed as they are.
+
+// Registers reads what cases have written into the registers of a district.
+type Registers interface {
+	Registers(ctx context.Context, district string) ([]record.Register, error)
+	// RegisterRows names those cases of the rows that the scope sees.
+	RegisterRows(ctx context.Context, scope record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error)
+	WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error)
+	RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error)
+}
+
+// DistrictChoice names a district, for those who stand above several.
+type DistrictChoice struct {
+	District string `query:"district" maxLength:"32" doc:"without: one's own, or the first of one's city"`
+}
+
+// RegisterList is the registers of a district.
+type RegisterList struct {
+	District  string            `json:"district"`
+	Districts []string          `json:"districts" doc:"whose registers the session may read"`
+	Items     []record.Register `json:"items"`
+}
+
+// RegisterChoice chooses rows of a register.
+type RegisterChoice struct {
+	DistrictChoice
+	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"its title"`
+	Unit     string `query:"unit" maxLength:"32" doc:"this unit and those below it"`
+	State    string `query:"state" maxLength:"100"`
+	Text     string `query:"text" maxLength:"100" doc:"in what is or was written in the row, or in the number of one of its cases"`
+	Row      string `query:"row" maxLength:"32" doc:"the row of this id only"`
+}
+
+type registerRowsInput struct {
+	RegisterChoice
+	rest.Paging
+}
+
+type registerNamesInput struct {
+	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"its title"`
+	Text     string `query:"text" maxLength:"100" doc:"a part of the name"`
+}
+
+// RegisterRowView is a row as people read it.
+type RegisterRowView struct {
+	ID       string              `json:"id"`
+	Name     string              `json:"name"`
+	Unit     string              `json:"unit"`
+	UnitName string              `json:"unit_name"`
+	State    string              `json:"state,omitempty"`
+	Values   map[string]string   `json:"values" doc:"in words, by the titles of their columns; those that were never filled are left out"`
+	Entries  []RegisterEntryView `json:"entries" doc:"the cases that wrote it, the last in front"`
+}
+
+// RegisterEntryView is what one case did to a row.
+type RegisterEntryView struct {
+	Case    string              `json:"case"`
+	Visible bool                `json:"visible" doc:"the session may open the case"`
+	Title   string              `json:"title,omitempty" doc:"of a case that is visible"`
+	At      time.Time           `json:"at"`
+	State   string              `json:"state,omitempty" doc:"that it gave the row"`
+	Changes []record.DeedChange `json:"changes" doc:"values that it wrote over"`
+}
+
+// oversees tells whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
+func oversees(who *access.Principal, u record.Unit) bool {
+	return slices.ContainsFunc(who.Scope, func(g record.Grant) bool {
+		return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(u.Path, g.Paths))
+	})
+}
+
+// districtsOf are the district of a session, and after it those that it oversees, in the order of the tree.
+func districtsOf(who *access.Principal, units map[string]record.Unit) []string {
+	var others []string
+	for code, u := range units {
+		if u.Level == procedure.District && code != who.District && oversees(who, u) {
+			others = append(others, code)
+		}
+	}
+	slices.SortFunc(others, func(a, b string) int { return strings.Compare(units[a].Path, units[b].Path) })
+	if who.District == "" {
+		return others
+	}
+	return append([]string{who.District}, others...)
+}
+
+// among is the district that is asked for. One that is not among those given does not exist.
+func (c DistrictChoice) among(districts []string) (string, error) {
+	switch {
+	case c.District == "" && len(districts) > 0:
+		return districts[0], nil
+	case slices.Contains(districts, c.District):
+		return c.District, nil
+	}
+	return "", procedure.Errorf(procedure.NotFound, "district.not_found", "没有这个区，或者它不在您的查看范围内。")
+}
+
+func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.Reply[RegisterList], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	list := RegisterList{Districts: districtsOf(access.From(ctx), units)}
+	if list.District, err = in.among(list.Districts); err != nil {
+		return nil, err
+	}
+	list.Items, err = s.Registers.Registers(ctx, list.District)
+	return rest.Answer(list), err
+}
+
+// registerFilter is what a session asks for, once it may, with the units by which rows are put into words.
+func (s *Service) registerFilter(ctx context.Context, in RegisterChoice) (record.RegisterFilter, map[string]record.Unit, error) {
+	f := record.RegisterFilter{Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
+	units, err := s.Access.Units(ctx)
+	if err == nil {
+		f.District, err = in.among(districtsOf(access.From(ctx), units))
+	}
+	return f, units, err
+}
+
+func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*rest.Reply[record.Page[RegisterRowView]], error) {
+	f, units, err := s.registerFilter(ctx, in.RegisterChoice)
+	if err != nil {
+		return nil, err
+	}
+	f.After, f.Limit = in.After, in.Limit
+	page, err := s.Registers.RegisterRows(ctx, access.From(ctx).Scope, f)
+	if err != nil {
+		return nil, err
+	}
+	out := record.Page[RegisterRowView]{Next: page.Next}
+	for _, row := range page.Items {
+		out.Items = append(out.Items, registerRowView(row, units))
+	}
+	return rest.Answer(out), nil
+}
+
+func registerRowView(row record.RegisterRow, units map[string]record.Unit) RegisterRowView {
+	v := RegisterRowView{
+		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: nameOf(units, row.Unit), State: row.State, Values: map[string]string{},
+	}
+	for _, cell := range row.Cells {
+		v.Values[cell.Title] = cellText(cell, units)
+	}
+	for _, e := range slices.Backward(row.Entries) {
+		entry := RegisterEntryView{Case: e.Case, Visible: e.Visible, Title: e.CaseTitle, At: e.At, State: e.State}
+		for _, pair := range e.Replaced {
+			entry.Changes = append(entry.Changes, record.DeedChange{Name: pair[0].Title, Before: cellText(pair[0], units), After: cellText(pair[1], units)})
+		}
+		v.Entries = append(v.Entries, entry)
+	}
+	return v
+}
+
+// cellText is a value as people read it. One that is not what its type says is shown as it is kept.
+func cellText(c record.RegisterCell, units map[string]record.Unit) string {
+	var text string
+	var fen int64
+	var yes bool
+	var codes []string
+	is := func(into any) bool { return json.Unmarshal(c.Value, into) == nil }
+	switch {
+	case c.Type == procedure.FieldMoney && is(&fen):
+		return rules.Yuan(fen) + " 元"
+	case c.Type == procedure.FieldUnit && is(&text):
+		return nameOf(units, text)
+	case c.Type == procedure.FieldUnits && is(&codes):
+		for i, code := range codes {
+			codes[i] = nameOf(units, code)
+		}
+		return strings.Join(codes, "、")
+	case is(&text):
+		return text
+	case !is(&yes):
+		return string(c.Value)
+	case yes:
+		return "是"
+	}
+	return "否"
+}
+
+// registerNames suggests names while a form is filled in: from the district in which the case would be filed.
+func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
+	who := access.From(ctx)
+	names, err := s.Registers.RegisterNames(ctx, who.District, who.Active.Unit, in.Register, in.Text)
+	return rest.Answer(names), err
+}

@@ -1,0 +1,88 @@
+package reporting
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// registerXLSX is a register as a workbook: all rows that the filters leave, with all columns.
+func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.Stream, error) {
+	f, units, err := s.registerFilter(ctx, *in)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Registers.Registers(ctx, f.District)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all, func(r record.Register) bool { return r.Title == f.Register })
+	if i < 0 {
+		return nil, procedure.Errorf(procedure.NotFound, "register.not_found", "没有这本台账：还没有办件记入过。")
+	}
+	columns := all[i].Columns
+	out := table.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
+	for _, c := range columns {
+		title, width := c.Title, 18.0
+		switch c.Type {
+		case procedure.FieldMoney:
+			title += "（元）"
+		case procedure.FieldLong:
+			width = 40
+		}
+		out.Heads, out.Texts = append(out.Heads, title), append(out.Texts, width)
+	}
+	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"), append(out.Texts, 20, 10, 12, 40)
+	rows, err := s.Registers.WholeRegister(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range rows {
+		out.Rows = append(out.Rows, registerLine(row, columns, units))
+	}
+	title := f.Register + " " + s.Clock.Today()
+	content, err := table.Workbook(title, []table.Sheet{out})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units map[string]record.Unit) []any {
+	line := []any{cellText(row.Name, units)}
+	for _, c := range columns[1:] {
+		var value any
+		if i := slices.IndexFunc(row.Cells, func(cell record.RegisterCell) bool { return cell.Title == c.Title }); i >= 0 {
+			value = cellValue(row.Cells[i], c, units)
+		}
+		line = append(line, value)
+	}
+	var numbers []string
+	var last calendar.Date
+	for _, e := range row.Entries {
+		if last = calendar.DateOf(e.At); !slices.Contains(numbers, e.Case) {
+			numbers = append(numbers, e.Case)
+		}
+	}
+	return append(line, nameOf(units, row.Unit), row.State, last.String(), strings.Join(numbers, "、"))
+}
+
+// cellValue is a number where a spreadsheet can sum it with the rest of its column. All else stays text, however it looks.
+func cellValue(cell record.RegisterCell, column record.RegisterColumn, units map[string]record.Unit) any {
+	var n int64
+	summed := cell.Type == column.Type && json.Unmarshal(cell.Value, &n) == nil
+	switch {
+	case summed && cell.Type == procedure.FieldMoney:
+		return table.Yuan(n)
+	case summed && cell.Type == procedure.FieldNumber:
+		return n
+	}
+	return cellText(cell, units)
+}

@@ -1,0 +1,86 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/table"
+	"gongzhi/server/rest"
+)
+
+// performanceXLSX is the report as a workbook: the same figures as on the page.
+func (s *Service) performanceXLSX(ctx context.Context, in *reportInput) (*rest.Stream, error) {
+	v, err := s.report(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	title := "效能报表 " + v.From + " 至 " + v.To
+	content, err := table.Workbook(title, sheets(v))
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+// figureHeads are the columns of Figures.
+var figureHeads = []any{
+	"办理（次）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）", "有期限（次）", "超期（次）", "超期占比（%，舍去小数）", "其中逾期未反馈（次）",
+	"退回（次）", "退回率（%，舍去小数）", "黄牌（次）", "红牌（次）",
+}
+
+func (f Figures) cells() []any {
+	if f.Count == 0 {
+		return []any{0} // no figure of nothing
+	}
+	return []any{f.Count, f.Median, f.P90, f.Longest, f.Dated, f.Late, f.LatePercent, f.Silent, f.Returned, f.ReturnedPercent, f.Yellow, f.Red}
+}
+
+// reportNotes say how the figures are to be read. The page says the same.
+var reportNotes = []string{
+	"时长按工作日计：收到当日不计，办结当日计入，当日办结为 0；时钟暂停的工作日不计。",
+	"办理按次计：只计期内办结（含逾期未反馈）的待办，一家办一次算一次，一件办件可以有许多次；转办的计在最后办理的单位；撤销、终止而没有答复的不计。",
+	"中位数和九成以内是实际发生过的时长：至少 50%、90% 的办理不超过它。次数少时只反映个别几次。",
+	"超期占比以有期限的为分母，百分数舍去小数。黄牌、红牌按每次得过的最重的一张计。",
+	"单位按编制次序排列，不排名；报表不含任何个人。",
+}
+
+// sheets are the figures first: a workbook opens on its first sheet.
+func sheets(v PerformanceView) []table.Sheet {
+	about := table.Sheet{Name: "说明", Heads: []any{"效能报表"}, Texts: []float64{110}, Rows: [][]any{
+		{"期间：" + v.From + " 至 " + v.To}, {fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)}}}
+	if v.Name != "" {
+		about.Rows = append(about.Rows, []any{"单位：" + v.Name + "（含下级）"})
+	}
+	for _, note := range reportNotes {
+		about.Rows = append(about.Rows, []any{note})
+	}
+	stages := table.Sheet{Name: "环节", Texts: []float64{14, 16, 24, 14}, Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...)}
+	for _, k := range v.Kinds {
+		for _, stage := range k.Stages {
+			stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, "合计", stage.Limit}, stage.Figures.cells()...))
+			for _, u := range stage.Units {
+				stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, u.fullName(), stage.Limit}, u.Figures.cells()...))
+			}
+		}
+	}
+	months := table.Sheet{Name: "按月", Texts: []float64{12}, Heads: append([]any{"月份", "涉及办件（件）"}, figureHeads...)}
+	for _, m := range v.Months {
+		months.Rows = append(months.Rows, append([]any{m.Month, m.Cases}, m.Figures.cells()...))
+	}
+	units := table.Sheet{Name: "单位", Texts: []float64{28}, Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...)}
+	for _, u := range v.Units {
+		units.Rows = append(units.Rows, append([]any{u.fullName(), u.OverdueNow}, u.Figures.cells()...))
+	}
+	waits := table.Sheet{Name: "等待外部", Texts: []float64{28}, Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"}}
+	for _, w := range v.Waits {
+		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
+	}
+	return []table.Sheet{stages, months, units, waits, about}
+}
+
+func (u UnitFigures) fullName() string {
+	if u.Above == "" {
+		return u.Name
+	}
+	return u.Above + " " + u.Name
+}

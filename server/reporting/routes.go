@@ -1,0 +1,27 @@
+package reporting
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/board/deadlines", "dueBoard", access.Sees, "期限看板", rest.Bind(s.dueBoard)).
+			Described("只列本岗位监督的单位。一件待办只在一列：某一天，或 overdue、later、paused、undated。off 是不上班的日子。"),
+		rest.Get("/board/deadlines/tasks", "dueTasks", access.Sees, "期限看板的一格", rest.Bind(s.dueTasks)),
+		rest.Get("/reports/performance", "performance", access.Sees, "效能报表", rest.Bind(s.performance)).
+			Described("期内办结的待办用了几个工作日：收到当日不计，办结当日计入，时钟暂停的不计。median、p90 是实际发生过的时长。" +
+				"转办的计在最后办理的单位，撤回又办的只计最后一次。late 的分母是 dated。"),
+		rest.Get("/reports/performance.xlsx", "performanceXLSX", access.Sees, "下载效能报表", rest.Bind(s.performanceXLSX)),
+
+		rest.Get("/registers", "registers", access.Sees, "台账", rest.Bind(s.listRegisters)),
+		rest.Get("/registers/rows", "registerRows", access.Sees, "一本台账的各条", rest.Bind(s.registerRows)),
+		rest.Get("/registers/names", "registerNames", access.SignedIn, "填表时提示台账里的名称", rest.Bind(s.registerNames)),
+		rest.Get("/registers.xlsx", "registerXLSX", access.Sees, "下载一本台账", rest.Bind(s.registerXLSX)),
+		rest.Get("/indicators", "indicators", access.Sees, "一个单位的指标", rest.Bind(s.reckonIndicators)),
+		rest.Get("/indicators/items", "indicatorItems", access.Sees, "一项指标的来源", rest.Bind(s.indicatorItems)),
+		rest.Get("/indicators/sheets/{district}", "indicatorSheet", access.Administers, "一个区的指标设置", rest.Bind(s.indicatorSheet)),
+		rest.Put("/indicators/sheets/{district}", "saveIndicatorSheet", access.Administers, "修改指标", rest.Once(s.saveIndicatorSheet)),
+	}
+}

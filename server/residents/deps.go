@@ -1,0 +1,49 @@
+// Package residents has the public routes by which a resident files a report and follows it with a code, without an account.
+package residents
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Access    *access.Directory
+	Cases     *cases.Service
+	Auth      *auth.Service
+	Reader    Reader
+	Residents ResidentCodes
+	Clock     clock.Clock
+	Logger    *slog.Logger
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	drawing sync.Mutex // a picture is decoded in memory: one at a time
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	return &Service{Deps: d}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "residents", Routes: s.routes()}
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	// CaseDesk is a case with its tasks and stages, as of one moment.
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	Command(ctx context.Context, id string) (record.Command, error)
+}

@@ -1,0 +1,183 @@
+package residents
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// Residents file public procedures (我要报事) without an account, and follow them with a code (查询码). Nothing but what they type says who
+// they are: neither their address on the network nor what their pictures know of them is kept.
+
+// ResidentCodes keeps which code belongs to which filing.
+type ResidentCodes interface {
+	KeepResidentCode(ctx context.Context, digest, command string, notice int) error
+	// ResidentCommand is the command that has filed the case of a code; empty: there is none.
+	ResidentCommand(ctx context.Context, digest string) (string, error)
+}
+
+// PublicForm is a procedure that residents file.
+type PublicForm struct {
+	Kind        procedure.Kind    `json:"kind"`
+	Name        string            `json:"name"`
+	Summary     string            `json:"summary"`
+	Duration    string            `json:"duration,omitempty"`
+	District    string            `json:"district" doc:"by name"`
+	Fields      []flow.Field      `json:"fields" doc:"the one of type unit is the community"`
+	Communities []PublicCommunity `json:"communities"`
+	Notice      personal.Notice   `json:"notice"`
+}
+
+// PublicCommunity is one that a resident can choose.
+type PublicCommunity struct {
+	Code   string `json:"code"`
+	Name   string `json:"name"`
+	Street string `json:"street" doc:"by name"`
+}
+
+type publicCaseInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		Kind     string          `form:"kind" required:"true" maxLength:"64"`
+		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"JSON"`
+		Notice   int             `form:"notice" required:"false" doc:"the version that was shown"`
+		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
+	}]
+}
+
+// PublicReceipt is what a resident keeps.
+type PublicReceipt struct {
+	Number string `json:"number"`
+	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
+}
+
+func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var reports, others []PublicForm // most come to report
+	for _, p := range s.Cases.Catalog() {
+		if !p.Public || p.Retired {
+			continue
+		}
+		version, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
+		if err != nil {
+			return nil, err
+		}
+		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
+			Notice: personal.Newest(personal.Reporter),
+			Fields: slices.DeleteFunc(slices.Clone(version.Definition.Form), func(f flow.Field) bool { return f.At != "" })}
+		for _, u := range units {
+			if u.Level == procedure.Community && u.District == p.District && !u.Disabled {
+				form.Communities = append(form.Communities, PublicCommunity{u.Code, u.Name, units[u.Parent].Name})
+			}
+		}
+		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int { return cmp.Compare(units[a.Code].Path, units[b.Code].Path) })
+		if version.Definition.Template == "report" {
+			reports = append(reports, form)
+		} else {
+			others = append(others, form)
+		}
+	}
+	return rest.Answer(append(reports, others...)), nil
+}
+
+// mostReports is how many cases come from one address before it has to pause. A carrier puts many phones behind one.
+const mostReports = 60
+
+// asResident lets a request go on as one of a resident. Its key is his secret, and officials see the ids of commands: so the id is
+// made of it.
+func asResident(ctx context.Context, unit, digest string) context.Context {
+	by := procedure.ResidentOf(unit)
+	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
+	return access.NewContext(rest.WithCall(ctx, rest.Call{User: by.User, Key: "r-" + rest.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
+}
+
+// CodeOf derives the code with which a resident follows a case from the Idempotency-Key of its filing.
+func CodeOf(key string) string {
+	sum := sha256.Sum256([]byte("code " + key))
+	return fmt.Sprintf("%016d", binary.BigEndian.Uint64(sum[:])%1e16)
+}
+
+func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.Reply[PublicReceipt], error) {
+	sent, code := in.RawBody.Data(), CodeOf(rest.CallOf(ctx).Key)
+	p, _ := s.Cases.Procedure(procedure.Kind(sent.Kind))
+	if !p.Public {
+		return nil, cases.ErrNoProcedure
+	}
+	version, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
+	if err != nil {
+		return nil, err
+	}
+	form, err := rest.Strict([]byte(sent.Form))
+	if err != nil {
+		return nil, err
+	}
+	pictures, err := readPictures(sent.Pictures)
+	if err != nil {
+		return nil, err
+	}
+	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
+	ctx = asResident(ctx, version.FiledIn(form), rest.Digest(sent.Kind, form, len(pictures)))
+	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) { return s.storeReport(ctx, p, form, pictures, code, sent.Notice) })
+	if err != nil {
+		return nil, err
+	}
+	rest.NoteCase(ctx, stored.Case)
+	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
+		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
+	}
+	return rest.Answer(PublicReceipt{stored.Case, code}), nil
+}
+
+// storeReport checks and stores what a resident has sent. The filing is written last: without it, code and pictures lead nowhere.
+func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form []byte, pictures [][]byte, code string, notice int) (*record.Command, error) {
+	if p.Retired {
+		return nil, cases.ErrRetired(p)
+	}
+	intake, err := s.Cases.IntakeOf(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	who := procedure.Filer{Actor: access.From(ctx).Actor(), District: p.District}
+	if err := s.Cases.Admissible(ctx, cases.FilingIntake{Intake: intake, Of: p}, form, who); err != nil {
+		return nil, err
+	}
+	if err := s.paced(ctx, "report", mostReports); err != nil {
+		return nil, err
+	}
+	in := cases.CaseInput{Kind: p.Kind, Form: form}
+	if in.Files, err = s.keepPictures(ctx, pictures); err != nil {
+		return nil, err
+	}
+	told := personal.Told(personal.Reporter, notice)
+	if err := s.Residents.KeepResidentCode(ctx, rest.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+		return nil, err
+	}
+	return s.Cases.StoreFiling(ctx, intake, in, who, nil)
+}
+
+// paced refuses an address that has done something too often without a pause.
+func (s *Service) paced(ctx context.Context, what string, most int) error {
+	from, _ := record.DoerOf(ctx)
+	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("resident "+what, from.Address, ""), s.Clock.Engine(), residentPause, most)
+	if err == nil && n == 0 {
+		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
+	}
+	return err
+}

@@ -1,0 +1,16 @@
+package residents
+
+import (
+	"gongzhi/internal/access"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) routes() []rest.Route {
+	return []rest.Route{
+		rest.Get("/public/forms", "publicForms", access.Public, "居民可以提交的事项", rest.Bind(s.publicForms)),
+		rest.Post("/public/cases", "filePublicly", access.Public, "居民报事", rest.Bind(s.filePublicly)).
+			Described("查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 60 件以后停 5 分钟，429 resident.paced。"),
+		rest.Post("/public/cases/follow", "followCase", access.HasCode, "凭查询码看进展", rest.Bind(s.followCase)).WithoutKey(),
+		rest.Post("/public/cases/answer", "answerAsResident", access.HasCode, "凭查询码答复回访", rest.Bind(s.answerAsResident)),
+	}
+}

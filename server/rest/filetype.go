@@ -1,0 +1,95 @@
+package rest
+
+import (
+	"archive/zip"
+	"bytes"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/gabriel-vasile/mimetype"
+)
+
+// The containers in which office programs write: what a content looks like from outside.
+const (
+	typeOLE  = "application/x-ole-storage"
+	typeZIP  = "application/zip"
+	typeText = "text/plain"
+)
+
+// accepted says which contents belong to which extension. SVG and HTML can carry script and are in no row.
+var accepted = map[string][]string{
+	".pdf":  {"application/pdf"},
+	".ofd":  {typeZIP},
+	".png":  {"image/png"},
+	".jpg":  {"image/jpeg"},
+	".jpeg": {"image/jpeg"},
+	".heic": {"image/heic", "image/heic-sequence", "image/heif", "image/heif-sequence"},
+	".webp": {"image/webp"},
+	".docx": {"application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
+	".xlsx": {"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"},
+	".doc":  {"application/msword", typeOLE},
+	".xls":  {"application/vnd.ms-excel", typeOLE},
+	".wps":  {"application/msword", typeOLE, "application/vnd.openxmlformats-officedocument.wordprocessingml.document", typeZIP},
+	".et":   {"application/vnd.ms-excel", typeOLE, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", typeZIP},
+	".txt":  {typeText},
+}
+
+// inside names a part that an archive with this extension has: one of the forms is a zip like many others.
+var inside = map[string]string{
+	".ofd": "OFD.xml", // GB/T 33190, the entry of the document
+	".wps": "word/document.xml",
+	".et":  "xl/workbook.xml",
+}
+
+// typeOFD is how a document of GB/T 33190 is sent.
+const typeOFD = "application/ofd"
+
+var errFileType = Invalid("file.type", "不接受这种文件。可上传：pdf、ofd、png、jpg、heic、webp、docx、xlsx、doc、xls、wps、et、txt。")
+
+// FileType sniffs a content and refuses one that its extension does not promise.
+func FileType(name string, content []byte) (string, error) {
+	extension := strings.ToLower(path.Ext(name))
+	types, known := accepted[extension]
+	if !known {
+		return "", errFileType
+	}
+	found := mimetype.Detect(content)
+	for _, t := range types {
+		switch {
+		case t == typeText && isText(found):
+			return t, nil
+		case !found.Is(t):
+			continue
+		case t == typeZIP && !hasPart(content, inside[extension]):
+			continue
+		case extension == ".ofd":
+			return typeOFD, nil
+		}
+		return t, nil
+	}
+	return "", Invalid("file.mismatch", "文件「%s」的内容与扩展名不符，可能已损坏或被改名。", name)
+}
+
+// isText tells whether a content is text, whatever is written in it: a table with commas, JSON. Pages and drawings are not: browsers run
+// what is in them.
+func isText(found *mimetype.MIME) bool {
+	for ; found != nil; found = found.Parent() {
+		if slices.ContainsFunc([]string{"text/html", "image/svg+xml", "application/xhtml+xml"}, found.Is) {
+			return false
+		}
+		if found.Is(typeText) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasPart tells whether an archive has a part.
+func hasPart(content []byte, part string) bool {
+	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	return err == nil && slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.TrimPrefix(f.Name, "/") == part })
+}
+
+// DOCX is the media type of a text of Word.
+const DOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"

@@ -1,0 +1,63 @@
+package rest
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/gin-gonic/gin"
+)
+
+// Page is a part of the site that the server renders itself, outside of the API and the console.
+type Page struct {
+	// Name stands for its requests in logs and metrics.
+	Name string
+	// Prefix is its path, with everything below.
+	Prefix string
+	// Claims picks its requests where several pages share a prefix. A page without it gets the rest.
+	Claims  func(*http.Request) bool
+	Handler http.Handler
+}
+
+// Covers tells whether a path lies at or below the page's prefix.
+func (p Page) Covers(path string) bool {
+	return path == p.Prefix || strings.HasPrefix(path, strings.TrimSuffix(p.Prefix, "/")+"/")
+}
+
+// PublicPages serves pages below PublicPath, compressed and within RequestTimeout.
+func PublicPages(proxies Proxies, serve gin.HandlerFunc, claims func(*http.Request) bool) Page {
+	pages := NewGin(proxies)
+	pages.NoRoute(serve)
+	return Page{Name: "notice", Prefix: PublicPath, Claims: claims, Handler: Compressed(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		ctx, cancel := context.WithTimeout(r.Context(), RequestTimeout)
+		defer cancel()
+		pages.ServeHTTP(w, r.WithContext(ctx))
+	}))}
+}
+
+// NoStore forbids caches to keep the answers of a handler.
+func NoStore(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "no-store")
+		next.ServeHTTP(w, r)
+	})
+}
+
+// NewGin returns a router without routes, which believes the forwarding headers of these proxies alone.
+func NewGin(proxies Proxies) *gin.Engine {
+	engine := gin.New(func(e *gin.Engine) {
+		e.UseRawPath, e.UnescapePathValues = true, true // a task id holds an escaped slash
+		e.HandleMethodNotAllowed = true
+		e.RedirectTrailingSlash = false
+	})
+	var trusted []string
+	for _, network := range proxies {
+		trusted = append(trusted, network.String())
+	}
+	_ = engine.SetTrustedProxies(trusted) // they are parsed already
+	engine.Use(WithGin)
+	return engine
+}
+
+// Gin has its mode for the whole process. Debug mode prints every route to the standard output.
+func init() { gin.SetMode(gin.ReleaseMode) }

@@ -1,0 +1,52 @@
+package rest
+
+import "gongzhi/procedure"
+
+// Who says who may call a route at all.
+type Who string
+
+// The audiences of a route.
+const (
+	Public   Who = "public"    // nobody needs to be signed in
+	SignedIn Who = "signed_in" // anybody with an account and at least one post in force
+	InRole   Who = "in_role"   // a session whose active post has one of the policy's roles
+)
+
+// Object says what a handler must prove about the thing it is asked for, before it shows or changes it.
+type Object string
+
+// The object rules. A thing that fails Visible does not exist for the caller (404).
+const (
+	NoObject  Object = ""          // no object, or one that every official may see
+	Visible   Object = "visible"   // within the scope of the session
+	Own       Object = "own"       // belongs to the person: drafts, sessions, delegations, commands
+	MayStart  Object = "may_start" // the active post is the procedure's initiator
+	PerAction Object = "action"    // procedure.Docket.May decides
+	DemoOnly  Object = "demo_only" // exists in a demonstration only, otherwise 404
+
+	Organises    Object = "organises"     // the case is visible, and the post organises its vote: Procedure.Organisers
+	Enters       Object = "enters"        // the same, or a post that witnesses the vote: Procedure.Witnesses
+	PollPeople   Object = "poll_people"   // the case is visible, and the post organises, enters or audits: voters are persons
+	Buys         Object = "buys"          // the contract is visible, and the post buys for its unit; a community it serves may say what was done there
+	OpensOffers  Object = "offers"        // the case is visible, and the post opens the offers of its suppliers
+	PersonalCode Object = "personal_code" // the body holds the personal code of a voter, or that of a case which a resident has filed
+)
+
+// Policy is the rule of one route.
+type Policy struct {
+	Who    Who
+	Roles  []procedure.Role // of InRole
+	Object Object
+	Early  bool // also for whoever has to change his password or set up his second factor first
+}
+
+// Declared tells whether the policy says anything. A route whose policy does not cannot be registered.
+func (p Policy) Declared() bool {
+	switch p.Who {
+	case Public, SignedIn:
+		return len(p.Roles) == 0
+	case InRole:
+		return len(p.Roles) > 0
+	}
+	return false
+}

@@ -1,0 +1,58 @@
+package rest
+
+import "net/http"
+
+// Route is one operation of the API. The server refuses to register a route without a policy.
+type Route struct {
+	Method, Path string
+	ID           string // operationId
+	Policy       Policy
+	Summary      string
+	// Description says what the name and the types do not. What all routes have in common stands in docs/api.md.
+	Description string
+	Bind        Binder
+
+	KeyExempt  bool
+	SecretBody bool
+	Status     int // of success; 0: the default
+	Pending    bool
+}
+
+// Get returns a route for GET.
+func Get(path, id string, p Policy, summary string, b Binder) Route {
+	return Route{Method: http.MethodGet, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
+}
+
+// Post returns a route for POST.
+func Post(path, id string, p Policy, summary string, b Binder) Route {
+	return Route{Method: http.MethodPost, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
+}
+
+// Put returns a route for PUT.
+func Put(path, id string, p Policy, summary string, b Binder) Route {
+	return Route{Method: http.MethodPut, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
+}
+
+// Delete returns a route for DELETE.
+func Delete(path, id string, p Policy, summary string, b Binder) Route {
+	return Route{Method: http.MethodDelete, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
+}
+
+// Described sets the description.
+func (r Route) Described(text string) Route { r.Description = text; return r }
+
+// WithoutKey exempts a route from the Idempotency-Key: it signs in or out, never writes, has the same effect however often it is called, or
+// returns a secret, which must not be stored for a repeat.
+func (r Route) WithoutKey() Route { r.KeyExempt = true; return r }
+
+// WithSecretBody marks a body that holds a password: its digest must not be stored.
+func (r Route) WithSecretBody() Route { r.SecretBody = true; return r }
+
+// Creating makes 201 the status of success.
+func (r Route) Creating() Route { r.Status = http.StatusCreated; return r }
+
+// MayBePending documents the answer 202: the command is stored, and not yet known to be done.
+func (r Route) MayBePending() Route { r.Pending = true; return r }
+
+// NeedsKey tells whether a request must have an Idempotency-Key.
+func (r Route) NeedsKey() bool { return r.Method != http.MethodGet && !r.KeyExempt }

@@ -1,0 +1,161 @@
+package servertest
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"log/slog"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.opentelemetry.io/otel/trace"
+	"golang.org/x/mod/sumdb/note"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/procedure"
+	"gongzhi/server"
+	"gongzhi/server/admin"
+	"gongzhi/server/auth"
+	"gongzhi/server/caseapi"
+	"gongzhi/server/definitions"
+	"gongzhi/server/notifyapi"
+	"gongzhi/server/opsapi"
+	"gongzhi/server/reporting"
+	"gongzhi/server/residents"
+	"gongzhi/server/rest"
+)
+
+// Reader is what the modules of the core read.
+type Reader interface {
+	access.Reader
+	admin.Reader
+	auth.Reader
+	caseapi.Reader
+	cases.Reader
+	opsapi.Reader
+	reporting.Reader
+	server.Reader
+}
+
+// Config is what a test may change before its world is assembled.
+type Config struct {
+	Features []func(*World) Feature
+
+	Reader    Reader
+	Drafts    cases.Drafts
+	Logins    auth.Logins
+	SSO       auth.IdentityProvider
+	Rehearser definitions.Rehearser
+	Catalog   func() []procedure.Procedure
+	Intakes   map[procedure.Kind]procedure.Intake
+	Now       func() time.Time
+	Clock     func() procedure.Clock
+
+	Demo       bool
+	DemoClock  server.DemoClock
+	DemoFaults server.Faults
+
+	PlainHTTP      bool
+	PublicURL      string
+	TrustedProxies []string
+	Version        string
+	Console        http.Handler
+	Traces         trace.TracerProvider
+	Measure        func(server.Answered)
+}
+
+// Feature is the handlers of a feature.
+type Feature interface{ Module() module.Module }
+
+// App is the program of a world. A test may replace a dependency of a service between two requests.
+type App struct {
+	Reader    Reader
+	Clock     clock.Clock
+	Logger    *slog.Logger
+	PublicURL string
+
+	Access   *access.Directory
+	Cases    *cases.Service
+	Auth     *auth.Service
+	CaseAPI  *caseapi.Service
+	Admin    *admin.Service
+	Ops      *opsapi.Service
+	Server   *server.Server
+	features []Feature
+}
+
+// FeatureOf returns the handlers of a feature that the world has.
+func FeatureOf[T Feature](w *World) T {
+	w.T.Helper()
+	i := slices.IndexFunc(w.App.features, func(f Feature) bool { _, ok := f.(T); return ok })
+	require.GreaterOrEqual(w.T, i, 0, "the world lacks this feature")
+	return w.App.features[i].(T)
+}
+
+func (w *World) assemble(c Config) {
+	f := w.Fake
+	proxies, err := rest.ReadProxies(c.TrustedProxies)
+	require.NoError(w.T, err)
+	k, log := clock.Clock{Engine: c.Now, Mapping: c.Clock, Wall: time.Now}, rest.Logger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
+	a := &App{Reader: c.Reader, Clock: k, Logger: log, PublicURL: c.PublicURL}
+	w.App = a
+	a.Access = &access.Directory{Reader: c.Reader, Catalog: c.Catalog, Clock: k, Proxies: proxies}
+	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: c.Drafts, Files: f, Blobs: f, Inbox: f, Engine: f,
+		Catalog: c.Catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{f}, Clock: k, Logger: log}
+	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
+		Clock: k, Proxies: proxies, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: cheap(), Demo: c.Demo, DemoPassword: Password})
+	var features []module.Module
+	for _, add := range c.Features {
+		feature := add(w)
+		a.features, features = append(a.features, feature), append(features, feature.Module())
+	}
+	a.Cases.Extensions = module.Extensions(features)
+
+	unnamed := &rest.UnnamedProxy{}
+	messages := notifyapi.New(notifyapi.Deps{Access: a.Access, Notifying: w.notifying(), Clock: k}).Module()
+	a.CaseAPI = caseapi.New(caseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Audit: f, Retention: f, Lists: f,
+		ArchiveKeys: archiveKeys, Forecaster: foreseeing{}, PublicURL: c.PublicURL, Proxies: proxies, Clock: k, Logger: log})
+	a.Admin = admin.New(admin.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, People: f, Audit: f, Proposals: f, Clock: k, Logger: log})
+	a.Ops = opsapi.New(opsapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Incidents: f, Views: f, Proposals: f, Batches: f,
+		Deliveries: f, Sweeper: &w.Machine, Machine: &w.Machine, Starter: &w.Machine, Vitals: &w.Vitals, Version: c.Version,
+		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: unnamed, Clock: k, Logger: log})
+	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
+		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),
+		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
+		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k}).Module(),
+	}, features...)
+	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, Inbox: f, Audit: f,
+		Idempotency: f, Clock: k, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,
+		Proxies: proxies, UnnamedProxy: unnamed, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})
+	require.NoError(w.T, err)
+	w.T.Cleanup(a.Server.Close)
+}
+
+// noteKeys is one pair of keys, made from a fixed seed, under any name.
+type noteKeys struct{}
+
+func archiveKeys(context.Context, string) (caseapi.ArchiveKeys, error) { return noteKeys{}, nil }
+
+func (noteKeys) pair(name string) (signer, verifier string, err error) {
+	return note.GenerateKey(bytes.NewReader(make([]byte, ed25519.SeedSize)), name)
+}
+
+// Signer implements caseapi.ArchiveKeys.
+func (k noteKeys) Signer(name string) (note.Signer, error) {
+	key, _, err := k.pair(name)
+	if err != nil {
+		return nil, err
+	}
+	return note.NewSigner(key)
+}
+
+// Verifier implements caseapi.ArchiveKeys.
+func (k noteKeys) Verifier(name string) (string, error) {
+	_, key, err := k.pair(name)
+	return key, err
+}

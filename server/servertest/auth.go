@@ -1,0 +1,69 @@
+package servertest
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha1"
+	"encoding/base32"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/sso"
+	"gongzhi/server/auth"
+)
+
+func (w *World) After(d time.Duration) {
+	defer w.Lock()()
+	w.Now = w.Now.Add(d)
+}
+
+func Login(c *Client, login, password string) *httptest.ResponseRecorder {
+	c.T.Helper()
+	return c.Keyed("", http.MethodPost, "/session", map[string]string{"login": login, "password": password})
+}
+
+// obliging vouches for «subject,session,login», and welcomes those whose login begins with "new". A real one is in web/e2e/sso.spec.mjs.
+type obliging struct{}
+
+func (obliging) Begin(a sso.Attempt) (string, error) { return a.Back, nil }
+
+func (obliging) Leave(_, back string) (string, error) { return back, nil }
+
+func (o obliging) Finish(ctx context.Context, _ sso.Attempt, _, code string) (sso.Identity, error) {
+	return o.Left(ctx, code)
+}
+
+func (obliging) Left(_ context.Context, token string) (sso.Identity, error) {
+	p := strings.Split(token, ",")
+	if len(p) != 3 {
+		return sso.Identity{}, errors.New("not signed")
+	}
+	return sso.Identity{Issuer: "city", Subject: p[0], Session: p[1], Login: p[2], Name: "示例-新", Welcome: strings.HasPrefix(p[2], "new"), Token: token}, nil
+}
+
+// Code is what somebody's telephone shows now, by RFC 6238.
+func (w *World) Code(secret string) string {
+	key, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(secret)
+	require.NoError(w.T, err)
+	defer w.Lock()()
+	mac := hmac.New(sha1.New, key)
+	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(w.Now.Unix()/30)))
+	sum := mac.Sum(nil)
+	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[sum[len(sum)-1]&15:])&(1<<31-1)%1e6)
+}
+
+// WithFactor sets a second factor up.
+func (w *World) WithFactor(c *Client) (secret string, recoveries []string) {
+	w.T.Helper()
+	offer := Read[auth.FactorOffer](w.T, c.Do(http.MethodPost, "/me/factor", nil))
+	r := c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})
+	require.Equal(w.T, 200, r.Code, r.Body.String())
+	return offer.Key, Read[auth.Recoveries](w.T, r).Codes
+}

@@ -1,0 +1,42 @@
+package servertest
+
+import (
+	"context"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// Rehearsing stands for the workflow, whose rehearsals are tested with it.
+type Rehearsing struct{ Refuses error }
+
+func (r *Rehearsing) Rehearse(_ context.Context, _ string, _ *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error) {
+	return []procedure.DiaryLine{{At: from, Text: way.End}}, r.Refuses
+}
+
+// formReads is what forms are judged by in the town.
+type formReads struct{ *Fake }
+
+func (formReads) UnitsAt(_ context.Context, district string, _ procedure.Level) ([]string, error) {
+	return map[string][]string{"XW": {"0101"}}[district], nil
+}
+
+func (formReads) UnitNames(_ context.Context, codes ...string) ([]string, error) { return codes, nil }
+
+// Defines stores a definition: published, or as a draft.
+func (w *World) Defines(kind procedure.Kind, d *flow.Definition, published bool) {
+	w.T.Helper()
+	stored, version := record.Definition{Kind: kind, District: "XW", Draft: d.Text()}, (*record.DefinitionVersion)(nil)
+	if published {
+		stored.Draft, stored.Version, version = nil, 1, &record.DefinitionVersion{By: "示例-陈十", At: w.Now, Text: d.Text()}
+	}
+	require.NoError(w.T, w.SaveDefinition(w.T.Context(), stored, version, record.Deed{}))
+}
+
+const SimplePath = "/definitions/xw-simple"
+
+type Object = map[string]any

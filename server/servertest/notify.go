@@ -1,0 +1,74 @@
+package servertest
+
+import (
+	"context"
+	"errors"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/server/notifyapi"
+)
+
+const robotAddress = "https://robot.example/send"
+
+// robot is the webhook of a group chat, somewhere else.
+type robot struct {
+	Took    []notify.Parcel
+	Refuses string // why it takes nothing
+}
+
+// notifying has mail and webhooks set up, and no text messages.
+func (w *World) notifying() notifyapi.Notifying {
+	return notifyapi.Notifying{Messages: w.Store, Channels: []notify.Channel{notify.Mail, notify.Webhook}, Webhook: func(address string) error {
+		if address == "https://evil.example/" {
+			return errors.New("主机不在允许之列")
+		}
+		return nil
+	}, Robot: func(ctx context.Context, p notify.Parcel) error {
+		w.Robot.Took = append(w.Robot.Took, p)
+		if err := w.NoteRobot(ctx, p.Choice.URL, w.Robot.Refuses, w.Now); err != nil || w.Robot.Refuses == "" {
+			return err
+		}
+		return errors.New(w.Robot.Refuses)
+	}}
+}
+
+// Chooses sets over which channel somebody wants to be told.
+func (w *World) Chooses(login string, ch notify.Channel) {
+	w.T.Helper()
+	c := notify.Usual()
+	c.Channels = []notify.Channel{ch}
+	switch ch {
+	case notify.Webhook:
+		c.URL, c.Form, c.Secret = robotAddress, notify.DingTalk, "秘密"
+	case notify.SMS:
+		c.Phone = "13800000000"
+	}
+	require.NoError(w.T, w.SaveNotifyChoice(w.T.Context(), login, c))
+}
+
+// Urged tells somebody of a case. It arrives in the platform; over every other channel it fails, for none is set up.
+func (w *World) Urged(login, number, source string) {
+	w.T.Helper()
+	require.NoError(w.T, w.Tell(w.T.Context(), []notify.Message{{
+		Source: source, To: procedure.Holder{User: login}, Kind: notify.Urged, At: w.Now, Case: number, Title: "摸底登记", Task: w.TaskID, TaskTitle: "会审", From: "示例-钱二",
+	}}))
+	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})
+	require.NoError(w.T, err)
+}
+
+// The two deliveries of stockMessages.
+var (
+	InPlatform = notify.ID("urged", "member", notify.InApp)
+	OverRobot  = notify.ID("urged", "member", notify.Webhook)
+)
+
+// StockMessages gives the member a message in the case that everybody in the samples sees, and one that the robot has refused.
+func (w *World) StockMessages() {
+	w.T.Helper()
+	w.Chooses("member", notify.Webhook)
+	w.Urged("member", "XW-ZR-2026-014", "urged")
+	w.Exec("UPDATE deliveries SET attempts = 9, reason = '机器人拒收（关键词不符）' WHERE id = ?", OverRobot)
+}

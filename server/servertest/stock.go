@@ -1,0 +1,277 @@
+package servertest
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"mime/multipart"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casestest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules"
+	"gongzhi/server/admin"
+	"gongzhi/server/opsapi"
+	"gongzhi/server/residents"
+)
+
+// Kept is all that is stored, but for what is noted of every request.
+func (w *World) Kept() string {
+	w.T.Helper()
+	pools, err := w.Pools()
+	require.NoError(w.T, err)
+	all := fmt.Sprintln(len(w.Commands), len(w.Sent))
+	for _, table := range strings.Fields(Ask[string](w, "SELECT group_concat(name, ' ') FROM sqlite_master WHERE type = 'table'")) {
+		if slices.Contains([]string{"sessions", "deeds", "deed_chain", "onces"}, table) {
+			continue
+		}
+		rows, err := pools["write"].QueryContext(w.T.Context(), "SELECT * FROM "+table)
+		require.NoError(w.T, err)
+		names, err := rows.Columns()
+		require.NoError(w.T, err)
+		for rows.Next() {
+			values := make([]any, len(names))
+			for i := range values {
+				values[i] = new(any)
+			}
+			require.NoError(w.T, rows.Scan(values...))
+			all += table
+			for _, v := range values {
+				all += fmt.Sprint(" ", *v.(*any))
+			}
+			all += "\n"
+		}
+		require.NoError(w.T, rows.Err())
+		require.NoError(w.T, rows.Close())
+	}
+	return all
+}
+
+// Confirms has somebody confirm what waits, and gives what he is told.
+func (w *World) Confirms(login string) string {
+	w.T.Helper()
+	c := w.As(login)
+	waiting := Read[[]opsapi.ProposalView](w.T, c.Do(http.MethodGet, "/remedies", nil))
+	require.Len(w.T, waiting, 1)
+	require.True(w.T, waiting[0].MayDecide)
+	r := c.Do(http.MethodPost, "/remedies/"+waiting[0].ID+"/confirm", `{"reason":"已向本人核实"}`)
+	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
+	return Read[opsapi.RemedyResult](w.T, r).Text
+}
+
+const StaffFile = "单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n银杏社区,0104,社区,XW-01,示例-林杏,lin,社区主任\n银杏社区,,,,示例-郑八,director,社区党组织书记\n"
+
+// Brings sends a table with the fields of its form, as pairs.
+func (c *Client) Brings(path, file string, fields ...string) *httptest.ResponseRecorder {
+	c.T.Helper()
+	values := map[string]string{}
+	for i := 0; i < len(fields); i += 2 {
+		values[fields[i]] = fields[i+1]
+	}
+	form, kind := RollForm(c.T, "表.csv", []byte(file), values)
+	return c.Do(http.MethodPost, path, form, "Content-Type", kind)
+}
+
+func (w *World) Answer(c *Client, key string, body map[string]any) (int, string) {
+	w.T.Helper()
+	body["action"] = "answer"
+	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
+	return r.Code, r.Body.String()
+}
+
+// Correcting is a world in which the clerk has been asked to correct his application.
+func Correcting(t *testing.T) *World {
+	w := New(t)
+	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
+	review := &w.Kind.Stages[0]
+	review.Options = append(casestest.Options(), procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}})
+	submit := []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}}
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Writes: []string{procedure.Application}, Options: submit,
+		Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
+	w.TaskRows[1].Options = review.Options
+	before := w.Now.Add(-w.Now.Sub(w.TaskRows[1].OpenedAt) / 2)
+	asked := w.TaskRows[1]
+	asked.ID = "XW-ZR-2026-014.8"
+	asked.State = record.TaskDone
+	asked.ClosedAt = &before
+	asked.Answer = procedure.Supplement
+	asked.Label = "退回补正"
+	asked.ActorName, asked.Opinion, asked.Disputed = "示例-李四", "事项写得不清", []string{"title"}
+	w.TaskRows = append(w.TaskRows, asked, record.Task{ID: "XW-ZR-2026-014.9", Case: asked.Case, Kind: asked.Kind, Stage: "correction", Title: "补正材料",
+		Does: "补正材料", State: record.TaskOpen, Options: submit, OpenedAt: w.Now,
+		Holder: procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk}})
+	return w
+}
+
+// foreseeing ends a case on the day that is assumed last. Real forecasts are tested with the workflows.
+type foreseeing struct{}
+
+func (foreseeing) Forecast(_ context.Context, f procedure.Filing, _ json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, _ error) {
+	for _, a := range assumed {
+		out.End = a.Day.String()
+	}
+	return out, nil
+}
+
+// PackWith is the request about the pack of votes with other figures.
+func PackWith(figures map[string]int64) string {
+	pack, _ := rules.Load(consent.PackID)
+	pack.Base = ""
+	file, _ := json.Marshal(pack.WithValues(figures))
+	body, _ := json.Marshal(admin.PackText{Text: string(file)})
+	return string(body)
+}
+
+// Notices only keeps the filter: what a filter means is for the store's tests to say.
+func (f *Fake) Notices(_ context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error) {
+	defer f.Lock()()
+	f.Asked = filter
+	return record.Page[record.Notice]{Items: f.NoticeRows, Next: "more"}, nil
+}
+
+func (f *Fake) Notice(_ context.Context, id string) (record.Notice, error) {
+	defer f.Lock()()
+	for _, n := range f.NoticeRows {
+		if n.ID == id {
+			return n, nil
+		}
+	}
+	return record.Notice{}, gone("notice")
+}
+
+func draft(id, user string) record.Draft {
+	return record.Draft{ID: id, User: user, Kind: "admission", Form: []byte(`{}`)}
+}
+
+func Attachment(id, by string) record.Attachment {
+	return record.Attachment{ID: id, Name: "清单 \"一\".txt", Type: "text/plain", Size: 6, SHA256: "sha", By: by}
+}
+
+func Command(id, user string) record.Command {
+	return record.Command{Command: procedure.Command{ID: id, Case: "XW-ZR-2026-014", Actor: procedure.Actor{User: user}}, State: record.CommandDone, Seq: 3}
+}
+
+func Delegation(id, from, to string) record.Delegation {
+	return record.Delegation{ID: id, From: from, FromName: "示例-李四", To: to, Begin: "2026-09-01", End: "2026-09-30"}
+}
+
+func Deadlines(t *testing.T) []record.Deadline {
+	t.Helper()
+	d, err := calendar.Official().Deadline(time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone), calendar.Within(calendar.Workdays(15)), nil)
+	require.NoError(t, err)
+	d.Ledger = nil // as recorded
+	return []record.Deadline{{Case: "XW-ZR-2026-014", Clock: "approval", Title: "审批时限", State: "running", Deadline: d}}
+}
+
+func MultipartFile(t *testing.T, name string, content []byte) (body []byte, contentType string) {
+	t.Helper()
+	var b bytes.Buffer
+	m := multipart.NewWriter(&b)
+	part, err := m.CreateFormFile("file", name)
+	require.NoError(t, err)
+	_, err = part.Write(content)
+	require.NoError(t, err)
+	require.NoError(t, m.Close())
+	return b.Bytes(), m.FormDataContentType()
+}
+
+// AsPrincipal is the context of a request by somebody.
+func AsPrincipal(t *testing.T, w *World, login string) context.Context {
+	t.Helper()
+	w.App.Access.Forget()
+	a, err := w.App.Access.Account(t.Context(), login)
+	require.NoError(t, err)
+	units, err := w.App.Access.Units(t.Context())
+	require.NoError(t, err)
+	return access.NewContext(t.Context(), access.NewPrincipal(a, a.Posts[0], units))
+}
+
+const (
+	LampForm = `{"topic":"路灯、楼道灯不亮","what":"不亮","community":"0101","place":"3-1 楼"}`
+	LampKey  = "key-of-the-resident-1"
+)
+
+func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.ResponseRecorder {
+	c.T.Helper()
+	var b bytes.Buffer
+	m := multipart.NewWriter(&b)
+	require.NoError(c.T, m.WriteField("kind", kind))
+	require.NoError(c.T, m.WriteField("form", form))
+	for _, picture := range pictures {
+		part, err := m.CreateFormFile("pictures", "王芳的手机.jpg")
+		require.NoError(c.T, err)
+		_, err = part.Write(picture)
+		require.NoError(c.T, err)
+	}
+	require.NoError(c.T, m.Close())
+	return c.Keyed(key, http.MethodPost, "/public/cases", b.Bytes(), "Content-Type", m.FormDataContentType())
+}
+
+func (w *World) TakesReports() { w.Defines("xw-report", flow.Template("report"), true) }
+
+// CalledBack is a report that waits for the call back, after the grid has handed it up and the community has solved it.
+func (w *World) CalledBack() {
+	w.TakesReports()
+	number := Read[residents.PublicReceipt](w.T, w.Client().Reports(LampKey, "xw-report", LampForm)).Number
+	kase := w.CaseRows[number]
+	kase.Version = 1
+	w.CaseRows[number] = kase
+	kind := flow.Template("report").Procedure()
+	for _, t := range []record.Task{
+		{ID: "t1", Stage: "grid", State: record.TaskDone, Answer: "up", Opinion: "内部的理由", ActorName: "示例-顾网"},
+		{ID: "t2", Stage: "local", State: record.TaskDone, Answer: "solved", Opinion: "已经修好", ActorName: "示例-郑八"},
+		{ID: "t3", Stage: "callback", State: record.TaskOpen},
+	} {
+		stage, _ := kind.Stage(t.Stage)
+		t.Case, t.Options, t.ClosedAt, t.Holder.UnitName = number, stage.Options, &w.Now, "槐荫社区"
+		w.TaskRows = append(w.TaskRows, t)
+	}
+}
+
+func (w *World) Calendar2026() string {
+	cal, err := w.Calendar(w.T.Context(), "")
+	require.NoError(w.T, err)
+	for _, y := range cal.Years() {
+		if y.Year == 2026 {
+			raw, err := json.Marshal(y)
+			require.NoError(w.T, err)
+			return string(raw)
+		}
+	}
+	w.T.Fatal("no calendar of 2026")
+	return ""
+}
+
+// Stock puts the things into the world that the samples name.
+func (w *World) Stock() {
+	_, err := w.SaveDraft(w.T.Context(), draft("d1", "clerk"))
+	require.NoError(w.T, err)
+	w.Uploaded(Attachment("f1", "clerk"))
+	w.Blobs["sha"] = []byte("内容")
+	w.Commands["c1"] = Command("c1", "clerk")
+	w.Delegates(Delegation("g1", "member", "colleague"))
+	w.Deadlines["XW-ZR-2026-014"] = Deadlines(w.T)
+	w.StockOps()
+	w.StockMessages()
+}
+
+// APIActions are the actions that the API accepts on a task, or on a case.
+func APIActions(w *World, schema string) (actions []procedure.Action) {
+	for _, a := range w.App.Server.OpenAPI().Components.Schemas.Map()[schema].Properties["action"].Enum {
+		actions = append(actions, procedure.Action(a.(string)))
+	}
+	return actions
+}

@@ -1,0 +1,131 @@
+package servertest
+
+import (
+	"context"
+
+	"github.com/alexedwards/argon2id"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+)
+
+// town is a database with the units and people of the world, and with the case of the vote. Every test has a copy.
+var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) error {
+	for _, u := range []record.Unit{
+		{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
+		{Code: "XW", Name: "星梧区", Level: procedure.District, Parent: "YT", Path: "/YT/XW/", District: "XW"},
+		{Code: "XW-TJ", Name: "区统计局", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-TJ/", District: "XW"},
+		{Code: "XW-CZ", Name: "区财政局", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-CZ/", District: "XW"},
+		{Code: "XW-SG", Name: "区委社会工作部", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-SG/", District: "XW"},
+		{Code: "XW-01", Name: "梧桐里街道办事处", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-01/", District: "XW"},
+		{Code: "XW-02", Name: "望潮街道办事处", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-02/", District: "XW"},
+		{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0101/", District: "XW"},
+		{Code: "HC", Name: "海潮区", Level: procedure.District, Parent: "YT", Path: "/YT/HC/", District: "HC"},
+	} {
+		if err := s.SaveUnit(ctx, u); err != nil {
+			return err
+		}
+	}
+	hash, err := argon2id.CreateHash(Password, cheap())
+	if err != nil {
+		return err
+	}
+	for _, p := range []struct {
+		login, name, unit string
+		role              procedure.Role
+	}{
+		{"clerk", "示例-孙一", "XW-TJ", procedure.DepartmentClerk},
+		{"office", "示例-钱二", "XW-SG", procedure.AdmissionOffice},
+		{"member", "示例-李四", "XW-CZ", procedure.AdmissionMember},
+		{"colleague", "示例-王五", "XW-CZ", procedure.AdmissionMember},
+		{"street", "示例-周六", "XW-01", procedure.StreetOffice},
+		{"street2", "示例-吴七", "XW-02", procedure.StreetOffice},
+		{"director", "示例-郑八", "0101", procedure.CommunityDirector},
+		{"operator", "示例-冯九", "XW", procedure.Operator},
+		{"admin", "示例-陈十", "XW", procedure.Admin},
+		{"auditor", "示例-褚一", "XW", procedure.Auditor},
+		{"inspector", "示例-郭三", "XW", procedure.Supervision},
+		{"committee", "示例-沈四", "0101", procedure.ElectionCommittee},
+		{"witness", "示例-韩五", "0101", procedure.Witness},
+		{"stranger", "示例-卫二", "HC", procedure.AdmissionOffice},
+	} {
+		if err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role)); err != nil {
+			return err
+		}
+	}
+	return fileVote(ctx, s)
+}}
+
+// Post is the post that somebody has had since the new year.
+func Post(login, unit string, role procedure.Role) record.Post {
+	return record.Post{ID: "p-" + login, User: login, Unit: unit, Role: role, RoleName: role.Title(), From: "2026-01-01"}
+}
+
+// Hires adds somebody with the password that all have.
+func (w *World) Hires(login, name, unit string, role procedure.Role) {
+	w.T.Helper()
+	_, hash, err := w.UserByLogin(w.T.Context(), "clerk")
+	require.NoError(w.T, err)
+	require.NoError(w.T, w.CreateAccount(w.T.Context(), record.User{ID: login, Name: name}, hash, Post(login, unit, role)))
+}
+
+// Shuts closes an account.
+func (w *World) Shuts(login string) {
+	w.T.Helper()
+	yes := true
+	require.NoError(w.T, w.ChangeUser(w.T.Context(), login, record.UserChange{Disabled: &yes}))
+}
+
+// Leaves ends somebody's post with yesterday.
+func (w *World) Leaves(login string) {
+	w.T.Helper()
+	require.NoError(w.T, w.EndPost(w.T.Context(), "p-"+login, "2026-09-20"))
+}
+
+func (w *World) Delegates(d record.Delegation) {
+	w.T.Helper()
+	require.NoError(w.T, w.SaveDelegation(w.T.Context(), d))
+}
+
+// Uploaded adds a file. One that names a case has come into its record.
+func (w *World) Uploaded(a record.Attachment) {
+	w.T.Helper()
+	require.NoError(w.T, w.SaveAttachment(w.T.Context(), a))
+	if a.Case != "" {
+		w.Exec("UPDATE attachments SET case_number = ? WHERE id = ?", a.Case, a.ID)
+	}
+}
+
+func (w *World) File(id string) record.Attachment {
+	w.T.Helper()
+	a, err := w.Attachment(w.T.Context(), id)
+	require.NoError(w.T, err)
+	return a
+}
+
+// Exec does to the database what no method of the store does.
+func (w *World) Exec(statement string, args ...any) {
+	w.T.Helper()
+	pools, err := w.Pools()
+	require.NoError(w.T, err)
+	_, err = pools["write"].ExecContext(w.T.Context(), statement, args...)
+	require.NoError(w.T, err)
+}
+
+// Rows is how many rows a table has.
+func (w *World) Rows(table string) int { return w.Number("SELECT count(*) FROM " + table) }
+
+func (w *World) Number(query string) int { return Ask[int](w, query) }
+
+// Ask reads one value from the database.
+func Ask[T any](w *World, query string) T {
+	w.T.Helper()
+	pools, err := w.Pools()
+	require.NoError(w.T, err)
+	var v T
+	require.NoError(w.T, pools["write"].QueryRowContext(w.T.Context(), query).Scan(&v))
+	return v
+}

@@ -1,0 +1,419 @@
+package api
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/residents"
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+func staffSamples() map[string]sample {
+	return map[string]sample{
+		"staffTable": {path: "/staff/table", by: "admin"},
+		"checkStaff": {path: "/staff/check", by: "admin", roll: map[string]string{}, file: servertest.StaffFile},
+		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": rest.Digest(fmt.Sprint(record.Staffing{}))},
+			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n"},
+		"openWork": {path: "/users/street2/handover", by: "admin"},
+		"handOver": {path: "/users/street2/handover", by: "admin", body: `{"to":"street","reason":"调离"}`},
+	}
+}
+
+func forecastSamples() map[string]sample {
+	return map[string]sample{
+		"caseForecast": {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
+		"formForecast": {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
+		"previewRules": {path: "/rules/preview", by: "admin", body: servertest.PackWith(nil)},
+	}
+}
+
+func contractSamples() map[string]sample {
+	of := "/contracts/c1"
+	body, err := json.Marshal(storetest.AContract("HT-1"))
+	if err != nil {
+		panic(err) // texts and numbers
+	}
+	return map[string]sample{
+		"contracts":        {path: "/contracts", by: "street"},
+		"registerContract": {path: "/contracts", by: "street", body: string(body)},
+		"contractsXLSX":    {path: "/contracts.xlsx", by: "street", prepare: stockContract},
+		"awaitedContracts": {path: "/contracts/awaited", by: "street"},
+		"scheduleTemplate": {path: "/contracts/schedule", by: "street"},
+		"readSchedule":     {path: "/contracts/schedule", by: "street", roll: map[string]string{}, file: "节点,完成日期,服务内容,金额\n全年,2027-07-31,助餐,10000\n"},
+		"contract":         {path: of, by: "director", prepare: stockContract},
+		"contractXLSX":     {path: of + "/xlsx", by: "auditor", prepare: stockContract},
+		"contractRelease":  {path: of + "/release", by: "auditor", prepare: stockContract},
+		"writeContract":    {path: of + "/entries", by: "street", body: purchasestest.AcceptedAll, prepare: stockContract},
+	}
+}
+
+func definitionSamples() map[string]sample {
+	drafted := func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), false) }
+	text := fmt.Sprintf(`"definition":%s}`, flow.Template("simple").Text())
+	return map[string]sample{
+		"definitions":       {path: "/definitions", by: "admin"},
+		"createDefinition":  {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
+		"definition":        {path: servertest.SimplePath, by: "admin", prepare: drafted},
+		"draftDefinition":   {path: servertest.SimplePath, by: "admin", prepare: drafted, body: `{"revision":1,` + text},
+		"definitionFile":    {path: servertest.SimplePath + "/file", by: "admin", prepare: drafted},
+		"proveDefinition":   {path: servertest.SimplePath + "/proof", by: "admin", prepare: drafted, body: `{` + text},
+		"discardDefinition": {path: servertest.SimplePath + "/discard", by: "admin", prepare: drafted, body: `{"revision":1}`, status: 204},
+		"publishDefinition": {path: servertest.SimplePath + "/versions", by: "admin", prepare: drafted, body: `{"revision":1}`},
+		"reviewDefinition": {path: servertest.SimplePath + "/review", by: "operator", body: `{"revision":1,"agree":true}`, prepare: func(w *servertest.World) {
+			drafted(w)
+			w.Exec("UPDATE definitions SET proposer = 'another'")
+		}},
+		"retireDefinition": {path: servertest.SimplePath + "/retirement", by: "admin", body: `{"revision":1,"retired":true}`,
+			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) }},
+	}
+}
+
+// faultSamples are the samples of the routes of faults, see samples.
+func faultSamples() map[string]sample {
+	return map[string]sample{
+		"demoFaults":   {path: "/demo/faults", by: "operator"},
+		"setDemoFault": {path: "/demo/faults/workers", by: "operator", body: `{"on":true}`},
+	}
+}
+
+func electionSamples() map[string]sample {
+	of := "/elections/" + electionstest.ElectionNumber
+	return map[string]sample{
+		"elections":           {election: electionstest.Electing, path: "/elections", by: "street"},
+		"caseDays":            {election: electionstest.Electing, path: "/cases/" + electionstest.ElectionNumber + "/days", by: "street"},
+		"electionsXLSX":       {election: electionstest.Electing, path: "/elections.xlsx", by: "street"},
+		"election":            {election: electionstest.Electing, path: of, by: "street"},
+		"electorateTemplate":  {election: electionstest.Electing, path: "/elections/roll-template?format=csv", by: "clerk"},
+		"electorate":          {election: electionstest.Electing, path: of + "/roll", by: "auditor"},
+		"rollVoters":          {election: electionstest.Enrolled, path: of + "/roll/voters?text=陈", by: "auditor"},
+		"checkElectorate":     {election: electionstest.Electing, path: of + "/roll/check", by: "street", roll: map[string]string{}, file: electionstest.VotersFile},
+		"importElectorate":    {election: electionstest.Electing, path: of + "/roll", by: "committee", roll: map[string]string{"accept": "true"}, file: electionstest.VotersFile},
+		"correctElectorate":   {election: electionstest.Enrolled, path: of + "/roll/corrections", by: "committee", body: `{"strike":["00001"],"why":"迁出"}`},
+		"objectToRoll":        {election: electionstest.Enrolled, path: of + "/roll/objections", by: "committee", body: `{"who":"示例-吴四","text":"漏了我"}`},
+		"answerRollObjection": {election: appealed, path: of + "/roll/objections/o1/answer", by: "street", body: `{"answer":"已补登","upheld":true}`, status: 204},
+		"electionTrial":       {election: electionstest.Electing, path: of + "/trial?day=2026-12-06", by: "street"},
+		"terms":               {election: electionstest.Electing, path: "/terms", by: "street"},
+		"enterTerms":          {election: electionstest.Electing, path: "/terms", by: "street", body: `{"items":[{"community":"0101","ends":"2027-03-01"}]}`, status: 204},
+		"committees":          {election: electionstest.Electing, path: "/committees", by: "street"},
+
+		"electionNotices": {election: electionstest.Electing, path: of + "/notices", by: "street"},
+		"takeOverRoll":    {election: electionstest.Refilling, path: "/elections/" + electionstest.RefillNumber + "/roll/former", by: "street"},
+		"votingNow":       {election: electionstest.OnTheDay, path: "/elections/voting", by: "street"},
+		"tableVoters":     {election: electionstest.OnTheDay, path: of + "/ballots/1/voters?text=1", by: "witness"},
+		"handOut":         {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "committee", body: electionstest.AtStation},
+		"takeBackHandout": {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "street", status: 204},
+		"enterCount":      {election: electionstest.Electing, path: of + "/ballots/1/sheets", by: "street", body: electionstest.CountSheet(75)},
+	}
+}
+
+func notifySamples() map[string]sample {
+	n := "/cases/XW-ZR-2026-014/deliveries"
+	words := `{"subject":"催办：{{.Title}}","text":"{{.Name}}，请办理。"}`
+	return map[string]sample{
+		"messages":              {path: "/me/messages?unread=true", by: "member"},
+		"readMessage":           {path: "/me/messages/" + servertest.InPlatform + "/read", by: "member", status: 204},
+		"readMessages":          {path: "/me/messages/read-all", by: "member", body: `{"through":"` + servertest.InPlatform + `"}`, status: 204},
+		"notifyChoice":          {path: "/me/notify", by: "member"},
+		"saveNotifyChoice":      {path: "/me/notify", by: "member", body: `{"channels":["mail"],"address":"li@example.cn","quiet":true,"from":"21:00","to":"08:00","digest":false}`},
+		"tryRobot":              {path: "/me/notify/trial", by: "member"},
+		"deliveries":            {path: n, by: "member"},
+		"retryDelivery":         {path: n + "/" + servertest.OverRobot + "/retry", by: "operator", status: 204},
+		"notifyTemplates":       {path: "/notify/templates", by: "admin"},
+		"notifyTemplate":        {path: "/notify/templates/urged", by: "admin"},
+		"saveNotifyTemplate":    {path: "/notify/templates/urged", by: "admin", body: words},
+		"previewNotifyTemplate": {path: "/notify/templates/urged/preview", by: "admin", body: words},
+		"notifyHealth":          {path: "/notify/health", by: "operator"},
+	}
+}
+
+// opsSamples are the samples of the routes of 运行监控, see samples.
+func opsSamples() map[string]sample {
+	i := "/incidents/{incident}"
+	return map[string]sample{
+		"incidents":           {path: "/incidents?kind=overdue&state=all&unit=XW-CZ&assignee=me&case=XW-ZR-2026-014&text=x", by: "auditor"},
+		"incidentCounts":      {path: "/incidents/counts", by: "admin"},
+		"incidentRuns":        {path: "/incidents/runs", by: "operator"},
+		"opsHealth":           {path: "/ops/health", by: "inspector"},
+		"sweepIncidents":      {path: "/incidents/sweep", by: "operator"},
+		"incident":            {path: i, by: "admin"},
+		"acknowledgeIncident": {path: i + "/acknowledge", by: "operator", body: `{"version":1}`},
+		"assignIncident":      {path: i + "/assign", by: "operator", body: `{"version":1,"user":"auditor"}`},
+		"commentIncident":     {path: i + "/comment", by: "operator", body: `{"version":1,"text":"已联系"}`},
+		"resolveIncident":     {path: i + "/resolve", by: "operator", body: `{"version":1,"text":"重复"}`},
+		"remedyIncident":      {path: i + "/remedies", by: "operator", body: `{"remedy":"urge","version":1,"reason":"来电"}`},
+		"remedies":            {path: "/remedies?state=confirmed", by: "auditor"},
+		"confirmRemedy":       {path: "/remedies/r1/confirm", by: "inspector", body: `{"reason":"同意"}`},
+		"declineRemedy":       {path: "/remedies/r1/decline", by: "operator", body: `{"reason":"不同意"}`, status: 204},
+		"batches":             {path: "/batches", by: "auditor"},
+		"createBatch":         {path: "/batches", by: "operator", body: `{"cases":{"kind":"admission"},"remedy":"urge","reason":"来电"}`},
+		"batchRemedies":       {path: "/batches/remedies?kind=overdue", by: "auditor"},
+		"batch":               {path: "/batches/b1", by: "inspector"},
+		"batchItems":          {path: "/batches/b1/items?state=planned", by: "admin"},
+		"confirmBatch":        {path: "/batches/b1/confirm", by: "inspector", body: `{"version":1,"reason":"同意"}`},
+		"runBatch":            {path: "/batches/b2/run", by: "operator", body: `{"version":1}`},
+		"stopBatch":           {path: "/batches/b3/stop", by: "operator", body: `{"version":1}`},
+		"resumeBatch":         {path: "/batches/b4/resume", by: "operator", body: `{"version":1}`},
+		"caseInside":          {path: "/cases/XW-ZR-2026-014/inside", by: "operator"},
+		"views":               {path: "/views?page=ops", by: "auditor"},
+		"view":                {path: "/views/" + servertest.ViewID, by: "auditor"},
+		"saveView":            {path: "/views/" + servertest.ViewID, by: "operator", body: `{"page":"ops","name":"超期","query":"kind=overdue"}`},
+		"deleteView":          {path: "/views/" + servertest.ViewID, by: "operator", status: 204},
+	}
+}
+
+// pollSamples are the samples of the routes of votes. An operator sees the case of the poll and may do nothing with it.
+func pollSamples() map[string]sample {
+	n := "/polls/" + servertest.PollNumber
+	code := `{"code":"` + pollstest.Secret().Code(servertest.PollNumber, "0003") + `"`
+	objected := func(t *testing.T) *pollstest.Voting {
+		v := pollstest.Over(t)
+		_, err := v.Store.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{ID: "o1", About: "result", Who: "示例-业主甲", Text: "票数不对", At: servertest.Monday})
+		require.NoError(t, err)
+		return v
+	}
+	open := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t) }
+	held := func(t *testing.T) *pollstest.Voting {
+		v := pollstest.VoteWorld(t)
+		_, err := v.Store.HoldPoll(t.Context(), servertest.PollNumber, ballot.Gap{Size: 9, Leaves: 2, Note: "n", Signed: servertest.Monday, Found: servertest.Monday})
+		require.NoError(t, err)
+		return v
+	}
+	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
+	return map[string]sample{
+		"rollTemplate":    {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
+		"polls":           {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},
+		"poll":            {vote: open, path: n, by: "operator"},
+		"roll":            {vote: open, path: n + "/roll", by: "operator"},
+		"rollLines":       {vote: open, path: n + "/roll/lines", by: "auditor"},
+		"checkRoll":       {vote: open, path: n + "/roll/check", by: "director", roll: map[string]string{}, file: servertest.RollFile},
+		"importRoll":      {vote: before, path: n + "/roll", by: "director", roll: map[string]string{"accept": "true", "why": "更正：面积"}, file: servertest.RollFile},
+		"objections":      {vote: open, path: n + "/objections", by: "operator"},
+		"object":          {vote: before, path: n + "/objections", by: "street", body: `{"about":"roll","who":"示例-业主乙","text":"面积不对"}`},
+		"answerObjection": {vote: objected, path: n + "/objections/o1/answer", by: "director", body: `{"answer":"已核对登记簿","upheld":false}`, status: 204},
+		"voters":          {vote: open, path: n + "/voters?silent=true", by: "street"},
+		"voterBallots":    {vote: open, path: n + "/voters/0001/ballots", by: "auditor"},
+		"letters":         {vote: open, path: n + "/letters", by: "director", body: `{"building":"1"}`},
+		"printSheets":     {vote: open, path: n + "/sheets/print", by: "director"},
+		"sheets":          {vote: open, path: n + "/sheets?state=once", by: "auditor"},
+		"enterSheet":      {vote: open, path: n + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
+		"castAtDoor":      {vote: open, path: n + "/door", by: "director", body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`},
+		"markSigned":      {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
+		"certified":       {vote: pollstest.Elsewhere, path: n + "/certified", by: "director", body: servertest.Certificate},
+		"resumePoll":      {vote: held, path: n + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
+		"reminders":       {vote: open, path: n + "/reminders", by: "director", body: `{}`},
+		"openVote":        {vote: open, path: "/vote/open", body: code + `}`},
+		"castVote":        {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
+		"publicPoll":      {vote: open, path: "/public" + n},
+		"receipt":         {vote: open, path: "/public" + n + "/receipts/{tracker}"},
+		"exportPoll":      {vote: pollstest.Over, path: "/public" + n + "/export"},
+	}
+}
+
+func registerSamples() map[string]sample {
+	const sheet = `{"version":0,"systems":[{"title":"组织","indicators":[{"title":"办结","source":{"way":"cases","kind":"admission"},"target":1,"weight":1}]}]}`
+	return map[string]sample{
+		"registers":     {path: "/registers?district=XW", by: "street"},
+		"registerRows":  {path: "/registers/rows" + servertest.OfPartners + "&district=XW", by: "street"},
+		"registerNames": {path: "/registers/names" + servertest.OfPartners, by: "street"},
+		"registerXLSX": {path: "/registers.xlsx" + servertest.OfPartners + "&district=XW", by: "street",
+			prepare: func(w *servertest.World) { w.Pairs(1, "结对中", `{"name":"示例医院"}`) }},
+		"indicators":         {path: "/indicators?unit=0101", by: "street"},
+		"indicatorItems":     {path: "/indicators/items?unit=0101&indicator=" + url.QueryEscape("结对的驻区单位"), by: "street"},
+		"indicatorSheet":     {path: "/indicators/sheets/XW", by: "admin"},
+		"saveIndicatorSheet": {path: "/indicators/sheets/XW", by: "admin", body: sheet, status: 204},
+	}
+}
+
+func reportSamples() map[string]sample {
+	return map[string]sample{
+		"dueBoard":        {path: "/board/deadlines", by: "street"},
+		"dueTasks":        {path: "/board/deadlines/tasks?column=overdue", by: "street"},
+		"performance":     {path: "/reports/performance", by: "street"},
+		"performanceXLSX": {path: "/reports/performance.xlsx?from=2026-09-01&to=2026-09-30", by: "street"},
+	}
+}
+
+func residentSamples() map[string]sample {
+	code := `{"code":"` + residents.CodeOf(servertest.LampKey) + `"`
+	return map[string]sample{
+		"publicForms":      {path: "/public/forms"},
+		"filePublicly":     {path: "/public/cases", prepare: (*servertest.World).TakesReports, roll: map[string]string{"kind": "xw-report", "form": servertest.LampForm}},
+		"followCase":       {path: "/public/cases/follow", prepare: (*servertest.World).CalledBack, body: code + `}`},
+		"answerAsResident": {path: "/public/cases/answer", prepare: (*servertest.World).CalledBack, body: code + `,"task":"t3","answer":"satisfied"}`},
+	}
+}
+
+// sample is a valid request for every route, and somebody who may make it. The matrix below is complete by construction: a
+// route without a sample fails.
+func samples(w *servertest.World) map[string]sample {
+	n := "/cases/XW-ZR-2026-014"
+	all := map[string]sample{
+		"login":          {path: "/session", body: `{"login":"clerk","password":"` + servertest.Password + `"}`},
+		"logout":         {path: "/session", by: "clerk", status: 204},
+		"me":             {path: "/session", by: "clerk"},
+		"switchPost":     {path: "/session/post", by: "clerk", body: `{"post":"p-clerk"}`, foreign: `{"post":"p-admin"}`},
+		"changePassword": {path: "/session/password", by: "clerk", body: `{"old":"` + servertest.Password + `","new":"Xingwu-2027-tj"}`, status: 204},
+		"demoAccounts":   {path: "/demo/accounts"},
+		"procedures":     {path: "/procedures", by: "clerk"},
+		"procedure":      {path: "/procedures/admission", by: "clerk"},
+		"check":          {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
+		"standing":       {path: "/procedures/admission/standing", by: "clerk"},
+		"drafts":         {path: "/drafts", by: "clerk"},
+		"createDraft":    {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
+		"draft":          {path: "/drafts/d1", by: "clerk"},
+		"saveDraft":      {path: "/drafts/d1", by: "clerk", body: `{"version":1,"title":"x","form":{}}`},
+		"deleteDraft":    {path: "/drafts/d1", by: "clerk", status: 204},
+		"upload":         {path: "/attachments", by: "clerk", upload: true},
+		"download":       {path: "/attachments/f1", by: "clerk"},
+		"startCase":      {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
+		"cases":          {path: "/cases", by: "clerk"},
+		"case":           {path: n, by: "clerk"},
+		"caseEvents":     {path: n + "/events", by: "member"},
+		"caseDeadline":   {path: n + "/deadlines/approval", by: "office"},
+		"verifyCase":     {path: n + "/verify", by: "auditor"},
+		"exportCase":     {path: n + "/archive.zip", by: "auditor", body: `{}`, prepare: func(w *servertest.World) { clear(w.EventRows) }},
+		"archiveKey":     {path: "/public/archive-keys/XW-ZR-2026-014"},
+		"actOnCase":      {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
+		"tasks":          {path: "/tasks", by: "member"},
+		"counts":         {path: "/tasks/counts", by: "member"},
+		"task":           {path: w.TaskPath(w.TaskID), by: "member"},
+		"actOnTask":      {path: w.TaskPath(w.TaskID) + "/actions", by: "member", body: `{"action":"answer","answer":"agree"}`},
+		"checkCorrection": {path: w.TaskPath(w.TaskID) + "/check", by: "member", body: `{"form":{}}`,
+			prepare: func(w *servertest.World) { w.Kind.Stages[0].Corrects = true }},
+		"copies":     {path: "/copies", by: "street"},
+		"readCopy":   {path: "/copies/XW-ZR-2026-014.5/read", by: "street"},
+		"command":    {path: "/commands/c1", by: "clerk"},
+		"lists":      {path: "/lists", by: "street"},
+		"list":       {path: "/lists/XW/versions/current", by: "street"},
+		"listDiff":   {path: "/lists/XW/diff?from=2026.2&to=2026.3", by: "street"},
+		"searchList": {path: "/lists/XW/search?q=%E6%89%AB%E7%A0%81%E7%8E%87", by: "street"},
+		"askList":    {path: "/lists/XW/question?q=%E6%89%AB%E7%A0%81%E7%8E%87", by: "street"},
+		"listTable":  {path: "/lists/XW/table", by: "street"},
+		"checkList":  {path: "/lists/XW/check", by: "office", roll: map[string]string{}, file: "事项,类别\n居务公开,职责\n"},
+		"importList": {path: "/lists/XW/versions", by: "office", roll: map[string]string{"accept": "true", "base": "2026.3"},
+			file: "事项,类别\n居务公开,职责\n"},
+		"retention": {path: "/cases/" + servertest.PollNumber + "/retention", by: "director", vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }},
+		"holdRoll": {path: "/cases/" + servertest.PollNumber + "/retention", by: "auditor", body: `{"held":true,"why":"诉讼未了"}`,
+			vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }},
+		"caseList":         {path: n + "/list", by: "clerk"},
+		"alikeCases":       {path: n + "/alike", by: "clerk"},
+		"notices":          {path: "/notices?kind=list&open=true", by: "street"},
+		"notice":           {path: "/notices/XW-ZR-2026-014.n6", by: "stranger"},
+		"noticeFile":       {path: "/notices/XW-ZR-2026-014.n6/docx", by: "stranger"},
+		"previewNotices":   {path: w.TaskPath(w.TaskID) + "/notices", by: "member", body: `{"answer":"agree"}`},
+		"roles":            {path: "/roles", by: "street"},
+		"units":            {path: "/units", by: "street"},
+		"createUnit":       {path: "/units", by: "admin", body: `{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`},
+		"changeUnit":       {path: "/units/XW-01", by: "admin", body: `{"name":"梧桐里街道"}`},
+		"unitPeople":       {path: "/units/XW-CZ/people", by: "street"},
+		"people":           {path: "/people?text=cl&levels=department", by: "street"},
+		"users":            {path: "/users?text=cl", by: "street"},
+		"createUser":       {path: "/users", by: "admin", body: `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`},
+		"changeUser":       {path: "/users/street2", by: "admin", body: `{"disabled":true}`},
+		"createPost":       {path: "/posts", by: "admin", body: `{"user":"street2","unit":"XW-01","role":"street.office","from":"2026-09-01"}`},
+		"endPost":          {path: "/posts/p-street2", by: "admin", status: 204},
+		"delegations":      {path: "/delegations", by: "member"},
+		"createDelegation": {path: "/delegations", by: "member", body: `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`},
+		"revokeDelegation": {path: "/delegations/g1", by: "member", status: 204},
+		"officers":         {path: "/officers", by: "admin"},
+		"deeds":            {path: "/deeds?kind=sign_in&person=a&from=2026-09-01&to=2026-09-30", by: "auditor"},
+		"deedsXLSX":        {path: "/deeds.xlsx?thing=admin", by: "auditor"},
+		"verifyDeeds":      {path: "/deeds/verify", by: "auditor"},
+		"signIns":          {path: "/me/sign-ins", by: "clerk"},
+		"calendars":        {path: "/calendars", by: "clerk"},
+		"readCalendar":     {path: "/calendars/read", by: "admin", body: `{"text":"关于2027年部分节假日安排的通知 一、元旦：1月1日（周五）放假"}`},
+		"previewCalendar":  {path: "/calendars/2026/preview", by: "admin", body: w.Calendar2026()},
+		"calendarChanges":  {path: "/calendars/changes", by: "admin"},
+		"redate":           {path: "/calendars/redate", by: "admin", body: `{"all":true,"reason":"放假安排有误"}`},
+		"saveCalendar":     {path: "/calendars/2026", by: "admin", body: w.Calendar2026()},
+		"clock":            {path: "/clock", by: "clerk"},
+		"jump":             {path: "/clock/jump", by: "clerk", body: `{"to":"next"}`},
+		"stream":           {path: "/stream", by: "clerk", streaming: true},
+		"openapi":          {path: "/openapi.json"},
+		"signInNotice":     {path: "/session/notice"},
+	}
+	maps.Copy(all, pollSamples())
+	maps.Copy(all, staffSamples())
+	maps.Copy(all, forecastSamples())
+	maps.Copy(all, electionSamples())
+	maps.Copy(all, opsSamples())
+	maps.Copy(all, faultSamples())
+	maps.Copy(all, notifySamples())
+	maps.Copy(all, reportSamples())
+	maps.Copy(all, registerSamples())
+	maps.Copy(all, definitionSamples())
+	maps.Copy(all, residentSamples())
+	maps.Copy(all, contractSamples())
+	maps.Copy(all, offerSamples())
+	maps.Copy(all, signInSamples())
+	maps.Copy(all, ssoSamples())
+	return all
+}
+
+func ssoSamples() map[string]sample {
+	return map[string]sample{
+		"offerSSO":  {path: "/sso"},
+		"beginSSO":  {path: "/sso/attempts"},
+		"finishSSO": {path: "/sso/session", body: `{"secret":"s","state":"s","grant":"1,a,clerk"}`},
+		"leaveSSO":  {path: "/sso/session", by: "clerk"},
+	}
+}
+
+func signInSamples() map[string]sample {
+	prepared := func(user string) func(*servertest.World) {
+		return func(w *servertest.World) {
+			require.NoError(w.T, w.PrepareFactor(w.T.Context(), user, "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"))
+		}
+	}
+	return map[string]sample{
+		"prove":            {path: "/session/proof", by: "clerk", body: `{"password":"` + servertest.Password + `"}`, status: 204},
+		"signInRules":      {path: "/session/rules", by: "admin"},
+		"saveSignInRules":  {path: "/session/rules", by: "admin", body: `{"factor":true,"days":90,"former":5}`},
+		"sessions":         {path: "/me/sessions", by: "clerk"},
+		"endOtherSessions": {path: "/me/sessions", by: "clerk", status: 204},
+		"endSession":       {path: "/me/sessions/none", by: "clerk", status: 404},
+		"factor":           {path: "/me/factor", by: "clerk"},
+		"prepareFactor":    {path: "/me/factor", by: "clerk"},
+		"startFactor":      {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
+		"dropFactor":       {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
+		"renewRecoveries":  {path: "/me/factor/recoveries", by: "clerk", status: 404},
+		"resetFactor":      {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
+	}
+}
+
+func offerSamples() map[string]sample {
+	path := "/cases/" + purchasestest.Bought + "/offers"
+	return map[string]sample{
+		"caseArchive": {path: "/cases/" + purchasestest.Bought + "/archive", by: "clerk"},
+		"caseLetters": {path: "/cases/" + purchasestest.Bought + "/letters", by: "clerk"},
+		"registerLetter": {path: "/cases/" + purchasestest.Bought + "/letters/LETTER", by: "street", body: `{"holds":true}`, status: 201, prepare: func(w *servertest.World) {
+			m := purchasestest.Invites(w)
+			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("steps", "评审有误").Code)
+			w.Exec("UPDATE supplier_letters SET id = 'LETTER'")
+		}},
+		"suppliers":     {path: "/suppliers", by: "street"},
+		"judgeMandate":  {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
+		"mandateFile":   {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", prepare: purchasestest.Proven},
+		"giveResetCode": {path: "/suppliers/SUPPLIER/reset", by: "street", prepare: purchasestest.Proven},
+		"caseOffers":    {path: path, by: "clerk"},
+		"offerFile": {path: path + "/1/files/1", by: "street", prepare: func(w *servertest.World) {
+			m := purchasestest.Invites(w)
+			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "", "响应.txt:明细").Code)
+			m.Opens()
+		}},
+	}
+}

@@ -1,0 +1,82 @@
+package api
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/ops"
+	"gongzhi/server/auth"
+	"gongzhi/server/servertest"
+)
+
+// TestProof: what cannot be undone asks again who one is, ten minutes after the last time, and is done when the request is repeated.
+func TestProof(t *testing.T) {
+	t.Parallel()
+	for name, ask := range map[string]struct{ by, method, path, body string }{
+		"ending a case":          {"operator", http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`},
+		"somebody's password":    {"admin", http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`},
+		"an officer's post":      {"admin", http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"auditor","from":"2026-09-01"}`},
+		"the end of such a post": {"admin", http.MethodDelete, "/posts/p-auditor", ""},
+		"the rules":              {"admin", http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`},
+		"a second factor":        {"clerk", http.MethodPost, "/me/factor", ""},
+		"somebody's factor":      {"admin", http.MethodDelete, "/users/street2/factor", ""},
+		"an officer's account":   {"operator", http.MethodPost, "/remedies/watched/confirm", `{"reason":"已核实"}`},
+		"a remedy":               {"operator", http.MethodPost, "/incidents/{incident}/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
+		"its confirmation":       {"inspector", http.MethodPost, "/remedies/r1/confirm", `{"reason":"同意"}`},
+		"a batch":                {"operator", http.MethodPost, "/batches/b1/run", `{"version":2}`},
+		"its confirmation too":   {"inspector", http.MethodPost, "/batches/b5/confirm", `{"version":1,"reason":"同意"}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t)
+			require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0,"again":true}`).Code)
+			w.Stock()
+			proposes(w)
+			ask.path = withIncident(w, ask.path)
+			c, key := w.As(ask.by), servertest.NewKey()
+			body := any(ask.body)
+			if ask.body == "" {
+				body = nil
+			}
+			w.After(auth.ProofLifetime)
+			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
+			servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"wrong"}`), 422, "password.wrong")
+			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
+			require.Equal(t, 204, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`).Code)
+			r := c.Keyed(key, ask.method, ask.path, body)
+			require.Less(t, r.Code, 300, r.Body.String())
+		})
+	}
+	w := newWorld(t)
+	c := w.As("operator")
+	secret, _ := w.WithFactor(c)
+	w.After(auth.ProofLifetime)
+	end := func() *httptest.ResponseRecorder {
+		return c.Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`)
+	}
+	servertest.RefusedWith(t, end(), 403, "proof.code")
+	servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`), 422, "factor.code")
+	require.Equal(t, 204, c.Keyed("", http.MethodPost, "/session/proof", map[string]string{"code": w.Code(secret)}).Code)
+	require.Equal(t, 200, end().Code)
+	w.After(auth.ProofLifetime)
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/factor/recoveries", nil), 403, "proof.code")
+	servertest.RefusedWith(t, c.Do(http.MethodDelete, "/me/factor", nil), 403, "proof.code")
+	admin := w.As("admin")
+	w.After(auth.ProofLifetime)
+	require.Equal(t, 204, admin.Do(http.MethodDelete, "/posts/p-clerk", nil).Code, "another post asks nothing")
+	require.Equal(t, 200, admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`).Code, "nobody is asked for a password without the rule")
+}
+
+// proposes puts into the world what waits for a second person, or has had one.
+func proposes(w *servertest.World) {
+	w.T.Helper()
+	signInSamples()["resetFactor"].prepare(w)
+	w.Incident = w.Stuck(ops.Code, "", "XW-ZR-2026-014")
+	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{ID: "watched", Area: "/YT/XW/", By: "admin", Post: "p-admin", At: w.Now, State: ops.Pending,
+		Order: []byte(`{"user":"auditor","password":"hash"}`)}))
+	require.NoError(w.T, w.SaveBatch(w.T.Context(), ops.Batch{ID: "b5", Area: "/YT/XW/", Remedy: ops.Terminate, State: ops.BatchDraft, Version: 1, At: w.Now, Second: true, By: "operator"}, nil))
+	require.Equal(w.T, 200, w.As("inspector").Do(http.MethodPost, "/batches/b1/confirm", `{"version":1,"reason":"同意"}`).Code)
+}

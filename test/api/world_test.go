@@ -1,0 +1,17 @@
+// Package api holds the tests that span all modules: every route has a policy, a sample and a row in the table of access.
+package api
+
+import (
+	"testing"
+
+	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/server/servertest"
+)
+
+// newWorld is a world with every feature.
+func newWorld(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
+	t.Helper()
+	return servertest.New(t, append(change, pollstest.With, electionstest.With, purchasestest.With)...)
+}

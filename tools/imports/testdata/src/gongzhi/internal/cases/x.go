@@ -1,0 +1,3 @@
+package cases
+
+import _ "gongzhi/internal/features/polls/api" // want `internal/cases must not import gongzhi/internal/features/polls/api`

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/store"
 )

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/bidding"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"

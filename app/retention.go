@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/personal"
 )
 

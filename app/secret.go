@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/seal"
 	"gongzhi/store"
 )

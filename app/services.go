@@ -10,10 +10,10 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/module"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"

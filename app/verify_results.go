@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/resultcheck"
 	"gongzhi/internal/seal"
 	"gongzhi/procedure"

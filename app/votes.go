@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/personal"
 	"gongzhi/server/caseapi"

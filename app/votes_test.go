@@ -18,9 +18,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
 	pollapi "gongzhi/internal/features/polls/api"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"

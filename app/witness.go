@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 )

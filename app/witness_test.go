@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 )
 
 // TestWitnesses are folders, servers that messages may go to, and mail addresses; anything else is said at the start.

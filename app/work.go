@@ -13,8 +13,8 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/internal/electorate"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/store"
 	"gongzhi/worker"
 	"gongzhi/workflows"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/personal"
 	"gongzhi/store"

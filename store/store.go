@@ -9,11 +9,11 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/bidding"
-	"gongzhi/internal/contracts"
-	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/groupcommit"
 	"gongzhi/procedure"
 	bidrows "gongzhi/store/bidding"

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

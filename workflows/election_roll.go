@@ -2,7 +2,7 @@ package workflows
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )

@@ -6,7 +6,7 @@ import (
 	"maps"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"

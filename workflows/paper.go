@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 )
 

@@ -8,7 +8,7 @@ import (
 	"image/png"
 	"net/http"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 )
 
 // cast has everybody vote: some on paper, read by two people, one at the door, the others with the code of their letter.

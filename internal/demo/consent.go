@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/rules"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"

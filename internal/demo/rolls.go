@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 )
 

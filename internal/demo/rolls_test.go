@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 )
 

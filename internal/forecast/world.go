@@ -8,8 +8,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

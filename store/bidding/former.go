@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/store/db"
 )
 

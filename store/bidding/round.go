@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/store/db"
 )
 

@@ -13,7 +13,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/store/db"
 )
 

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/store/db"
 )
 

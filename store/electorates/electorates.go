@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

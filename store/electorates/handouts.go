@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/store/db"
 )
 

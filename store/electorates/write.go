@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/groupcommit"
 	"gongzhi/store/db"
 )

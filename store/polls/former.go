@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

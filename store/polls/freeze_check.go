@@ -4,7 +4,7 @@ import (
 	"hash/maphash"
 	"slices"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )

@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

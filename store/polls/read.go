@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )

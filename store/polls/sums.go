@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )

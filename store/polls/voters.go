@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store/db"
 )
 

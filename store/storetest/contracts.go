@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/store/db"

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 )
 
 // testHandouts: a voter collects one ballot paper, whoever is asked for it, and a mistake is taken back. Who has come is counted by the group of

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

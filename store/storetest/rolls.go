@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
-	"gongzhi/internal/bidding"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/store/db"

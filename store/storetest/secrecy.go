@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 )
 
 // meetings are the rows of the whole database that speak of a voter and of a choice. A number of the roll beside a candidate would do.

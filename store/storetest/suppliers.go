@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"

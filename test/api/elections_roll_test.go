@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/electorate"
 	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/server/servertest"
 )
 

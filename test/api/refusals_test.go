@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/contracts"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"

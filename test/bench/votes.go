@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure/refusal"
 	"gongzhi/rules"
 	"gongzhi/store"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"

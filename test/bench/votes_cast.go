@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store"
 )
 

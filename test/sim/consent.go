@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

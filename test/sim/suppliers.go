@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -19,9 +19,9 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

@@ -50,10 +50,10 @@ var Table = []Rule{
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
-	{Folder: "activities", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/count", "internal/notify"}), Never: []string{gin, gorm, server}},
-	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count", "internal/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
+	{Folder: "activities", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/notify"}), Never: []string{gin, gorm, server}},
+	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
 	// A forecast plays a workflow that it is handed, and knows what activities are asked; it can reach none of them.
-	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/ballot", "internal/count"}), Never: []string{gin, gorm, server}},
+	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
 	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
 
 	// What a program says about itself is handed to it: it reads neither cases nor the database.
@@ -61,7 +61,7 @@ var Table = []Rule{
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/features/elections/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
@@ -71,23 +71,23 @@ var Table = []Rule{
 	// Who is on a roll is sealed and found in one way, whatever the roll is for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
 	// Votes stand beside cases in the store as they do outside of it. What they need of files is handed in.
-	{Folder: "store/polls", Ours: join(pure, []string{"internal/ballot", "internal/groupcommit", "internal/ops", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
+	{Folder: "store/polls", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/groupcommit", "internal/ops", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
 	// What is counted on paper stands beside the votes whose ballots are cast here: it has no voters.
-	{Folder: "store/counts", Ours: join(pure, []string{"internal/count", "store/db"}), Never: []string{temporal, gin}},
-	{Folder: "store/electorates", Ours: join(pure, []string{"internal/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/contracts", Ours: join(pure, []string{"internal/contracts", "store/db"}), Never: []string{temporal, gin}},
-	{Folder: "store/bidding", Ours: join(pure, []string{"internal/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/ballot", "internal/bidding", "internal/contracts", "internal/count", "internal/electorate", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/counts", Ours: join(pure, []string{"internal/features/elections/count", "store/db"}), Never: []string{temporal, gin}},
+	{Folder: "store/electorates", Ours: join(pure, []string{"internal/features/elections/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
+	{Folder: "store/contracts", Ours: join(pure, []string{"internal/features/purchases/contracts", "store/db"}), Never: []string{temporal, gin}},
+	{Folder: "store/bidding", Ours: join(pure, []string{"internal/features/purchases/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/features/elections/electorate", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
-	{Folder: "internal/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/table"}), Never: join(frameworks, effects)},
 	// How a notice stands on paper: it is handed the text, and knows no case.
 	{Folder: "internal/paper", Never: join(frameworks, effects)},
-	{Folder: "internal/count", Ours: pure, Never: join(frameworks, effects)},
+	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
 	// A check of stored results reads records alone, and none of the code that has made them.
 	{Folder: "internal/resultcheck", Ours: pure, Never: join(frameworks, effects)},
 	// What a contract has come to is reckoned from its entries alone.
-	{Folder: "internal/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/purchases/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// What is measured and how it is scored knows nothing of where it is counted.
 	{Folder: "internal/indicators", Ours: pure, Never: join(frameworks, effects)},
 	// An archive is checked by whoever gets it: it knows files, and no case.
@@ -95,9 +95,9 @@ var Table = []Rule{
 	// There is one way of sealing, whatever is sealed.
 	{Folder: "internal/seal", Never: join(frameworks, effects)},
 	// What suppliers offer is sealed and opened in one place, which is handed where it is kept.
-	{Folder: "internal/bidding", Ours: join(pure, []string{"internal/seal"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/purchases/bidding", Ours: join(pure, []string{"internal/seal"}), Never: join(frameworks, effects)},
 	// Who may vote, and how many voted for whom, are kept apart.
-	{Folder: "internal/electorate", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/elections/electorate", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// Who is who, and which home is which, is compared in one place, whatever the list is for.
 	{Folder: "internal/identity", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// A recount is worth something only if it shares no code with the count.
@@ -131,16 +131,16 @@ var Table = []Rule{
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
 
 	// A feature imports the core and itself, and no other feature. Its handlers reach neither the database nor the engine.
-	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
-	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/ballot"}), Never: frameworks},
-	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/count", "internal/electorate", "internal/paper", "internal/roll"}), Never: []string{temporal, gorm}},
-	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/count"}), Never: frameworks},
-	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/bidding", "internal/contracts", "internal/notify", "internal/personal"}), Never: []string{temporal, gorm}},
-	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/features/purchases", "internal/bidding"}), Never: frameworks},
+	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/features/polls/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/features/polls/ballot"}), Never: frameworks},
+	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/paper", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/features/elections/count"}), Never: frameworks},
+	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/notify", "internal/personal"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},
 
 	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},
-	{Folder: "internal/demo", Ours: join(pure, []string{"internal/ballot", "internal/contracts", "internal/electorate", "verify"}), Never: []string{gin, gorm, server}},
+	{Folder: "internal/demo", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
 
 	// The places where packages are joined. GORM stays in store, and Temporal's server in embedded, which only cmd/gongzhi imports.
 	{Folder: "app", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/count"
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"

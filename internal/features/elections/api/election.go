@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"

@@ -10,8 +10,8 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/count"
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/election/departure"

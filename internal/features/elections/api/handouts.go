@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/server/servertest"
 )
 

@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/electorate"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
 )

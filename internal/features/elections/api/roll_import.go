@@ -8,7 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

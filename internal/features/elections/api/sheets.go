@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/count"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"

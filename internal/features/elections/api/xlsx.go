@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
 	"gongzhi/rules"

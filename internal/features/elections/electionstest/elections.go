@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/count"
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"

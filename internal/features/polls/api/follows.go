@@ -3,7 +3,7 @@ package api
 import (
 	"fmt"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 )
 
 // Follows says in plain words what it takes, and what follows: the same on the page of a voter and on the public page.

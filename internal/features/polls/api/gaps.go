@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/server/rest"
 )
 

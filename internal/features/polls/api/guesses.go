@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/server/rest"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/module"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

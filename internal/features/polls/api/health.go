@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/module"
 )
 

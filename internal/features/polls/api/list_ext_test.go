@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
 	pollapi "gongzhi/internal/features/polls/api"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -14,7 +14,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -1,6 +1,6 @@
 package api
 
-import "gongzhi/internal/ballot"
+import "gongzhi/internal/features/polls/ballot"
 
 // readBy says who can read how somebody voted, before the close and after it: on the letter, before the choice and on the public page.
 func readBy(p ballot.Poll) string {

@@ -3,7 +3,7 @@ package api
 import (
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"

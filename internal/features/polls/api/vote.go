@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	pollapi "gongzhi/internal/features/polls/api"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"

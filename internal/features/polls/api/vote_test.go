@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 )
 
 // restless is a voter who has changed the ballot very often.

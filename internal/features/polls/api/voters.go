@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

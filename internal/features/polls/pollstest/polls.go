@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
 	pollapi "gongzhi/internal/features/polls/api"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/rules"

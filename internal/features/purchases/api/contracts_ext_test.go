@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/contracts"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/rules"

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/contracts"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/table"
 	"gongzhi/server/rest"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

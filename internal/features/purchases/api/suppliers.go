@@ -14,7 +14,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"

@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"

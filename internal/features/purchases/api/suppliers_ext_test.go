@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"

@@ -11,7 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

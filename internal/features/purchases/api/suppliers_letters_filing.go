@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

@@ -5,7 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

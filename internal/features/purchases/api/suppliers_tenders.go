@@ -13,7 +13,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/bidding"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"

@@ -11,8 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/bidding"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"

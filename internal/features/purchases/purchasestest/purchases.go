@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/bidding"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 	"gongzhi/store/storetest"

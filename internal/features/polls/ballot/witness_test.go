@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 )
 
 // diary keeps what witnesses have.

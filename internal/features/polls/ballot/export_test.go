@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/verify"
 )
 
@@ -82,13 +82,13 @@ func TestWriteSample(t *testing.T) {
 	require.NoError(t, ballot.Export(t.Context(), &file, s, secret, number))
 	proof, err := json.MarshalIndent(receipt, "", "  ")
 	require.NoError(t, err)
-	folder := filepath.Join("..", "..", "cmd", "internal", "records", "testdata")
+	folder := filepath.Join("..", "..", "..", "..", "cmd", "internal", "records", "testdata")
 	for name, want := range map[string][]byte{"vote.ndjson": file.Bytes(), "receipt.json": proof, "key.txt": []byte(verifierKey(t) + "\n"), "checkpoint.txt": []byte(c.Note)} {
 		if *writeSample != "" {
 			require.NoError(t, os.WriteFile(filepath.Join(*writeSample, name), want, 0o600))
 		}
 		got, err := os.ReadFile(filepath.Join(folder, name))
 		require.NoError(t, err)
-		require.Equal(t, string(want), string(got), "write it anew: go test ./internal/ballot -run TestWriteSample -args -sample %s", folder)
+		require.Equal(t, string(want), string(got), "write it anew: go test ./internal/features/polls/ballot -run TestWriteSample -args -sample %s", folder)
 	}
 }

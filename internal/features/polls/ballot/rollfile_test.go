@@ -14,8 +14,8 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/simplifiedchinese"
 
-	"gongzhi/internal/ballot"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/rules"

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/table"
 	"gongzhi/rules"

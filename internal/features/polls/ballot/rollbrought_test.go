@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/internal/ballot"
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/table"
 	"gongzhi/rules"
 )

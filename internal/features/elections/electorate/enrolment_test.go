@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/electorate"
+	"gongzhi/internal/features/elections/electorate"
 )
 
 // listed is a roll that was brought.

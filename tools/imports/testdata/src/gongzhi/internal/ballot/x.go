@@ -1,6 +1,0 @@
-package ballot
-
-import (
-	_ "gongzhi/procedure"
-	_ "gongzhi/server" // want `internal/ballot must not import gongzhi/server`
-)

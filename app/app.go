@@ -195,7 +195,7 @@ func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
 		names[c.Kind] = c.Name
 	}
 	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		Catalog: a.kinds.all(), KeepDeeds: cfg.keepDeeds()})
+		Catalog: a.kinds.all(), KeepAudit: cfg.keepAudit()})
 	if err != nil {
 		return nil, err
 	}

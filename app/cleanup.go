@@ -35,7 +35,7 @@ func (c *closing) add(kind procedure.EventType, actor procedure.Actor, payload a
 
 func (c *closing) VoidPoll() {
 	if c.err == nil {
-		c.err = (&ballot.Conductor{Store: c.store}).VoidPoll(c.ctx, c.kase.Number)
+		c.err = (&ballot.Activities{Store: c.store}).VoidPoll(c.ctx, c.kase.Number)
 	}
 }
 
@@ -108,7 +108,7 @@ func (m repairer) voidAbandonedPolls(ctx context.Context) error {
 	for _, number := range numbers {
 		state, err := m.store.Standing(ctx, number)
 		if err == nil && state != "" && !state.Open() {
-			err = (&ballot.Conductor{Store: m.store}).VoidPoll(ctx, number)
+			err = (&ballot.Activities{Store: m.store}).VoidPoll(ctx, number)
 		}
 		if err != nil {
 			return err

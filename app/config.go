@@ -204,7 +204,7 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
 		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))
 	}
-	if days := c.keepDeeds() / (24 * time.Hour); c.RecordDays != "" && days < leastRecordDays {
+	if days := c.keepAudit() / (24 * time.Hour); c.RecordDays != "" && days < leastRecordDays {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", leastRecordDays))
 	}
 	if _, err := c.periods(); err != nil {
@@ -230,8 +230,8 @@ func (c Config) identityProvider() (auth.IdentityProvider, error) {
 // leastRecordDays are six calendar months, whichever they are: 网络安全法 asks for that long.
 const leastRecordDays = 184
 
-// keepDeeds is how long the record of deeds is kept; 0 without a setting, or with one that is no number: Check refuses it.
-func (c Config) keepDeeds() time.Duration {
+// keepAudit is how long the record of deeds is kept; 0 without a setting, or with one that is no number: Check refuses it.
+func (c Config) keepAudit() time.Duration {
 	days, err := strconv.Atoi(c.RecordDays)
 	if err != nil || days > 36500 {
 		return 0

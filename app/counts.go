@@ -10,7 +10,7 @@ import (
 )
 
 // counter does what the workflows of elections ask for.
-func (a *App) counter(s *store.Store, k *clock) *count.Conductor {
+func (a *App) counter(s *store.Store, k *clock) *count.Activities {
 	voters := func(ctx context.Context, number string) (int64, error) {
 		roll, err := s.Electorate(ctx, number)
 		if !roll.Settled {
@@ -23,7 +23,7 @@ func (a *App) counter(s *store.Store, k *clock) *count.Conductor {
 		v, _ := intakes[kind].(procedure.Vacater)
 		return v
 	}
-	return &count.Conductor{Store: s, Vacater: vacater, Filed: applying{Reader: s.Reader()}.Filed, Now: k.Now, Voters: voters, Elector: func(kind procedure.Kind) (procedure.Elector, error) {
+	return &count.Activities{Store: s, Vacater: vacater, Filed: applying{Reader: s.Reader()}.Filed, Now: k.Now, Voters: voters, Elector: func(kind procedure.Kind) (procedure.Elector, error) {
 		e, ok := intakes[kind].(procedure.Elector)
 		if !ok {
 			return nil, fmt.Errorf("%s elects nobody", kind)

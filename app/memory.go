@@ -14,27 +14,27 @@ import (
 // moment; near the limit it is swept up at once instead of when the heap has doubled. It is no wall: what is in use may exceed it.
 const SoftMemory = 768 << 20
 
-// MostMemory is how far the limit gives way while there is more to do than fits.
-const MostMemory = 3 << 30
+// MaxMemory is how far the limit gives way while there is more to do than fits.
+const MaxMemory = 3 << 30
 
 // A worker keeps the cases in memory that last moved, at some 50 KiB each: up to a third of the limit is for them. Were it all of
 // it, the program would do little but sweep. A case that is not kept is replayed when it moves, in milliseconds.
 const (
-	keptCase  = 64 << 10
-	mostCases = 10_000 // what the SDK keeps by itself
+	keptCase = 64 << 10
+	maxCases = 10_000 // what the SDK keeps by itself
 )
 
 // KeepMemory sets the soft limit of this process, and what of it is for cases. The limit gives way while the program would do little
 // but sweep, as when thousands of cases move in one morning; one that GOMEMLIMIT sets does not. Until ctx ends, a program at rest
 // gives back what its work has left behind.
 func KeepMemory(ctx context.Context) {
-	l := limit{least: SoftMemory, most: MostMemory}
+	l := limit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
 		l.least = debug.SetMemoryLimit(-1) // only asks
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
-	sdkworker.SetStickyWorkflowCacheSize(int(min(l.most/3/keptCase, mostCases)))
+	sdkworker.SetStickyWorkflowCacheSize(int(min(l.most/3/keptCase, maxCases)))
 	go l.watch(ctx)
 }
 

@@ -19,9 +19,9 @@ func TestHeap(t *testing.T) {
 	require.False(t, heap{swept: 11, worked: 45}.short(before), "it sweeps little")
 	require.False(t, before.short(before), "nothing was done")
 
-	l := limit{least: SoftMemory, most: MostMemory}
+	l := limit{least: SoftMemory, most: MaxMemory}
 	require.Equal(t, int64(1152<<20), l.looser(SoftMemory))
-	require.Equal(t, int64(MostMemory), l.looser(MostMemory-1))
+	require.Equal(t, int64(MaxMemory), l.looser(MaxMemory-1))
 	require.Equal(t, int64(4<<30), l.looser(4<<30), "never tighter than it is")
 	fixed := limit{least: SoftMemory, most: SoftMemory}
 	require.Equal(t, int64(SoftMemory), fixed.looser(SoftMemory), "whoever sets one has it")

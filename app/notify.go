@@ -93,12 +93,12 @@ func notifying(cfg Config, s *store.Store) (notifyapi.Notifying, error) {
 // failures are what did not arrive, for the list of what does not move.
 type failures struct{ *store.Reader }
 
-// mostFailures bounds one sweep; the causes are few: an address, a server.
-const mostFailures = 5000
+// maxFailures bounds one sweep; the causes are few: an address, a server.
+const maxFailures = 5000
 
 // FailedDeliveries implements ops.FailedDeliveries.
 func (f failures) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, error) {
-	lost, err := f.Undelivered(ctx, mostFailures)
+	lost, err := f.Undelivered(ctx, maxFailures)
 	list := make([]ops.FailedDelivery, 0, len(lost))
 	for _, d := range lost {
 		to := d.Message.To

@@ -64,7 +64,7 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 // unconfirmed are the cases whose applications have been sent in vain for a while.
 func unconfirmed(r *store.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
-		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), mostUnconfirmed)
+		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)
 		var list []record.Opened
 		for _, c := range pending {
 			if c.Filing != nil {
@@ -75,5 +75,5 @@ func unconfirmed(r *store.Reader) func(context.Context) ([]record.Opened, error)
 	}
 }
 
-// mostUnconfirmed bounds how many waiting commands one sweep looks at; the oldest come first.
-const mostUnconfirmed = 500
+// maxUnconfirmed bounds how many waiting commands one sweep looks at; the oldest come first.
+const maxUnconfirmed = 500

@@ -42,8 +42,8 @@ func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt strin
 		judge(number, v, err)
 		events += v.Events
 	}
-	deeds, err := s.VerifyDeeds(ctx)
-	judge("管理记录", deeds, err)
+	auditEntries, err := s.VerifyAuditLog(ctx)
+	judge("管理记录", auditEntries, err)
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
 	if filesAt != "" {
 		n, err := verifyFiles(ctx, s, filesAt, say)
@@ -52,7 +52,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt strin
 		}
 		files = fmt.Sprintf("%d 个附件", n)
 	}
-	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, deeds.Events, files)
+	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
 	if wrong > 0 {
 		return fmt.Errorf("有 %d 处缺少或者被改动过", wrong)
 	}

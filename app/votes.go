@@ -63,8 +63,8 @@ func (v *votes) safe() (bidding.Safe, error) {
 }
 
 // conductor does what workflows ask for.
-func (v *votes) conductor() *ballot.Conductor {
-	return &ballot.Conductor{
+func (v *votes) acts() *ballot.Activities {
+	return &ballot.Activities{
 		Store: v.store, Secret: v.secret, Clock: v.caseTime, Now: v.clock.Now,
 		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return v.store.Calendar(ctx, "") },
 		Checkpoint: func(ctx context.Context, number string) error {

@@ -140,7 +140,7 @@ func newVoting(t *testing.T) (voting, *votes) {
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
 	anybody, v := newVoting(t)
-	ctx, conductor, number := t.Context(), v.conductor(), votesCase
+	ctx, acts, number := t.Context(), v.acts(), votesCase
 	api := "/api/v1/polls/" + number
 	var rule rules.ConsentRule
 	for _, r := range rules.ConsentRules() {
@@ -148,7 +148,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 			rule = r
 		}
 	}
-	require.NoError(t, conductor.PreparePoll(ctx, ballot.Terms{Number: number, District: "XW", Unit: "0101", LegalKind: ballot.Resident, Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
+	require.NoError(t, acts.PreparePoll(ctx, ballot.Terms{Number: number, District: "XW", Unit: "0101", LegalKind: ballot.Resident, Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
 		Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}, Revisable: true}))
 
 	director, street := anybody.as("sq0101.tao"), anybody.as("jd01.jin")
@@ -173,11 +173,11 @@ func TestAVoteOverHTTP(t *testing.T) {
 	director.send(http.MethodPost, api+"/objections", map[string]any{"about": "roll", "who": "示例-住户3", "text": "电话应为 19900000003"}, &said)
 	director.send(http.MethodPost, api+"/objections/"+said.ID+"/answer", map[string]any{"answer": "已核对", "upheld": false}, nil)
 
-	frozen, err := conductor.FreezeRoll(ctx, number)
+	frozen, err := acts.FreezeRoll(ctx, number)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	closes := time.Now().Add(time.Hour)
-	require.NoError(t, conductor.OpenPoll(ctx, ballot.Window{Number: number, Opens: time.Now().Add(-time.Hour), Closes: closes}))
+	require.NoError(t, acts.OpenPoll(ctx, ballot.Window{Number: number, Opens: time.Now().Add(-time.Hour), Closes: closes}))
 
 	var letters pollapi.Letters
 	director.send(http.MethodPost, api+"/letters", map[string]any{"limit": 200}, &letters)
@@ -217,8 +217,8 @@ func TestAVoteOverHTTP(t *testing.T) {
 	_, err = v.store.ClosePoll(ctx, number, later)
 	require.NoError(t, err)
 	require.Equal(t, http.StatusConflict, anybody.send(http.MethodPost, "/api/v1/vote/cast", map[string]any{"code": letters.Items[11].Code, "choice": "yes"}, nil))
-	require.NoError(t, conductor.Checkpoint(ctx, number))
-	tally, err := conductor.CountPoll(ctx, number)
+	require.NoError(t, acts.Checkpoint(ctx, number))
+	tally, err := acts.CountPoll(ctx, number)
 	require.NoError(t, err)
 	require.True(t, tally.Passed)
 	var export, page []byte
@@ -271,7 +271,7 @@ func TestOlderCopy(t *testing.T) {
 	require.NoError(t, err)
 	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: total})
 	require.NoError(t, err)
-	frozen, err := now.conductor().FreezeRoll(ctx, votesCase)
+	frozen, err := now.acts().FreezeRoll(ctx, votesCase)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.NoError(t, now.store.OpenPoll(ctx, votesCase, time.Now().Add(-time.Hour), time.Now().Add(time.Hour)))
@@ -285,7 +285,7 @@ func TestOlderCopy(t *testing.T) {
 	_, err = pools["write"].ExecContext(ctx, "VACUUM INTO ?", filepath.Join(folder, "backup.db"))
 	require.NoError(t, err)
 	require.NoError(t, cast(now, "0002"))
-	require.NoError(t, now.conductor().Checkpoint(ctx, votesCase))
+	require.NoError(t, now.acts().Checkpoint(ctx, votesCase))
 	require.NoError(t, cast(open("now.db"), "0002"), "control: the same data goes on, and gives the same receipt")
 
 	older := open("backup.db")
@@ -295,6 +295,6 @@ func TestOlderCopy(t *testing.T) {
 	require.Equal(t, "缺少表决记录第 2 条", gaps[0].Text())
 	require.NoError(t, older.store.ResumePoll(ctx, votesCase, "没有更新的备份", procedure.Actor{User: "admin"}, time.Now()))
 	require.NoError(t, cast(older, "0003"))
-	require.NoError(t, older.conductor().Checkpoint(ctx, votesCase))
+	require.NoError(t, older.acts().Checkpoint(ctx, votesCase))
 	require.NoError(t, cast(open("backup.db"), "0002"), "it was decided, also for the next start")
 }

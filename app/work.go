@@ -77,7 +77,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 func (a *App) caseActivities(c *services) []any {
 	s := c.store
 	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases}, &activities.Family{Opener: c.cases},
-		c.votes.conductor(), a.counter(s, c.votes.clock), &electorate.Conductor{Store: s}}
+		c.votes.acts(), a.counter(s, c.votes.clock), &electorate.Activities{Store: s}}
 	for _, m := range c.modules {
 		all = append(all, m.Activities...)
 	}

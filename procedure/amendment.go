@@ -64,7 +64,7 @@ func NotDecider(s Stage, seat Seat) *Error {
 }
 
 // mayAmend says why somebody cannot open an amendment now.
-func (d Docket) mayAmend(c Command) *Error {
+func (d Snapshot) mayAmend(c Command) *Error {
 	s, _ := d.Of.Stage(c.Stage)
 	if s.Amends == nil {
 		return NoAmendment(d.Of)
@@ -82,7 +82,7 @@ func (d Docket) mayAmend(c Command) *Error {
 }
 
 // seated tells whether an actor holds a seat, as far as the docket knows the units of the case.
-func (d Docket) seated(by Actor, seat Seat) bool {
+func (d Snapshot) seated(by Actor, seat Seat) bool {
 	switch {
 	case by.Role != seat.Role:
 		return false
@@ -98,7 +98,7 @@ func NoSignerAfter(s Stage) *Error {
 }
 
 // onAmendment judges what is particular to the task of an amendment.
-func (d Docket) onAmendment(c Command) *Error {
+func (d Snapshot) onAmendment(c Command) *Error {
 	t := d.turn(c.Task)
 	if t == nil || t.Stage.Amends == nil {
 		return nil

@@ -15,14 +15,14 @@ import (
 const Elections = "elections"
 
 // OnSheets is what the end of a count stands on: the count sheet (计票单) of every polling station, entered by two people who agree.
-const OnSheets Stand = "sheets"
+const OnSheets Precondition = "sheets"
 
 // OnElectorate is what the end of the objections to a voters' roll (选民名单) stands on: each is answered, and nobody is on the roll of another
 // community too.
-const OnElectorate Stand = "electorate"
+const OnElectorate Precondition = "electorate"
 
 // OnDays is what a publication without a form stands on: the last day that the law leaves for it has not passed.
-const OnDays Stand = "days"
+const OnDays Precondition = "days"
 
 // PaperResult is the code of the notice that says what a ballot came to: it is published as soon as the witness has confirmed the count.
 const PaperResult = "result"

@@ -55,18 +55,18 @@ func AsError(err error) *Error {
 	return nil
 }
 
-// Hindrance is why something cannot be done yet; empty: it can. A workflow gets it in place of an error, which the engine would try again
+// BlockReason is why something cannot be done yet; empty: it can. A workflow gets it in place of an error, which the engine would try again
 // for ever: people have to do something first.
-type Hindrance struct {
+type BlockReason struct {
 	Code string `json:"code,omitempty"`
 	Why  string `json:"why,omitempty"`
 }
 
 // Mendable turns a refusal into a hindrance, and leaves every other error as it is.
-func Mendable(err error) (Hindrance, error) {
+func Mendable(err error) (BlockReason, error) {
 	var refusal *Error
 	if errors.As(err, &refusal) {
-		return Hindrance{refusal.Code, refusal.Message}, nil
+		return BlockReason{refusal.Code, refusal.Message}, nil
 	}
-	return Hindrance{}, err
+	return BlockReason{}, err
 }

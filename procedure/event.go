@@ -329,8 +329,8 @@ type Posted struct {
 	Basis Basis            `json:"basis,omitzero"`
 }
 
-// MostDisplay is the longest that an operator may display a notice again (补公示), in days. It is a product default [D].
-const MostDisplay = 90
+// MaxDisplay is the longest that an operator may display a notice again (补公示), in days. It is a product default [D].
+const MaxDisplay = 90
 
 // Published is the payload of ListPublished: a new version of a district's list.
 type Published struct {

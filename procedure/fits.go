@@ -3,10 +3,10 @@ package procedure
 import "slices"
 
 // Fits says what is wrong with the choices that come with a command which May admits: where to, to whom, for how long.
-func (d Docket) Fits(c Command) *Error {
+func (d Snapshot) Fits(c Command) *Error {
 	t := d.turn(c.Task)
 	if t == nil {
-		t = &Turn{}
+		t = &TaskSnapshot{}
 	}
 	switch c.Action {
 	case ActAnswer:
@@ -28,11 +28,11 @@ func (d Docket) Fits(c Command) *Error {
 			return noTarget()
 		}
 	case ActRemoveSigner:
-		if !slices.ContainsFunc(d.signers(*t), func(o Turn) bool { return o.Task == c.Removed }) {
+		if !slices.ContainsFunc(d.signers(*t), func(o TaskSnapshot) bool { return o.Task == c.Removed }) {
 			return Errorf(Invalid, "signer.choice", "请选择一位尚未签署的加签人。")
 		}
 	case ActExtend:
-		if k := t.Dial; k != nil && (c.Days < 1 || c.Days > k.Most) {
+		if k := t.Clock; k != nil && (c.Days < 1 || c.Days > k.Most) {
 			return Errorf(Invalid, "extend.days", "延长的天数应在 1 至 %d 之间。", k.Most)
 		}
 	case ActPause:
@@ -43,8 +43,8 @@ func (d Docket) Fits(c Command) *Error {
 		switch {
 		case c.Notice == nil || c.Notice.Title == "":
 			return Errorf(Invalid, "notice.choice", "请选择要补公示的公告。")
-		case c.Days < 1 || c.Days > MostDisplay:
-			return Errorf(Invalid, "notice.days", "公示的天数应在 1 至 %d 之间。", MostDisplay)
+		case c.Days < 1 || c.Days > MaxDisplay:
+			return Errorf(Invalid, "notice.days", "公示的天数应在 1 至 %d 之间。", MaxDisplay)
 		}
 	}
 	return nil
@@ -54,7 +54,7 @@ func noTarget() *Error {
 	return Errorf(Invalid, "target.choice", "请选择一个岗位，或一位人员。")
 }
 
-func (t Turn) fitsAnswer(c Command) *Error {
+func (t TaskSnapshot) fitsAnswer(c Command) *Error {
 	if c.Answer == Return {
 		return t.fitsReturn(c)
 	}
@@ -64,7 +64,7 @@ func (t Turn) fitsAnswer(c Command) *Error {
 	return nil
 }
 
-func (t Turn) fitsReturn(c Command) *Error {
+func (t TaskSnapshot) fitsReturn(c Command) *Error {
 	switch {
 	case !slices.Contains(t.Back, c.ReturnTo):
 		return Errorf(Invalid, "return.stage", "请选择要退回的环节。")
@@ -74,7 +74,7 @@ func (t Turn) fitsReturn(c Command) *Error {
 	return nil
 }
 
-func (t Turn) fitsTarget(c Command) *Error {
+func (t TaskSnapshot) fitsTarget(c Command) *Error {
 	h := c.Target
 	switch {
 	case h == nil || h.Unit == "" || h.User == "" && h.Role == "":

@@ -13,7 +13,7 @@ import (
 
 // May says why somebody cannot do something now; nil when he can. Of the command it looks at the action, the task, the answer and the
 // actor: what else has to be chosen is for Fits to judge.
-func (d Docket) May(c Command) *Error {
+func (d Snapshot) May(c Command) *Error {
 	if err := d.awake(c); err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (d Docket) May(c Command) *Error {
 var whileStill = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate}
 
 // awake says why nothing can be done to a case, or nothing of the kind.
-func (d Docket) awake(c Command) *Error {
+func (d Snapshot) awake(c Command) *Error {
 	if !d.State.Open() {
 		// What came first says more than that the case has ended.
 		if t := d.turn(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
@@ -68,7 +68,7 @@ func (p Procedure) bears() Role {
 }
 
 // inPost says why an action is not for the post in which somebody acts.
-func (d Docket) inPost(c Command) *Error {
+func (d Snapshot) inPost(c Command) *Error {
 	posts := d.Of.Posts(c.Action)
 	switch {
 	case len(posts) == 0 || slices.Contains(posts, c.Actor.Role) && c.Actor.Role != "":
@@ -80,7 +80,7 @@ func (d Docket) inPost(c Command) *Error {
 }
 
 // onCase judges what concerns the case as a whole.
-func (d Docket) onCase(c Command) *Error {
+func (d Snapshot) onCase(c Command) *Error {
 	if err := d.inPost(c); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (d Docket) onCase(c Command) *Error {
 	case ActPause:
 		return d.mayPause()
 	case ActResume:
-		if !slices.ContainsFunc(d.Dials, func(k Dial) bool { return k.ByHand && !k.Stopped }) {
+		if !slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool { return k.ByHand && !k.Stopped }) {
 			return Errorf(Conflict, "clock.running", "没有由人暂停的时钟。等补正的时钟在补正后自动恢复。")
 		}
 	case ActContinue:
@@ -115,7 +115,7 @@ func (d Docket) onCase(c Command) *Error {
 }
 
 // mayWithdraw: the person who filed the case, whoever acts for him, and the post in which he did.
-func (d Docket) mayWithdraw(by Actor) *Error {
+func (d Snapshot) mayWithdraw(by Actor) *Error {
 	i := d.Initiator
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
 	post := by.Unit == i.Unit && (by.Role == i.Role || i.Role == "" && d.Of.Starts(by.Role))
@@ -130,20 +130,20 @@ func (d Docket) mayWithdraw(by Actor) *Error {
 	return nil
 }
 
-func (d Docket) mayPause() *Error {
-	running := func(k Dial) bool { return !k.Stands && !k.Stopped && !k.Fixed }
-	paused := func(k Dial) bool { return k.Stands && !k.Stopped }
+func (d Snapshot) mayPause() *Error {
+	running := func(k ClockSnapshot) bool { return !k.Stands && !k.Stopped && !k.Fixed }
+	paused := func(k ClockSnapshot) bool { return k.Stands && !k.Stopped }
 	switch {
-	case slices.ContainsFunc(d.Dials, running):
+	case slices.ContainsFunc(d.Clocks, running):
 		return nil
-	case slices.ContainsFunc(d.Dials, paused):
+	case slices.ContainsFunc(d.Clocks, paused):
 		return Errorf(Conflict, "clock.paused", "时钟已经暂停。")
 	}
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }
 
 // Idle says why there is no use in something that somebody may do. The case would do it; a button says so beforehand.
-func (d Docket) Idle(c Command) *Error {
+func (d Snapshot) Idle(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
 	}

@@ -10,7 +10,7 @@ import (
 // What may be done to a task now.
 
 // onTask judges what concerns one task.
-func (d Docket) onTask(c Command) *Error {
+func (d Snapshot) onTask(c Command) *Error {
 	t := d.turn(c.Task)
 	if t == nil {
 		return NoTask()
@@ -51,7 +51,7 @@ func (d Docket) onTask(c Command) *Error {
 }
 
 // Holds says why somebody cannot work on a task at all, whether or not the case lies still.
-func (d Docket) Holds(task string, by Actor) *Error {
+func (d Snapshot) Holds(task string, by Actor) *Error {
 	c := Command{Action: ActAnswer, Task: task, Actor: by}
 	d.Still = nil
 	if err := d.awake(c); err != nil {
@@ -69,7 +69,7 @@ func (d Docket) Holds(task string, by Actor) *Error {
 
 // holds: the holder acts, or whoever acts for him. An operator gives away what others hold (改派), an administrator what somebody held by
 // name who leaves (交接), who lent a task to a helper still reads it, and a resident says himself what he would be asked.
-func (d Docket) holds(t Turn, c Command) *Error {
+func (d Snapshot) holds(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.Competent(c.Actor),
 		c.Action == ActTransfer && slices.Contains(d.Of.Posts(ActTransfer), c.Actor.Role),
@@ -83,14 +83,14 @@ func (d Docket) holds(t Turn, c Command) *Error {
 }
 
 // gone says to somebody why a task wants no answer any more.
-func (t Turn) gone(listener Actor) *Error {
+func (t TaskSnapshot) gone(listener Actor) *Error {
 	if t.Done {
 		return AnsweredBefore(t.User, t.Name, t.Label, listener)
 	}
 	return TaskShut(t.Shut)
 }
 
-func (d Docket) mayAnswer(t Turn, c Command) *Error {
+func (d Snapshot) mayAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Blocked {
 		return TaskWaits()
 	}
@@ -101,9 +101,11 @@ func (d Docket) mayAnswer(t Turn, c Command) *Error {
 		return nil
 	}
 	if t.Stage.Sign == All || t.Stage.Sign == InTurn {
-		same := func(o Turn) bool { return o.Task != t.Task && o.Round == t.Round && o.Done && o.User == c.Actor.User }
-		if i := slices.IndexFunc(d.Turns, same); i >= 0 {
-			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Turns[i].Holder.UnitName)
+		same := func(o TaskSnapshot) bool {
+			return o.Task != t.Task && o.Round == t.Round && o.Done && o.User == c.Actor.User
+		}
+		if i := slices.IndexFunc(d.Tasks, same); i >= 0 {
+			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Tasks[i].Holder.UnitName)
 		}
 	}
 	if c.Answer == Return {
@@ -112,7 +114,7 @@ func (d Docket) mayAnswer(t Turn, c Command) *Error {
 	return nil
 }
 
-func (t Turn) goesBack() *Error {
+func (t TaskSnapshot) goesBack() *Error {
 	if len(t.Back) == 0 {
 		return Errorf(Conflict, "return.nowhere", "此前没有可以退回的环节。")
 	}
@@ -125,7 +127,7 @@ const (
 	urgeDaily    = 3
 )
 
-func (t Turn) mayUrge(now time.Time) *Error {
+func (t TaskSnapshot) mayUrge(now time.Time) *Error {
 	switch {
 	case t.Urged.IsZero():
 	case now.Sub(t.Urged) < urgeInterval:
@@ -138,7 +140,7 @@ func (t Turn) mayUrge(now time.Time) *Error {
 
 // mayMove judges what an operator does to set a task going. None of it leads forward: a step that the law asks for is nobody's to take
 // for somebody else.
-func (d Docket) mayMove(t Turn, c Command) *Error {
+func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
 		return t.goesBack()
@@ -153,7 +155,7 @@ func (d Docket) mayMove(t Turn, c Command) *Error {
 	}
 	// An extension: once, and by no more than the period itself. Both are product defaults [D]; whether the law knows an extension is for
 	// the reason to say. A day that the matter itself names, and a clock that stands still, cannot be moved.
-	switch k := t.Dial; {
+	switch k := t.Clock; {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
 	case k.Stands:
@@ -164,7 +166,7 @@ func (d Docket) mayMove(t Turn, c Command) *Error {
 	return nil
 }
 
-func (d Docket) mayRemove(t Turn, by Actor) *Error {
+func (d Snapshot) mayRemove(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Live && !t.Done:
 		return t.gone(by)
@@ -180,7 +182,7 @@ func (d Docket) mayRemove(t Turn, by Actor) *Error {
 
 // mayTakeBack says why somebody cannot take back the answer to a task (撤回). He can while nobody has acted after it: neighbours of its
 // round, and those who signed before it, and whoever works beside it came not after it.
-func (d Docket) mayTakeBack(t Turn, by Actor) *Error {
+func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {
 	case !given && !t.Holder.Competent(by):
@@ -194,8 +196,8 @@ func (d Docket) mayTakeBack(t Turn, by Actor) *Error {
 	case t.Stage.Binding:
 		return Errorf(Conflict, "take_back.binding", "「%s」一经办理即生效，不能撤回。", t.Stage.Title)
 	}
-	running, mine := false, slices.IndexFunc(d.Turns, func(o Turn) bool { return o.Task == t.Task })
-	for i, o := range d.Turns {
+	running, mine := false, slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Task == t.Task })
+	for i, o := range d.Tasks {
 		follows := t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task || o.Parent == t.Task && o.Added == "after"
 		if o.Round == t.Round && o.Done && follows {
 			return lateAfter(o)
@@ -205,8 +207,8 @@ func (d Docket) mayTakeBack(t Turn, by Actor) *Error {
 	if running {
 		return nil
 	}
-	if i := slices.IndexFunc(d.Turns, func(o Turn) bool { return o.Round > t.Round && o.Done && !o.Beside(t) }); i >= 0 {
-		return lateAfter(d.Turns[i])
+	if i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.Beside(t) }); i >= 0 {
+		return lateAfter(d.Tasks[i])
 	}
 	switch {
 	case !t.Stage.Recall:
@@ -217,12 +219,12 @@ func (d Docket) mayTakeBack(t Turn, by Actor) *Error {
 	return nil
 }
 
-func lateAfter(o Turn) *Error {
+func lateAfter(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
 // MayRead says why somebody cannot mark a copy (抄送) as read: nothing else can be done to it.
-func (d Docket) MayRead(to Holder, c Command) *Error {
+func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	switch {
 	case !d.State.Open():
 		return CaseOver()

@@ -269,8 +269,8 @@ type Option struct {
 	Danger     bool `json:"danger,omitempty"`
 	// To: whoever answers names to whom the matter goes (派单). The label leaves the name open: 「受理，派给…」.
 	To *Addressee `json:"to,omitempty"`
-	// Stands names what people have to bring before the answer can be given, in a vote.
-	Stands Stand `json:"stands,omitempty"`
+	// Requires names what people have to bring before the answer can be given, in a vote.
+	Requires Precondition `json:"stands,omitempty"`
 	// Then names the stages that follow, so that a person sees who comes next before he answers. The order itself is the workflow's.
 	Then []string `json:"then,omitempty"`
 	// Last: nobody follows, the case is done.
@@ -285,7 +285,7 @@ type Option struct {
 
 // Leads tells whether an answer leads on and asks for nothing beside itself.
 func (o Option) Leads() bool {
-	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Stands == ""
+	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == ""
 }
 
 // UnitUntil is the unit in which a task counts: one whose period ends within a day counts hours, whatever others of its stage do.

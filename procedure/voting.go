@@ -16,15 +16,15 @@ const Polls = "polls"
 // VotingClock is the period in which people vote.
 const VotingClock = "voting"
 
-// Stand is what an answer in a vote stands on. People bring it first; the vote judges whether it is there (ballot.Ready).
-type Stand string
+// Precondition is what an answer in a vote stands on. People bring it first; the vote judges whether it is there (ballot.Ready).
+type Precondition string
 
 // What answers stand on.
 const (
-	OnRoll       Stand = "roll"       // a roll (清册)
-	OnShownRoll  Stand = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
-	OnResult     Stand = "result"     // the result of an official platform, entered by two people
-	OnObjections Stand = "objections" // every objection to the result is answered
+	OnRoll       Precondition = "roll"       // a roll (清册)
+	OnShownRoll  Precondition = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
+	OnResult     Precondition = "result"     // the result of an official platform, entered by two people
+	OnObjections Precondition = "objections" // every objection to the result is answered
 )
 
 // RollHead is what the notice of a roll says of it. The list itself hangs beside the notice.
@@ -75,8 +75,8 @@ func Extended(cal *calendar.Calendar, closes time.Time, days int) (calendar.Dead
 // LastMoment is the last one that still belongs to a window: it ends at 24:00 of its last day, which is 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
 
-// Papers is an Intake that writes the notices of its votes before they are published, in the words of the case that will publish them.
-type Papers interface {
+// PollNotices is an Intake that writes the notices of its votes before they are published, in the words of the case that will publish them.
+type PollNotices interface {
 	// Paper is what the next answer to a stage publishes, with that answer; nil where it publishes nothing, or nothing yet.
 	Paper(f Filing, stage string, on Hanging) (*Posted, Answer, error)
 	// Schedule is for how long the notice of the vote stands, and then the vote is open.

@@ -5,7 +5,7 @@ import "github.com/gin-gonic/gin"
 // What the external tests of this package need of its internals.
 
 const (
-	ReplayMost = replayMost
+	MaxReplayed = maxReplayed
 )
 
 func (s *Server) GinRoutes() gin.RoutesInfo { return s.gin.Routes() }

@@ -51,7 +51,7 @@ var pinnedNames = map[string]string{
 	"ProcedureSentence": "Sentence", "ProcedurePhrase": "Phrase", "ProcedureCheck": "Check", "ProcedureFinding": "Finding",
 	"ProcedureListHit": "ListHit", "ProcedurePlanStep": "PlanStep", "ProcedureMoney": "Money", "ProcedureListPreview": "ListPreview",
 	"ProcedureItemChange": "ItemChange", "ProcedureAlikeCase": "AlikeCase",
-	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper",
+	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper", "AuditEntry": "Deed", "AuditChange": "DeedChange", "PageAuditEntry": "PageDeed",
 }
 
 // schemaName keeps types of the same name in different packages apart: record.Stage is Stage, procedure.Stage is ProcedureStage.

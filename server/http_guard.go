@@ -19,7 +19,7 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 		g := humagin.Unwrap(hc)
 		routed(g, r)
 		who, c, err := s.admit(g, hc.Operation(), r)
-		ctx := record.WithDoer(access.NewContext(hc.Context(), who), s.Access.AuditActor(g.Request, who))
+		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(g.Request, who))
 		if err != nil {
 			p := rest.Explain(ctx, s.Logger, err)
 			s.noteRefusal(ctx, r, p.Status)
@@ -37,7 +37,7 @@ func (s *Server) noteRefusal(ctx context.Context, r rest.Route, status int) {
 	if status != http.StatusForbidden || access.From(ctx) == nil {
 		return
 	}
-	err := s.Audit.NoteDeed(context.WithoutCancel(ctx), record.Deed{Kind: record.DeedRefusal, What: "被拒绝：" + r.Summary, Thing: r.ID})
+	err := s.Audit.WriteAudit(context.WithoutCancel(ctx), record.AuditEntry{Kind: record.AuditRefusal, What: "被拒绝：" + r.Summary, Thing: r.ID})
 	if err != nil {
 		s.Logger.ErrorContext(ctx, "a refusal is not on record", "error", err)
 	}

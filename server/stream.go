@@ -29,7 +29,7 @@ type streamInput struct {
 const (
 	heartbeat   = 15 * time.Second
 	writeWithin = 10 * time.Second
-	replayMost  = 1000
+	maxReplayed = 1000
 )
 
 // StreamChange is one live event: what was recorded in a case.
@@ -110,11 +110,11 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 		return err
 	}
 	if from >= 0 {
-		missed, err := l.s.Reader.Changes(ctx, from, replayMost)
+		missed, err := l.s.Reader.Changes(ctx, from, maxReplayed)
 		if err != nil {
 			return err
 		}
-		if len(missed) == replayMost {
+		if len(missed) == maxReplayed {
 			if err := l.out.event(0, "resync", struct{}{}); err != nil {
 				return err
 			}

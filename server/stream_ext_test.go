@@ -64,7 +64,7 @@ func TestStreamResumes(t *testing.T) {
 func TestStreamThatMissedTooMuch(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	for i := range int64(server.ReplayMost + 5) {
+	for i := range int64(server.MaxReplayed + 5) {
 		w.Change(i+1, "XW-ZR-2026-014", i+1, procedure.TaskOpened)
 	}
 	require.Equal(t, "resync", w.Listen("member", "1").Next().Event)

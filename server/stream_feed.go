@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	pollMost = 500
-	overlap  = 200 // ids read again: a transaction may commit after one with a later id
+	maxPolled = 500
+	overlap   = 200 // ids read again: a transaction may commit after one with a later id
 )
 
 // feed reads changes in order without losing those that were committed late.
@@ -48,7 +48,7 @@ func (f *feed) told(ctx context.Context) (map[string]bool, error) {
 func (f *feed) next(ctx context.Context) ([]record.Change, error) {
 	var fresh []record.Change
 	for after := max(f.last-overlap, 0); ; {
-		page, err := f.reader.Changes(ctx, after, pollMost)
+		page, err := f.reader.Changes(ctx, after, maxPolled)
 		if err != nil {
 			return fresh, err
 		}
@@ -60,7 +60,7 @@ func (f *feed) next(ctx context.Context) ([]record.Change, error) {
 			}
 		}
 		f.last = max(f.last, after)
-		if len(page) < pollMost {
+		if len(page) < maxPolled {
 			break
 		}
 	}

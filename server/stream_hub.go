@@ -13,8 +13,8 @@ import (
 
 const (
 	pollEvery     = 500 * time.Millisecond
-	waitingMost   = 64 // batches a slow reader may be behind; then it must come again
-	streamsMost   = 2000
+	maxWaiting    = 64 // batches a slow reader may be behind; then it must come again
+	maxStreams    = 2000
 	streamsPerson = 10
 )
 
@@ -55,7 +55,7 @@ func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
 	if h.closed {
 		return nil, rest.NewProblem(http.StatusServiceUnavailable, "server.stopping", "系统正在重启，请稍候。")
 	}
-	if len(h.streams) >= streamsMost || h.people[user] >= streamsPerson {
+	if len(h.streams) >= maxStreams || h.people[user] >= streamsPerson {
 		return nil, errTooManyStreams
 	}
 	if h.cancel == nil {
@@ -67,7 +67,7 @@ func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
 		h.cancel, h.done = cancel, make(chan struct{})
 		go h.poll(polling, f, h.done)
 	}
-	sub := &subscription{user: user, ch: make(chan news, waitingMost)}
+	sub := &subscription{user: user, ch: make(chan news, maxWaiting)}
 	h.streams[sub] = struct{}{}
 	h.people[user]++
 	return sub, nil

@@ -30,7 +30,7 @@ func TestSlowStream(t *testing.T) {
 	require.NoError(t, err)
 	fast, err := h.join(t.Context(), "b")
 	require.NoError(t, err)
-	for i := range waitingMost + 1 {
+	for i := range maxWaiting + 1 {
 		h.send(news{changes: []record.Change{{ID: int64(i)}}})
 		<-fast.ch
 	}
@@ -38,7 +38,7 @@ func TestSlowStream(t *testing.T) {
 	for range slow.ch {
 		got++
 	}
-	require.Equal(t, waitingMost, got)
+	require.Equal(t, maxWaiting, got)
 	require.Len(t, h.streams, 1)
 	for range streamsPerson {
 		_, err = h.join(t.Context(), "c")

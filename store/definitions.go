@@ -82,7 +82,7 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 
 // SaveDefinition writes one in the place of the revision that it names; revision 0 is new. With it goes a version that is published, and
 // a line for the record unless that is empty. One that has neither draft nor version is removed.
-func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, deed record.Deed) error {
+func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, entry record.AuditEntry) error {
 	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
 		return err
 	}
@@ -110,10 +110,10 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 				return fmt.Errorf("publish the definition: %w", err)
 			}
 		}
-		if deed.What == "" {
+		if entry.What == "" {
 			return nil
 		}
-		return note(tx, deed)
+		return audit(tx, entry)
 	})
 	if err != nil {
 		return err

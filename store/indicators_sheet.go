@@ -34,7 +34,7 @@ func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicator
 
 // SaveIndicatorSheet puts a sheet in the place of the version that it names, and notes the changes as a deed. indicators.CodeMoved when
 // that version is not the present one.
-func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.DeedChange) error {
+func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error {
 	body, err := db.Encode(sheet.Systems)
 	if err != nil {
 		return err
@@ -54,8 +54,8 @@ func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sh
 		if written.RowsAffected == 0 {
 			return db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。")
 		}
-		return note(tx, record.Deed{
-			Kind: record.DeedIndicators, What: "修改指标", Thing: district.Code, Name: district.Name, Area: district.Path, Changes: changes,
+		return audit(tx, record.AuditEntry{
+			Kind: record.AuditIndicators, What: "修改指标", Thing: district.Code, Name: district.Name, Area: district.Path, Changes: changes,
 		})
 	})
 }

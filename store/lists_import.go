@@ -44,7 +44,7 @@ func (s *Store) BringList(ctx context.Context, v record.ListVersion) (record.Lis
 		if err != nil {
 			return err
 		}
-		return note(tx, record.Deed{Kind: record.DeedList, What: "导入清单", Thing: v.District, Name: v.Why, Area: area,
+		return audit(tx, record.AuditEntry{Kind: record.AuditList, What: "导入清单", Thing: v.District, Name: v.Why, Area: area,
 			Changes: differing(nil, "清单版本", v.Base, v.Version)})
 	})
 	return v, err

@@ -125,10 +125,10 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 		if err := db.Replace(tx, "kind").Create(&row).Error; err != nil {
 			return fmt.Errorf("save the template: %w", err)
 		}
-		d := record.Deed{Kind: record.DeedTemplate, What: "修改通知模板", Thing: string(t.Kind), Name: t.Kind.Title(), Area: record.Everywhere}
+		d := record.AuditEntry{Kind: record.AuditTemplate, What: "修改通知模板", Thing: string(t.Kind), Name: t.Kind.Title(), Area: record.Everywhere}
 		d.Changes = differing(d.Changes, "标题", cmp.Or(old.Subject, own.Subject), t.Subject)
 		d.Changes = differing(d.Changes, "正文", cmp.Or(old.Text, own.Text), t.Text)
-		return note(tx, d)
+		return audit(tx, d)
 	})
 }
 

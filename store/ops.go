@@ -320,7 +320,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err := c.Run(); err != nil { // whoever holds the record of deeds waits for nobody
 			return err
 		}
-		return note(c.TX, record.Deed{Kind: record.DeedOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
+		return audit(c.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
 	})
 	if err != nil {
 		return ops.Incident{}, err

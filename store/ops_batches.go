@@ -98,7 +98,7 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 		if err := db.Insert(c, insertBatchItems, rows, batchItemRow.values); err != nil {
 			return fmt.Errorf("keep the cases of the batch: %w", err)
 		}
-		return note(c.TX, batchDeed("选定", b))
+		return audit(c.TX, batchAudit("选定", b))
 	})
 }
 
@@ -218,16 +218,16 @@ func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct)
 		if err != nil {
 			return fmt.Errorf("write the batch: %w", err)
 		}
-		return note(tx, batchDeed(batchActs[a.What], b))
+		return audit(tx, batchAudit(batchActs[a.What], b))
 	})
 	return b, err
 }
 
 var batchActs = map[string]string{ops.BatchConfirm: "复核同意", ops.BatchRun: "开始执行", ops.BatchStop: "停止执行", ops.BatchResume: "继续执行"}
 
-// batchDeed is what the record of deeds says about a batch.
-func batchDeed(what string, b ops.Batch) record.Deed {
-	return record.Deed{Kind: record.DeedOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: differing(nil, "理由", "", b.Reason)}
+// batchAudit is what the record of deeds says about a batch.
+func batchAudit(what string, b ops.Batch) record.AuditEntry {
+	return record.AuditEntry{Kind: record.AuditOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: differing(nil, "理由", "", b.Reason)}
 }
 
 // RunningBatches are the ids of the batches that somebody has to carry out.

@@ -67,13 +67,13 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 		if made.RowsAffected == 0 {
 			return nil
 		}
-		return note(tx, proposalDeed("提出", p))
+		return audit(tx, proposalAudit("提出", p))
 	})
 }
 
-// proposalDeed is what the record of deeds says about a proposal.
-func proposalDeed(what string, p ops.Proposal) record.Deed {
-	return record.Deed{Kind: record.DeedOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence, Changes: differing(nil, "理由", "", p.Reason)}
+// proposalAudit is what the record of deeds says about a proposal.
+func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
+	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence, Changes: differing(nil, "理由", "", p.Reason)}
 }
 
 // Proposals lists what an area has waiting for a second person, the oldest first, or had decided, the newest first; at most limit of them,
@@ -167,7 +167,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		if state == ops.Declined {
 			what = "复核不同意"
 		}
-		return note(tx, proposalDeed(what, p))
+		return audit(tx, proposalAudit(what, p))
 	})
 	return p, err
 }

@@ -27,8 +27,8 @@ func (r viewRow) view() (ops.View, error) {
 	return ops.View{ID: r.ID, User: r.UserID, UserName: r.UserName, Page: r.Page, Name: r.Name, Query: r.Query, Saved: db.Moment(r.Saved)}, nil
 }
 
-// mostViews is how many views one person may keep.
-const mostViews = 100
+// maxViews is how many views one person may keep.
+const maxViews = 100
 
 // SaveView keeps a view under its id, or changes it; CodeView when the id is somebody else's.
 func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
@@ -41,8 +41,8 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 		if err := tx.Model(&viewRow{}).Where("user_id = ? AND id <> ?", v.User, v.ID).Count(&n).Error; err != nil {
 			return fmt.Errorf("count views: %w", err)
 		}
-		if n >= mostViews {
-			return db.Conflict(CodeViews, "一人至多保存 %d 个视图，请先删除不用的", mostViews)
+		if n >= maxViews {
+			return db.Conflict(CodeViews, "一人至多保存 %d 个视图，请先删除不用的", maxViews)
 		}
 		result := tx.Exec(`INSERT INTO saved_views (id, user_id, user_name, page, name, query, saved) VALUES ?
 			ON CONFLICT (id) DO UPDATE SET user_name = excluded.user_name, page = excluded.page, name = excluded.name,

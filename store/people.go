@@ -122,7 +122,7 @@ func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
 			return err
 		}
 	}
-	return noteUnit(tx, old, row)
+	return auditUnit(tx, old, row)
 }
 
 // Units returns the whole tree, parents before children.
@@ -161,7 +161,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	}
 	row := userRow{ID: u.ID, Name: u.Name, Disabled: u.Disabled, PasswordHash: passwordHash,
 		PasswordSince: db.Micros(s.now()), PasswordGiven: u.PasswordGiven}
-	if by, known := record.DoerOf(tx.Statement.Context); known {
+	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		row.Home = by.By.Unit
 	}
 	result := db.Once(tx, "id").Create(&row)
@@ -171,7 +171,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if result.RowsAffected == 0 {
 		return db.Conflict(CodeUserExists, "账号 %.40q 已存在", u.ID)
 	}
-	return noteNewUser(tx, row)
+	return auditNewUser(tx, row)
 }
 
 // CreateAccount adds an account together with its first post, or neither.
@@ -238,7 +238,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 			return fmt.Errorf("unbind the identities: %w", err)
 		}
 	}
-	return noteUser(tx, old, c)
+	return auditUser(tx, old, c)
 }
 
 // ChangeUnit writes what a change names, and nothing else.
@@ -264,7 +264,7 @@ func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange
 		if err := tx.Where("code = ?", code).Take(&now).Error; err != nil {
 			return fmt.Errorf("read the unit: %w", err)
 		}
-		return noteUnit(tx, old, now)
+		return auditUnit(tx, old, now)
 	})
 }
 

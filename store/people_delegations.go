@@ -64,7 +64,7 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 		if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
 			return fmt.Errorf("save the delegation: %w", err)
 		}
-		return noteDelegation(tx, "委托代办", row)
+		return auditDelegation(tx, "委托代办", row)
 	})
 }
 
@@ -84,7 +84,7 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 		if err := tx.Select(delegationColumns).Where("id = ?", id).Take(&row).Error; err != nil {
 			return fmt.Errorf("read the delegation: %w", err)
 		}
-		return noteDelegation(tx, "收回委托", row)
+		return auditDelegation(tx, "收回委托", row)
 	})
 }
 

@@ -97,7 +97,7 @@ func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64
 		if row.Secret != "" {
 			what = "更换动态口令"
 		}
-		return noteFactor(tx, what, user)
+		return auditFactor(tx, what, user)
 	})
 	return done, err
 }
@@ -108,7 +108,7 @@ func (s *Store) SetRecoveries(ctx context.Context, user string, recoveries []str
 		if err := s.setRecoveries(tx, user, recoveries); err != nil {
 			return err
 		}
-		return noteFactor(tx, "重新生成恢复码", user)
+		return auditFactor(tx, "重新生成恢复码", user)
 	})
 }
 
@@ -168,8 +168,8 @@ func dropFactor(tx *gorm.DB, user string) error {
 		return db.NotFound(CodeFactor, "没有设置动态口令")
 	}
 	what := "清除动态口令"
-	if by, _ := record.DoerOf(tx.Statement.Context); by.By.User == user {
+	if by, _ := record.AuditActorOf(tx.Statement.Context); by.By.User == user {
 		what = "停用自己的动态口令"
 	}
-	return noteFactor(tx, what, user)
+	return auditFactor(tx, what, user)
 }

@@ -43,6 +43,6 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		if bound.RowsAffected == 0 {
 			return db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员把它停用一次再启用。", u.ID)
 		}
-		return note(tx, record.Deed{Kind: record.DeedAccount, What: "绑定统一身份认证", Thing: u.ID, Name: u.Name})
+		return audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "绑定统一身份认证", Thing: u.ID, Name: u.Name})
 	})
 }

@@ -57,8 +57,8 @@ func administered(tx *gorm.DB, unit, day string) error {
 // leavesAdmin refuses to shut the account of the last administrator.
 func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
 	now := s.now()
-	if doer, known := record.DoerOf(tx.Statement.Context); known {
-		now = doer.At
+	if auditActor, known := record.AuditActorOf(tx.Statement.Context); known {
+		now = auditActor.At
 	}
 	day := calendar.DateOf(now).String()
 	var posts []postRow

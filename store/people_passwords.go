@@ -17,8 +17,8 @@ type formerPasswordRow struct {
 
 func (formerPasswordRow) TableName() string { return "former_passwords" }
 
-// MostFormer is how many former passwords of a person are kept.
-const MostFormer = 10
+// MaxFormer is how many former passwords of a person are kept.
+const MaxFormer = 10
 
 // retirePassword keeps the password that somebody has until now among his former ones.
 func (s *Store) retirePassword(tx *gorm.DB, user string) error {
@@ -28,7 +28,7 @@ func (s *Store) retirePassword(tx *gorm.DB, user string) error {
 		return fmt.Errorf("keep the former password: %w", err)
 	}
 	err = tx.Exec(`DELETE FROM former_passwords WHERE user_id = ? AND until NOT IN
-		(SELECT until FROM former_passwords WHERE user_id = ? ORDER BY until DESC LIMIT ?)`, user, user, MostFormer).Error
+		(SELECT until FROM former_passwords WHERE user_id = ? ORDER BY until DESC LIMIT ?)`, user, user, MaxFormer).Error
 	if err != nil {
 		return fmt.Errorf("forget older passwords: %w", err)
 	}

@@ -54,7 +54,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 			}
 		}
 	}
-	return notePost(tx, old, row)
+	return auditPost(tx, old, row)
 }
 
 // newID keeps an id, or makes one.
@@ -122,7 +122,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 			return err
 		}
 	}
-	return notePost(tx, old, now)
+	return auditPost(tx, old, now)
 }
 
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {

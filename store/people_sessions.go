@@ -118,7 +118,7 @@ func (x Sessions) Sweep(ctx context.Context) (int64, error) {
 // ClearLeftovers deletes sessions that have ended, login attempts of days ago, and what the record of deeds keeps no longer. Old request
 // keys go with the writes that follow them.
 func (s *Store) ClearLeftovers(ctx context.Context) error {
-	if err := errors.Join(s.clearOldAttempts(ctx), s.clearOldDeeds(ctx)); err != nil {
+	if err := errors.Join(s.clearOldAttempts(ctx), s.clearOldAuditEntries(ctx)); err != nil {
 		return err
 	}
 	_, err := s.Sessions().Sweep(ctx)

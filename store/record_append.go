@@ -23,7 +23,7 @@ import (
 
 // How many appends share a transaction, and how long it may take.
 const (
-	mostAdditions  = 64
+	maxAdditions   = 64
 	additionBudget = 30 * time.Second
 )
 
@@ -39,7 +39,7 @@ type addition struct {
 // they come one after the other anyway. A case is never twice in one.
 func newAppends(write func(ctx context.Context, list []*addition) error) *groupcommit.Writer[*addition] {
 	return &groupcommit.Writer[*addition]{
-		Write: write, Key: func(a *addition) string { return a.number }, Most: mostAdditions, Budget: additionBudget,
+		Write: write, Key: func(a *addition) string { return a.number }, Most: maxAdditions, Budget: additionBudget,
 	}
 }
 

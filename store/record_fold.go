@@ -26,7 +26,7 @@ type fold struct {
 	holders   []holderRow
 	lists     []listRow
 	entries   []registerEntryRow
-	spells    map[string]spellRow
+	spells    map[string]durationRow
 	told      *outbox // nil: nobody is told, as in a rebuild
 }
 

@@ -60,7 +60,7 @@ func (c *caseDoc) tookBack(from, to string, round int) {
 	}
 }
 
-func (c caseDoc) mostReturned() int {
+func (c caseDoc) maxReturned() int {
 	most := 0
 	for _, r := range c.Returns {
 		most = max(most, r.N)

@@ -137,7 +137,7 @@ type rowset struct {
 	waits     []waitRow
 	stages    []bodyRow
 	deadlines []deadlineRow
-	spells    []spellRow
+	spells    []durationRow
 	notices   []noticeRow
 	lists     []listRow
 	entries   []registerEntryRow
@@ -151,7 +151,7 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return db.Insert(c, upsertTasks, w.tasks, taskRow.values) },
 		func() error { return db.Insert(c, upsertStages, w.stages, bodyRow.values) },
 		func() error { return db.Insert(c, upsertDeadlines, w.deadlines, deadlineRow.values) },
-		func() error { return db.Insert(c, upsertSpells, w.spells, spellRow.values) },
+		func() error { return db.Insert(c, upsertSpells, w.spells, durationRow.values) },
 		func() error { return w.before(c) },
 		func() error { return saveAreas(c.TX, w.holders) },
 		func() error { return upsert(c.TX, w.copies, "case_number", "id") },

@@ -16,8 +16,8 @@ import (
 // How long things took (效能报表): a spell is made when a task is answered, or closed by its silence, and when a wait for somebody
 // outside ends. It follows from the events alone; working days are counted by whoever reads it.
 
-// spellRow is one spell. It names no person.
-type spellRow struct {
+// durationRow is one spell. It names no person.
+type durationRow struct {
 	CaseNumber string
 	ID         string
 	What       string
@@ -40,7 +40,7 @@ const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, un
 	ON CONFLICT (case_number, id) DO UPDATE SET unit = excluded.unit, closed = excluded.closed, dated = excluded.dated,
 		late = excluded.late, silent = excluded.silent, returned = excluded.returned, card = excluded.card, stood = excluded.stood`
 
-func (r spellRow) values() []any {
+func (r durationRow) values() []any {
 	return []any{
 		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.Court, r.Opened, r.Closed, r.Dated, r.Late, r.Silent, r.Returned,
 		r.Card, r.Stood,
@@ -86,9 +86,9 @@ func stood(list []span, end time.Time) string {
 }
 
 // spell keeps one row for each id: PostgreSQL writes a row once in a statement.
-func (f *fold) spell(row spellRow) {
+func (f *fold) spell(row durationRow) {
 	if f.spells == nil {
-		f.spells = map[string]spellRow{}
+		f.spells = map[string]durationRow{}
 	}
 	row.CaseNumber, row.Kind = f.number, string(f.c.Kind)
 	f.spells[row.ID] = row
@@ -96,7 +96,7 @@ func (f *fold) spell(row spellRow) {
 
 // spellOf folds the end of a task, or that it is open again.
 func (f *fold) spellOf(t *taskDoc) {
-	row := spellRow{
+	row := durationRow{
 		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
 		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,
 	}
@@ -117,7 +117,7 @@ func (f *fold) spellLeft(t *taskDoc, e procedure.Event) {
 
 // waited folds a wait for somebody that ended.
 func (f *fold) waited(id, court string, from, to time.Time) {
-	f.spell(spellRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
+	f.spell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayOf(from), Closed: dayOf(to)})
 }
 
 // stoodStill folds a clock that stood and does not any more: whatever it stood for was a wait for somebody.

@@ -187,7 +187,7 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
 		District: c.District, Unit: c.Unit, Initiator: c.Initiator, Card: c.Card,
 		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
-		Returned: c.mostReturned(), Search: folded(c.Number, c.Title, c.Initiator, c.InitiatorName), Body: body,
+		Returned: c.maxReturned(), Search: folded(c.Number, c.Title, c.Initiator, c.InitiatorName), Body: body,
 	}, err
 }
 

@@ -223,8 +223,8 @@ func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
 	return cases, err
 }
 
-// mostNames is how many names are suggested.
-const mostNames = 10
+// maxNames is how many names are suggested.
+const maxNames = 10
 
 // RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
 func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error) {
@@ -235,7 +235,7 @@ func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, te
 	var found []registerEntryRow
 	q := tx.Table(entriesTable).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
-	err := db.Containing(q, "name", record.Typed(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(mostNames).Scan(&found).Error
+	err := db.Containing(q, "name", record.Typed(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(maxNames).Scan(&found).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the names of a register: %w", err)
 	}

@@ -88,7 +88,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		return err
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		deed, err := lockRoll(tx, number)
+		entry, err := lockRoll(tx, number)
 		if err != nil {
 			return err
 		}
@@ -102,9 +102,9 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		row := holdRow{Roll: number, ByName: h.By, Why: h.Why, At: db.Micros(h.At)}
 		var done *gorm.DB
 		if held {
-			deed.What, done = "暂缓删除名单", db.Replace(tx, "roll").Create(&row)
+			entry.What, done = "暂缓删除名单", db.Replace(tx, "roll").Create(&row)
 		} else {
-			deed.What, done = "不再暂缓删除名单", tx.Delete(&row)
+			entry.What, done = "不再暂缓删除名单", tx.Delete(&row)
 		}
 		if done.Error != nil || done.RowsAffected == 0 {
 			return done.Error
@@ -112,21 +112,21 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		if err := tx.Where("roll = ? AND erased = 0", number).Delete(&erasureRow{}).Error; err != nil {
 			return fmt.Errorf("take an announcement back: %w", err)
 		}
-		deed.Changes = differing(nil, "原因", "", h.Why)
-		return note(tx, deed)
+		entry.Changes = differing(nil, "原因", "", h.Why)
+		return audit(tx, entry)
 	})
 }
 
 // lockRoll lines up those who hold a roll and those who erase it, and begins the line that the record will have of it.
-func lockRoll(tx *gorm.DB, number string) (record.Deed, error) {
+func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 	var row caseRow
 	if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number = ?", number).Take(&row).Error; err != nil {
-		return record.Deed{}, fmt.Errorf("lock the case of a roll: %w", err)
+		return record.AuditEntry{}, fmt.Errorf("lock the case of a roll: %w", err)
 	}
 	kase, err := db.Decode[record.Case](row.Body)
 	if err != nil {
-		return record.Deed{}, err
+		return record.AuditEntry{}, err
 	}
 	area, err := areaOf(tx, row.Unit)
-	return record.Deed{Kind: record.DeedRetention, Thing: number, Name: kase.Title, Area: area}, err
+	return record.AuditEntry{Kind: record.AuditRetention, Thing: number, Name: kase.Title, Area: area}, err
 }

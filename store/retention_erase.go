@@ -50,7 +50,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 
 // expire takes the next step of one part, if it is still due once its roll is locked.
 func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
-	deed, err := lockRoll(tx, number)
+	entry, err := lockRoll(tx, number)
 	if err != nil {
 		return err
 	}
@@ -60,9 +60,9 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 	}
 	row := erasureRow{Roll: number, Part: part, Announced: still[0].Announced}
 	if row.Announced == 0 {
-		row.Announced, deed.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除", part.Title(), personal.Grace)
+		row.Announced, entry.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除", part.Title(), personal.Grace)
 	} else {
-		row.Erased, deed.What = db.Micros(now), "删除期满的"+part.Title()
+		row.Erased, entry.What = db.Micros(now), "删除期满的"+part.Title()
 		if err := s.erase(tx, number, part); err != nil {
 			return err
 		}
@@ -70,8 +70,8 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 	if err := db.Replace(tx, "roll", "part").Create(&row).Error; err != nil {
 		return err
 	}
-	deed.At, deed.By = now, procedure.SystemSchedule
-	return chainDeed(tx, deed)
+	entry.At, entry.By = now, procedure.SystemSchedule
+	return chainAudit(tx, entry)
 }
 
 func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {

@@ -40,8 +40,8 @@ type Options struct {
 	Intakes map[procedure.Kind]procedure.Intake
 	// Traces, if there are any, follow statements.
 	Traces trace.TracerProvider
-	// KeepDeeds is how long the record of what is done outside of cases is kept. 0: for ever.
-	KeepDeeds time.Duration
+	// KeepAudit is how long the record of what is done outside of cases is kept. 0: for ever.
+	KeepAudit time.Duration
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
 }
@@ -57,7 +57,7 @@ type Store struct {
 	db        *db.DB
 	safe      *rolls.Safe
 	now       func() time.Time
-	keepDeeds time.Duration
+	keepAudit time.Duration
 	appends   *groupcommit.Writer[*addition]
 }
 
@@ -141,9 +141,9 @@ func Open(ctx context.Context, o Options) (*Store, error) {
 			rollReader: electorates.NewReader(opened.Reader, safe), contractReader: contractrows.NewReader(opened.Reader),
 			bidReader: bidrows.NewReader(opened.Reader, safe), db: opened.Reader, kinds: o.Kinds, intakes: o.Intakes,
 			published: newPublished(o.Catalog)},
-		pollWriter: polls.NewWriter(opened, safe, o.Now, attach, note), countWriter: counts.NewWriter(opened), rollWriter: electorates.NewWriter(opened, safe),
-		contractWriter: contractrows.NewWriter(opened), bidWriter: bidrows.NewWriter(opened, safe, note),
-		db: opened, safe: safe, now: o.Now, keepDeeds: o.KeepDeeds,
+		pollWriter: polls.NewWriter(opened, safe, o.Now, attach, audit), countWriter: counts.NewWriter(opened), rollWriter: electorates.NewWriter(opened, safe),
+		contractWriter: contractrows.NewWriter(opened), bidWriter: bidrows.NewWriter(opened, safe, audit),
+		db: opened, safe: safe, now: o.Now, keepAudit: o.KeepAudit,
 	}
 	s.appends = newAppends(s.additions)
 	return s, nil

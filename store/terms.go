@@ -162,15 +162,15 @@ func (s *Store) EnterTerms(ctx context.Context, entries map[string]procedure.Ter
 	}
 	slices.SortFunc(rows, byCommunity)
 	err := s.db.Script(ctx, func(c *db.Script) error {
-		deeds, err := termDeeds(c.TX, rows)
+		auditEntries, err := termAudits(c.TX, rows)
 		if err != nil {
 			return err
 		}
 		if err := putTerms(c, rows, "ends", "entered", "by_name"); err != nil {
 			return err
 		}
-		for _, d := range deeds {
-			if err := note(c.TX, d); err != nil {
+		for _, d := range auditEntries {
+			if err := audit(c.TX, d); err != nil {
 				return err
 			}
 		}
@@ -182,9 +182,9 @@ func (s *Store) EnterTerms(ctx context.Context, entries map[string]procedure.Ter
 	return nil
 }
 
-// termDeeds says what somebody enters, for the record: a line for each street, however many communities it has.
-func termDeeds(tx *gorm.DB, rows []termRow) ([]record.Deed, error) {
-	if _, known := record.DoerOf(tx.Statement.Context); !known || len(rows) == 0 {
+// termAudits says what somebody enters, for the record: a line for each street, however many communities it has.
+func termAudits(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
 	}
 	codes := make([]string, len(rows))
@@ -204,15 +204,15 @@ func termDeeds(tx *gorm.DB, rows []termRow) ([]record.Deed, error) {
 	if err := tx.Where("code IN ?", codes).Order("path").Find(&units).Error; err != nil {
 		return nil, fmt.Errorf("read the communities: %w", err)
 	}
-	var deeds []record.Deed
+	var auditEntries []record.AuditEntry
 	for _, u := range units {
-		if n := len(deeds); n == 0 || deeds[n-1].Thing != u.Parent {
-			deeds = append(deeds, record.Deed{Kind: record.DeedTerm, What: "填写届满日期", Thing: u.Parent, Area: strings.TrimSuffix(u.Path, u.Code+"/")})
+		if n := len(auditEntries); n == 0 || auditEntries[n-1].Thing != u.Parent {
+			auditEntries = append(auditEntries, record.AuditEntry{Kind: record.AuditTerm, What: "填写届满日期", Thing: u.Parent, Area: strings.TrimSuffix(u.Path, u.Code+"/")})
 		}
-		d := &deeds[len(deeds)-1]
+		d := &auditEntries[len(auditEntries)-1]
 		d.Changes = differing(d.Changes, u.Name, before[u.Code], entered[u.Code].Ends)
 	}
-	return slices.DeleteFunc(deeds, func(d record.Deed) bool { return len(d.Changes) == 0 }), nil
+	return slices.DeleteFunc(auditEntries, func(d record.AuditEntry) bool { return len(d.Changes) == 0 }), nil
 }
 
 // RemindTerms puts reminders into the outbox, and keeps that the streets of these communities have been told: both or neither.

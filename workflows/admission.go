@@ -152,7 +152,7 @@ func (c admissionCase) publish(decision procedure.Answer) {
 // handOver gives the matter to one community, which takes it only when the money has arrived.
 func (c admissionCase) handOver(unit string) {
 	for r := c.ask(admission.Handover, For(unit)); r != nil && r.answer == procedure.Missing; r = c.ask(admission.Handover, For(unit)) {
-		c.Decide(admission.Funding, DueOn(c.matter.Start), About("补拨："+r.tickets[0].seat.UnitName))
+		c.Decide(admission.Funding, DueOn(c.matter.Start), About("补拨："+r.tasks[0].seat.UnitName))
 	}
 	if !c.over() {
 		c.executing = append(c.executing, unit)

@@ -24,8 +24,8 @@ type asking struct {
 	subject string            // «2026年10月»
 	series  *string           // within which rounds are counted; nil: for each unit
 	on      calendar.Date     // a due day fixed by the matter itself
-	kept    []*ticket         // answers that stand when a step is asked again after 撤回
-	undone  *ticket           // the answer that was taken back: its giver is asked again
+	kept    []*task           // answers that stand when a step is asked again after 撤回
+	undone  *task             // the answer that was taken back: its giver is asked again
 	moot    func() bool       // the question has lost its object
 	stands  provision
 }
@@ -74,7 +74,7 @@ type round struct {
 	stage    procedure.Stage
 	n        int
 	step     string // «形式审查#2»: what is recorded in the history is named after it
-	tickets  []*ticket
+	tasks    []*task
 	waiting  []turn // 依次: whose turn has not come
 	clock    *clock
 	superior *procedure.Holder
@@ -86,9 +86,9 @@ type round struct {
 
 	answer procedure.Answer
 	text   string
-	back   *ticket // the answer that returned the matter, for 退回
-	undone *ticket // the decision its giver took back, for 撤回
-	off    bool    // an operator has sent back what runs beside it
+	back   *task // the answer that returned the matter, for 退回
+	undone *task // the decision its giver took back, for 撤回
+	off    bool  // an operator has sent back what runs beside it
 }
 
 // ask opens a stage's tasks, waits for the answers while the alarms go off, and closes it. It returns nil when the case is over.
@@ -121,7 +121,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if a.by != nil {
 		*a.by = r.decider()
 	}
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.live() {
 			c.drop(c.ctx, t, r.why())
 		}
@@ -190,11 +190,11 @@ func (c Case) enter(r *round, a asking) bool {
 
 // next waits for one thing to happen to a round: an answer, an alarm, a change of its clock.
 func (c Case) next(r *round) {
-	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tickets, (*ticket).live) {
+	if len(r.waiting) > 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		c.seat(r, r.waiting[0], "")
 		r.waiting = r.waiting[1:]
 	}
-	for _, t := range r.tickets { // an extra signer before or after has answered, or has been removed
+	for _, t := range r.tasks { // an extra signer before or after has answered, or has been removed
 		if t.state == blocked && !t.hindered(r) {
 			t.state = opened
 			c.emit(c.ctx, procedure.TaskUnblocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id})
@@ -255,7 +255,7 @@ func (r *round) late(now time.Time) bool {
 
 // alarm records one rung of the ladder for every task that still wants an answer.
 func (c Case) alarm(r *round, a procedure.Alarm) {
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if !t.live() {
 			continue
 		}

@@ -15,8 +15,8 @@ const (
 	BatchGo       = "go"
 )
 
-// mostSlices bounds one run. Where the batch stands is in the database: the next run needs only its id.
-const mostSlices = 50
+// maxSlices bounds one run. Where the batch stands is in the database: the next run needs only its id.
+const maxSlices = 50
 
 // Batch carries out a batch slice by slice, until each case has its result or somebody has stopped it: that, too, the slices find in
 // the database. A signal that came while a slice ran may mean that somebody has resumed it since: it looks again.
@@ -27,7 +27,7 @@ func Batch(ctx workflow.Context, id string) error {
 	})
 	again := workflow.GetSignalChannel(ctx, BatchGo)
 	var b *activities.Batches
-	for range mostSlices {
+	for range maxSlices {
 		for again.ReceiveAsync(nil) { // what is meant is seen by the next slice
 		}
 		var r activities.BatchRun

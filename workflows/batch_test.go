@@ -108,7 +108,7 @@ func TestBatch_TriedAgain(t *testing.T) {
 func TestBatch_GoesOnInANewRun(t *testing.T) {
 	t.Parallel()
 	l := &lot{}
-	for range mostSlices {
+	for range maxSlices {
 		l.slices = append(l.slices, more)
 	}
 	env := carry(t, l)
@@ -116,5 +116,5 @@ func TestBatch_GoesOnInANewRun(t *testing.T) {
 	var again *workflow.ContinueAsNewError
 	require.ErrorAs(t, env.GetWorkflowError(), &again)
 	require.Equal(t, BatchWorkflow, again.WorkflowType.Name)
-	require.Len(t, l.asked, mostSlices)
+	require.Len(t, l.asked, maxSlices)
 }

@@ -25,7 +25,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
-	c.hang(byelection.Scheme.Name, c.Decide(byelection.Scheme))
+	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
 	if byelection.Enrols(filing.Figures) && c.since("by-election roll") {
 		c.register()
 		c.stand()

@@ -31,7 +31,7 @@ func (c Case) over() bool { return !c.aborting && c.file.over() }
 // openCase registers the messages a case accepts and records its beginning.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
 	f := &file{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
-		rounds: map[string]int{}, tickets: map[string]*ticket{}, copies: map[string]*copied{}, seen: map[string]procedure.Receipt{}}
+		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*copied{}, seen: map[string]procedure.Receipt{}}
 	if f.clock.Speed == 0 {
 		f.clock = procedure.RealClock()
 	}

@@ -126,8 +126,8 @@ func stageNames(steps []Step) []string {
 
 // keeping asks a step again with every answer standing but the one taken back.
 func keeping(r *round) Option {
-	var kept []*ticket
-	for _, t := range r.tickets {
+	var kept []*task
+	for _, t := range r.tasks {
 		if t.state == done && t != r.undone {
 			kept = append(kept, t)
 		}

@@ -58,7 +58,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	}
 	if facts.OfResidents() {
 		span, basis := facts.ResultDisplay()
-		c.LieOpen("display", "居务公开", span, basis)
+		c.AwaitDisplay("display", "居务公开", span, basis)
 	}
 	// The gate: nothing of the project may begin before this line.
 	c.Approve()
@@ -98,11 +98,11 @@ func (c consentCase) needs(change string, shown *time.Time) Option {
 	return Provided(func(k Case, stage string, a procedure.Answer) error {
 		asked, _ := k.def.Stage(stage)
 		option, _ := asked.Option(a)
-		r := ballot.Answering{Number: k.filing.Case, Stage: stage, Answer: a, Stands: option.Stands}
+		r := ballot.Answering{Number: k.filing.Case, Stage: stage, Answer: a, Stands: option.Requires}
 		if shown != nil {
 			r.Shown = *shown
 		}
-		var h procedure.Hindrance
+		var h procedure.BlockReason
 		if err := effect(k.ctx, "核对能否办理", conduct.ReadyPoll, &h, r); err != nil || h.Why == "" {
 			return err
 		}
@@ -257,7 +257,7 @@ func (c consentCase) settleResult() (t ballot.Tally) {
 		}
 		span, basis := c.matter.Opinions()
 		c.Show(c.matter.ProvisionalPaper(t.Text, c.lastDay("询异", span)), span, basis)
-		c.LieOpen("opinions", "询异", span, basis)
+		c.AwaitDisplay("opinions", "询异", span, basis)
 		if c.finished() {
 			break
 		}

@@ -28,7 +28,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	if c.Decide(convention.Study) == procedure.Object {
 		return c.Close(procedure.Rejected, "社区党组织研究认为暂不修订")
 	}
-	c.hang(convention.PaperOpinions, convention.OpinionPeriod, convention.Opinions)
+	c.post(convention.PaperOpinions, convention.OpinionPeriod, convention.Opinions)
 	for unlawful := true; unlawful; {
 		if c.Decide(convention.Draft) == procedure.Abandon {
 			return c.Close(procedure.Withdrawn, "居民委员会决定不再修订")
@@ -40,7 +40,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		unlawful = c.Decide(convention.Filing) == convention.Correct
 	}
 	c.Decide(convention.Publication)
-	c.hang(convention.PaperAdopted, convention.DisplayPeriod, convention.Display)
+	c.post(convention.PaperAdopted, convention.DisplayPeriod, convention.Display)
 	return c.Close(procedure.Completed, "居民公约已公布")
 }
 
@@ -52,17 +52,17 @@ type conventionCase struct {
 // assemble calls the residents or their representatives together until enough of them come.
 func (c conventionCase) assemble() {
 	for again := true; again; again = !c.over() && !c.matter.Valid() {
-		c.hang(convention.PaperMeeting, convention.MeetingNotice, convention.Notice)
+		c.post(convention.PaperMeeting, convention.MeetingNotice, convention.Notice)
 		c.matter.Meeting = convention.Meeting{Body: c.matter.Body} // an earlier one decides nothing
 		c.Decide(convention.Assembly)
 	}
 }
 
-// hang publishes a notice and lets it hang for a period.
-func (c conventionCase) hang(what, figure string, basis procedure.Basis) {
+// post publishes a notice and lets it hang for a period.
+func (c conventionCase) post(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
 	title, paper := c.matter.Paper(what)
 	paper.Until = c.lastDay(title, span)
 	c.Show(paper, span, basis)
-	c.LieOpen(what, title, span, basis)
+	c.AwaitDisplay(what, title, span, basis)
 }

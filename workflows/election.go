@@ -31,7 +31,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
-	c.hang("", procedure.NoAnswer)
+	c.post("", procedure.NoAnswer)
 	c.CopyTo("请按选举日做好准备", election.Outgoing, "")
 	c.prepare()
 	c.register()
@@ -51,7 +51,7 @@ func (c electionCase) hold() (elected procedure.Counted) {
 			}
 		}
 		c.poll.arranged = false
-		c.hang(election.NewDay.Name, c.Decide(election.NewDay))
+		c.post(election.NewDay.Name, c.Decide(election.NewDay))
 		c.ageRoll()
 		c.renewRoll()
 	}
@@ -60,7 +60,7 @@ func (c electionCase) hold() (elected procedure.Counted) {
 
 // electionCase is an election or a by-election. Its lanes share what the pointers point to.
 type electionCase struct {
-	onPaper
+	paperVote
 	matter *election.Facts
 	roll   *rollState
 	poll   *pollState
@@ -84,10 +84,10 @@ type pollState struct {
 }
 
 func electing(k Case, matter *election.Facts) electionCase {
-	c := electionCase{onPaper{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
+	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
 	c.tell = func(j count.Judged) {
 		c.poll.unlisted = j.Unlisted
-		c.hangResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
+		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
 	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
 	return c
@@ -99,10 +99,10 @@ func (c electionCase) on(k Case) electionCase {
 	return c
 }
 
-// hang publishes the notices that an answer unlocks (notices.json). Whom they name is added by the recorder.
-func (c electionCase) hang(stage string, answer procedure.Answer) { c.hangResult(stage, answer, "") }
+// post publishes the notices that an answer unlocks (notices.json). Whom they name is added by the recorder.
+func (c electionCase) post(stage string, answer procedure.Answer) { c.postResult(stage, answer, "") }
 
-func (c electionCase) hangResult(stage string, answer procedure.Answer, result string) {
+func (c electionCase) postResult(stage string, answer procedure.Answer, result string) {
 	for _, n := range c.matter.Unlocked(stage, answer) {
 		if !n.Added || c.since("notice-"+n.What) {
 			c.Post(c.matter.Paper(n.What, result))
@@ -118,21 +118,21 @@ func (c electionCase) by(s procedure.Stage, how ...Option) procedure.Answer {
 // prepare has the audit of the outgoing chair published, and then the election committee chosen, which settles how the election is held.
 func (c electionCase) prepare() {
 	pieces := []func(Case){func(k Case) {
-		c.on(k).hang(election.Audit.Name, c.on(k).by(election.Audit))
+		c.on(k).post(election.Audit.Name, c.on(k).by(election.Audit))
 	}}
 	if c.matter.Chooser == election.Assembly {
 		pieces = append(pieces, func(k Case) {
-			c.on(k).hang(election.MeetingNotice.Name, c.on(k).by(election.MeetingNotice))
+			c.on(k).post(election.MeetingNotice.Name, c.on(k).by(election.MeetingNotice))
 		})
 	}
 	c.Together(pieces...)
-	c.hang(election.Committee.Name, c.by(election.Committee))
-	c.hang(election.Method.Name, c.by(election.Method))
+	c.post(election.Committee.Name, c.by(election.Committee))
+	c.post(election.Method.Name, c.by(election.Method))
 }
 
 // stand finds the candidates, while objections to the roll are answered beside it.
 func (c electionCase) stand() {
-	c.hang(election.Registered, procedure.NoAnswer)
+	c.post(election.Registered, procedure.NoAnswer)
 	c.Together(func(k Case) { c.on(k).object() }, func(k Case) { c.on(k).nominate() })
 	c.finalList()
 	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
@@ -150,8 +150,8 @@ func (c electionCase) nominate() {
 		}
 		fit = c.by(election.Vetting, c.aboutNominees()) == procedure.Agree
 	}
-	c.hang(election.Vetting.Name, procedure.Agree)
-	c.hang(election.Nominees.Name, c.by(election.Nominees))
+	c.post(election.Vetting.Name, procedure.Agree)
+	c.post(election.Nominees.Name, c.by(election.Nominees))
 	c.preselect()
 }
 
@@ -186,7 +186,7 @@ func (c electionCase) awaitNominations() {
 
 func (c electionCase) preselect() {
 	if c.matter.Crowded {
-		c.hang(election.Preselection.Name, c.by(election.Preselection))
+		c.post(election.Preselection.Name, c.by(election.Preselection))
 	}
 }
 
@@ -196,7 +196,7 @@ func (c electionCase) finalList() {
 		c.renominate()
 		c.preselect()
 	}
-	c.hang(election.Final.Name, procedure.Submit)
+	c.post(election.Final.Name, procedure.Submit)
 }
 
 // renominate has further people nominated and vetted.
@@ -205,7 +205,7 @@ func (c electionCase) renominate() {
 		c.Decide(election.Renomination)
 		again = c.Decide(election.Revetting, c.aboutNominees()) == election.Replace
 	}
-	c.hang(election.Revetting.Name, procedure.Agree)
+	c.post(election.Revetting.Name, procedure.Agree)
 }
 
 // partyFirst waits for the Party organisation of the community, which by custom elects first, and says what there is to know about it. The
@@ -241,7 +241,7 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 				return t, n
 			}
 			if c.Decide(election.Bar) == procedure.Submit {
-				c.hang(election.Bar.Name, procedure.Submit)
+				c.post(election.Bar.Name, procedure.Submit)
 				t = c.announce(c.judge(n, kind, day))
 			}
 		}
@@ -291,7 +291,7 @@ func (c electionCase) arrangeAgain(last calendar.Date, short bool) {
 	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"])))) == election.Nominate {
 		c.renominate()
 	}
-	c.hang(stage.Name, procedure.Submit)
+	c.post(stage.Name, procedure.Submit)
 }
 
 // handOver ends the old term and begins the new one: within ten days the work, within fifteen the group leaders and supervisors.
@@ -307,7 +307,7 @@ func (c electionCase) handOver() {
 	c.Together(
 		func(k Case) { k.Decide(election.Handover, DueOn(handover)) },
 		func(k Case) {
-			c.on(k).hang(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
+			c.on(k).post(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
 		})
 }
 

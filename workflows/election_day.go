@@ -11,7 +11,7 @@ import (
 func (c electionCase) dayMoved() {
 	c.poll.pending++
 	defer func() { c.poll.pending-- }()
-	c.hang(election.MoveDay.Name, procedure.Submit)
+	c.post(election.MoveDay.Name, procedure.Submit)
 	c.ageRoll()
 	c.redatePlanned()
 	c.Together(
@@ -80,10 +80,10 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 func (c electionCase) arrange() {
 	c.poll.arranged = false
 	for again := true; again && !c.over(); {
-		c.hang(election.Place.Name, c.by(election.Place))
+		c.post(election.Place.Name, c.by(election.Place))
 		moved := c.movedSince()
 		if c.matter.Mode != rules.ResidentReps && c.listProxies(moved) == procedure.Submit { // representatives vote themselves (art. 19)
-			c.hang(election.Proxies.Name, procedure.Submit)
+			c.post(election.Proxies.Name, procedure.Submit)
 		}
 		again = moved()
 	}
@@ -123,7 +123,7 @@ func (c electionCase) awaitPoll() (inTime bool) {
 // withdrawals has every candidate who withdraws replaced, by the next in order or by a further nomination, until it is too late.
 func (c electionCase) withdrawals(late func() bool) {
 	for !late() && c.Decide(election.StandDown, Until(late)) == procedure.Submit {
-		c.hang(election.StandDown.Name, procedure.Submit)
+		c.post(election.StandDown.Name, procedure.Submit)
 		if c.matter.Short {
 			c.poll.pending++
 			c.renominate()

@@ -8,7 +8,7 @@ import (
 )
 
 // voters names the activities of a voters' roll by method; its value is never used.
-var voters *electorate.Conductor
+var voters *electorate.Activities
 
 // register waits for the voters to register, and publishes the roll.
 func (c electionCase) register() {
@@ -27,7 +27,7 @@ func (c electionCase) publishRoll() {
 			c.matter.Days[p[0]] = from
 		}
 	}
-	c.hang(election.Roll.Name, answer)
+	c.post(election.Roll.Name, answer)
 }
 
 // ageRoll notes that the election has been put off for so long that its roll must be verified again (四川 art. 17).
@@ -86,7 +86,7 @@ func (c electionCase) object() {
 	if kept && c.since("corrections of the roll") && c.corrected() {
 		answer = procedure.Publish
 	}
-	c.hang(election.Objections.Name, answer)
+	c.post(election.Objections.Name, answer)
 	if kept {
 		c.lasting("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
 	}
@@ -102,7 +102,7 @@ func (c electionCase) corrected() bool {
 
 // rollReady refuses to settle the roll while an objection has no answer, or somebody is on the roll of another community too.
 func (c electionCase) rollReady(k Case, _ string, _ procedure.Answer) error {
-	var h procedure.Hindrance
+	var h procedure.BlockReason
 	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
 	if err := effect(k.ctx, "核对选民名单", voters.ReadyElectorate, &h, c.filing.Case, at); err != nil || h.Why == "" {
 		return err

@@ -243,7 +243,7 @@ func (c Case) tellFamily(ctx workflow.Context, early bool) {
 
 // decider is who gave the answer of a step; nobody when silence did.
 func (r *round) decider() procedure.Actor {
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.state == done && t.answer == r.answer {
 			return t.actor
 		}

@@ -55,7 +55,7 @@ type file struct {
 	aside   int // lanes beside the case's own: of clocks that are watched
 	alarmed int // of these, how many are at work because their clock has run out
 	rounds  map[string]int
-	tickets map[string]*ticket
+	tasks   map[string]*task
 	copies  map[string]*copied // 抄送 by id
 	copyIDs []string           // in the order of sending
 	order   []string           // ticket ids in opening order: maps have no order a replay could rely on
@@ -199,16 +199,16 @@ func (f *file) copyTo(ctx workflow.Context, h procedure.Holder, why string, by p
 // taskID is the id of the task that the next event opens.
 func (f *file) taskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
 
-func (f *file) add(t *ticket) {
-	f.tickets[t.id] = t
+func (f *file) add(t *task) {
+	f.tasks[t.id] = t
 	f.order = append(f.order, t.id)
 }
 
 // open lists the tickets that still want an answer, in opening order.
-func (f *file) open() []*ticket {
-	var out []*ticket
+func (f *file) open() []*task {
+	var out []*task
 	for _, id := range f.order {
-		if t := f.tickets[id]; t.live() {
+		if t := f.tasks[id]; t.live() {
 			out = append(out, t)
 		}
 	}

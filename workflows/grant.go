@@ -123,7 +123,7 @@ func (c grantCase) choose() bool {
 		paper := c.matter.Paper(grant.PaperList)
 		paper.Until = c.lastDay(title, grant.Display)
 		c.Show(paper, grant.Display, grant.Shown)
-		c.LieOpen(grant.PaperList, title, grant.Display, grant.Shown)
+		c.AwaitDisplay(grant.PaperList, title, grant.Display, grant.Shown)
 		held = c.Decide(grant.Objections) == purchase.Hold
 	}
 	for _, r := range c.matter.Ranking {

@@ -77,7 +77,7 @@ func (f *file) settledDown() bool {
 	return f.moving == 0 && !(f.used && f.waking(func(*lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
-// check says why a command is not possible now; nil when it is. The rules are those of the buttons: procedure.Docket.
+// check says why a command is not possible now; nil when it is. The rules are those of the buttons: procedure.Snapshot.
 func (c Case) check(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActStart {
 		if cmd.ID != c.filing.Command {
@@ -88,7 +88,7 @@ func (c Case) check(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActReseat {
 		return c.mayReseat(cmd)
 	}
-	d := c.docket(cmd)
+	d := c.snapshot(cmd)
 	no := d.May
 	if p := c.copies[cmd.Task]; p != nil {
 		no = func(cmd procedure.Command) *procedure.Error { return d.MayRead(p.to, cmd) }
@@ -168,7 +168,7 @@ func (c Case) resumeOrdered(cmd procedure.Command) error {
 
 // awaken makes the round of a ticket move before the handler looks whether the case stands still.
 func (c Case) awaken(r *round) {
-	if r.ended() || slices.ContainsFunc(r.tickets, func(t *ticket) bool { return t.state == blocked && !t.hindered(r) }) || len(r.waiting) > 0 {
+	if r.ended() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == blocked && !t.hindered(r) }) || len(r.waiting) > 0 {
 		c.move(r.lane)
 	}
 }

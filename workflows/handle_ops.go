@@ -12,7 +12,7 @@ import (
 )
 
 // operate carries out what an operator does to set a task going.
-func (c Case) operate(t *ticket, cmd procedure.Command) error {
+func (c Case) operate(t *task, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
 		t.round.superior = cmp.Or(t.round.superior, cmd.Target)
@@ -75,7 +75,7 @@ func (c Case) callOff(back *round) {
 }
 
 // extend reckons a clock anew with more days. While the dates are reckoned the task may have been answered.
-func (c Case) extend(t *ticket, cmd procedure.Command) error {
+func (c Case) extend(t *task, cmd procedure.Command) error {
 	k := t.round.clock
 	rule := k.deadline.Rule
 	rule.Period.N += cmd.Days

@@ -9,16 +9,16 @@ import (
 
 // asking tells whether a round still waits for answers.
 func (c Case) asking(r *round) bool {
-	return slices.ContainsFunc(r.tickets, (*ticket).live) && !r.ended()
+	return slices.ContainsFunc(r.tasks, (*task).live) && !r.ended()
 }
 
 // follows tells whether one task came after another because the holders act in turn (依次).
-func (r *round) follows(o, t *ticket) bool {
-	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tickets, o) > slices.Index(r.tickets, t)
+func (r *round) follows(o, t *task) bool {
+	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
 
 // urgedOn counts the nudges of one day.
-func (t *ticket) urgedOn(day calendar.Date) int {
+func (t *task) urgedOn(day calendar.Date) int {
 	n := 0
 	for _, at := range t.urges {
 		if calendar.DateOf(at) == day {
@@ -37,7 +37,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		}
 		return nil
 	}
-	t := c.tickets[cmd.Task]
+	t := c.tasks[cmd.Task]
 	switch cmd.Action {
 	case procedure.ActRead:
 		if !t.read[cmd.Actor.User] {
@@ -61,7 +61,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	case procedure.ActAddBefore, procedure.ActAddAfter:
 		c.addSigner(t, cmd)
 	case procedure.ActRemoveSigner:
-		o := c.tickets[cmd.Removed]
+		o := c.tasks[cmd.Removed]
 		c.release(c.ctx, o)
 		o.state, o.shut = closed, "减签"
 		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, procedure.Dropped{Task: o.id, Why: o.shut})
@@ -78,7 +78,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 }
 
 // provided refuses an answer that stands on something which is not there yet. While the world is asked somebody else may have answered.
-func (c Case) provided(t *ticket, cmd procedure.Command) error {
+func (c Case) provided(t *task, cmd procedure.Command) error {
 	if t.round.stands == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
 	}
@@ -89,7 +89,7 @@ func (c Case) provided(t *ticket, cmd procedure.Command) error {
 }
 
 // handOver gives a task to another holder, or to the same post with somebody new in it.
-func (c Case) handOver(t *ticket, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
+func (c Case) handOver(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.release(c.ctx, t)
 	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // what his predecessor has missed is not his
 		_, late = k.missed[to]
@@ -106,13 +106,13 @@ func (c Case) handOver(t *ticket, to procedure.Holder, cmd procedure.Command, re
 }
 
 // addSigner opens a task for an extra person: before me, my own waits for it; after me, it waits for mine.
-func (c Case) addSigner(t *ticket, cmd procedure.Command) {
+func (c Case) addSigner(t *task, cmd procedure.Command) {
 	kind := before
 	if cmd.Action == procedure.ActAddAfter {
 		kind = after
 	}
 	c.release(c.ctx, t)
-	o := &ticket{round: t.round, seat: *cmd.Target, post: *cmd.Target, holder: *cmd.Target, added: kind, parent: t}
+	o := &task{round: t.round, seat: *cmd.Target, post: *cmd.Target, holder: *cmd.Target, added: kind, parent: t}
 	c.issue(c.ctx, o, cmd.Actor, cmd.ID)
 	waits := t
 	if kind == after {
@@ -124,7 +124,7 @@ func (c Case) addSigner(t *ticket, cmd procedure.Command) {
 }
 
 // block makes a task wait for an extra signer before it, or for its parent.
-func (c Case) block(t *ticket) {
+func (c Case) block(t *task) {
 	t.state = blocked
 	kind := before
 	if t.added == after {
@@ -136,7 +136,7 @@ func (c Case) block(t *ticket) {
 var blockedText = map[string]string{before: "等加签人先办理", after: "等主办人先办理"}
 
 // takeBack undoes a decision: within its own round the task opens again; after it the whole step is asked again.
-func (c Case) takeBack(t *ticket, cmd procedure.Command) {
+func (c Case) takeBack(t *task, cmd procedure.Command) {
 	own := c.asking(t.round)
 	c.reopen(t, "撤回决定", cmd.Actor, cmd.ID)
 	if own {
@@ -153,10 +153,10 @@ func (c Case) takeBack(t *ticket, cmd procedure.Command) {
 }
 
 // reopen asks the holder of a decided task again; a signer after him waits again.
-func (c Case) reopen(t *ticket, why string, by procedure.Actor, command string) {
+func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
 	t.state, t.answer, t.returnTo, t.mode, t.to = opened, procedure.NoAnswer, "", "", nil
 	c.emit(c.ctx, procedure.TaskReopened, by, command, procedure.Tasked{Task: t.id, Text: why})
-	for _, o := range t.round.tickets {
+	for _, o := range t.round.tasks {
 		if o.parent == t && o.added == after && o.state == opened {
 			c.block(o)
 		}
@@ -164,10 +164,10 @@ func (c Case) reopen(t *ticket, why string, by procedure.Actor, command string) 
 }
 
 // unturn takes a task away from those whose turn had come because of a decision that was taken back (依次).
-func (c Case) unturn(t *ticket) {
+func (c Case) unturn(t *task) {
 	r := t.round
 	var again []turn
-	for _, o := range r.tickets {
+	for _, o := range r.tasks {
 		if !r.follows(o, t) || !o.live() {
 			continue
 		}
@@ -180,7 +180,7 @@ func (c Case) unturn(t *ticket) {
 }
 
 // answer records a decision, or a helper's advice, which goes back to the owner.
-func (c Case) answer(t *ticket, cmd procedure.Command) {
+func (c Case) answer(t *task, cmd procedure.Command) {
 	if t.owner != nil {
 		owner := *t.owner
 		t.owner = nil

@@ -206,7 +206,7 @@ func TestButtonsAndCasesAgree(t *testing.T) {
 				require.NoError(t, err)
 				desk.Waits, err = db.CaseWaits(t.Context(), s.filing.Case)
 				require.NoError(t, err)
-				page := desk.Docket(def, clocks, then.at)
+				page := desk.Snapshot(def, clocks, then.at)
 				page.Figures = s.filing.Figures
 				for i, cmd := range then.questions {
 					want := then.answers[i]

@@ -18,9 +18,9 @@ import (
 
 // fakePoll stands for the ballots, which the workflow never sees: it says what it is asked for, and notes what it was told.
 type fakePoll struct {
-	missing map[procedure.Stand][]string // codes of what an answer is refused for, one try after the other
-	few     int                          // how often too few take part when the window ends
-	tallies []ballot.Tally               // one count after the other; the last one stays
+	missing map[procedure.Precondition][]string // codes of what an answer is refused for, one try after the other
+	few     int                                 // how often too few take part when the window ends
+	tallies []ballot.Tally                      // one count after the other; the last one stays
 	told    []string
 	window  [2]time.Time
 }
@@ -37,16 +37,16 @@ func (p *fakePoll) PreparePoll(_ context.Context, t ballot.Terms) error {
 	return p.tell("prepare")
 }
 
-func (p *fakePoll) ReadyPoll(_ context.Context, r ballot.Answering) (procedure.Hindrance, error) {
+func (p *fakePoll) ReadyPoll(_ context.Context, r ballot.Answering) (procedure.BlockReason, error) {
 	if r.Stands == procedure.OnShownRoll && r.Shown.IsZero() {
-		return procedure.Hindrance{}, errors.New("nobody says since when the roll is on display")
+		return procedure.BlockReason{}, errors.New("nobody says since when the roll is on display")
 	}
 	codes := p.missing[r.Stands]
 	if len(codes) == 0 {
-		return procedure.Hindrance{}, nil
+		return procedure.BlockReason{}, nil
 	}
 	p.missing[r.Stands] = codes[1:]
-	return procedure.Hindrance{Code: codes[0], Why: "还缺：" + codes[0]}, nil
+	return procedure.BlockReason{Code: codes[0], Why: "还缺：" + codes[0]}, nil
 }
 
 func (p *fakePoll) RollHead(context.Context, string) (procedure.RollHead, error) {
@@ -175,7 +175,7 @@ func consentScripts() []script {
 	}
 	return []script{
 		{name: "consent", start: start, filing: consentFiling(func(*consent.Form) {}), state: procedure.Completed,
-			poll: fakePoll{missing: map[procedure.Stand][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
+			poll: fakePoll{missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
 			scenes: append(roll,
 				passes("2026-09-23 01:00"),
 				refused(ballot.CodeObjection, says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
@@ -215,7 +215,7 @@ func consentScripts() []script {
 				says("2026-12-24 09:00", "settle", procedure.Submit, chair),
 			)},
 		{name: "consent-corrected", start: start, filing: consentFiling(func(f *consent.Form) { f.Extension = 5 }), state: procedure.Rejected,
-			poll: fakePoll{few: 1, tallies: []ballot.Tally{failed}, missing: map[procedure.Stand][]string{
+			poll: fakePoll{few: 1, tallies: []ballot.Tally{failed}, missing: map[procedure.Precondition][]string{
 				procedure.OnRoll: {ballot.CodeRoll}, procedure.OnShownRoll: {ballot.CodeShown}, procedure.OnObjections: {ballot.CodeObjection}}},
 			scenes: []scene{
 				says("2026-09-07 09:30", "committee-advice", procedure.Agree, director("0103")),
@@ -243,7 +243,7 @@ func consentScripts() []script {
 			filing: consentFiling(func(f *consent.Form) {
 				f.LegalKind, f.Rule, f.Platform = consent.UnitLift, "lift.jinan2019", "省级业主电子表决系统"
 			}),
-			poll: fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Stand][]string{procedure.OnResult: {ballot.CodeResult}}},
+			poll: fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}}},
 			scenes: append(roll,
 				passes("2026-09-23 01:00"),
 				says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),

@@ -83,13 +83,13 @@ func TestRecord_TheSameToTheLastByte(t *testing.T) {
 		}
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, perform(t, s).sums(), perform(t, s).sums())
+			require.Equal(t, perform(t, s).totals(), perform(t, s).totals())
 		})
 	}
 }
 
-// sums are the hashes of the lines, chained as the store chains them.
-func (c *court) sums() []string {
+// totals are the hashes of the lines, chained as the store chains them.
+func (c *court) totals() []string {
 	var out []string
 	prev := ""
 	for _, e := range c.events {

@@ -35,12 +35,12 @@ func (f *fakeCount) OpenBallot(_ context.Context, o count.Opening) error {
 	return nil
 }
 
-func (f *fakeCount) ReadyBallot(context.Context, string) (procedure.Hindrance, error) {
+func (f *fakeCount) ReadyBallot(context.Context, string) (procedure.BlockReason, error) {
 	if f.missing > 0 {
 		f.missing--
-		return procedure.Hindrance{Code: count.CodeSheets, Why: "中心会场还没有录入计票单。"}, nil
+		return procedure.BlockReason{Code: count.CodeSheets, Why: "中心会场还没有录入计票单。"}, nil
 	}
-	return procedure.Hindrance{}, nil
+	return procedure.BlockReason{}, nil
 }
 
 func (f *fakeCount) CountBallot(_ context.Context, o count.Opening) (count.Judged, error) {
@@ -58,12 +58,12 @@ type fakeElectorate struct {
 	did   []string // what the workflow asked for
 }
 
-func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Place) (procedure.Hindrance, error) {
+func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Place) (procedure.BlockReason, error) {
 	if f.twice > 0 {
 		f.twice--
-		return procedure.Hindrance{Code: electorate.CodeTwice, Why: "有人同时在别的社区的选民名单上。"}, nil
+		return procedure.BlockReason{Code: electorate.CodeTwice, Why: "有人同时在别的社区的选民名单上。"}, nil
 	}
-	return procedure.Hindrance{}, nil
+	return procedure.BlockReason{}, nil
 }
 
 func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, int64) (electorate.Changes, error) {

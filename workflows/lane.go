@@ -58,8 +58,8 @@ func (l *lane) under(top *lane) bool {
 }
 
 // on lists the open tasks of a lane and of those below it.
-func (f *file) on(l *lane) []*ticket {
-	return slices.DeleteFunc(f.open(), func(t *ticket) bool { return !t.round.lane.under(l) })
+func (f *file) on(l *lane) []*task {
+	return slices.DeleteFunc(f.open(), func(t *task) bool { return !t.round.lane.under(l) })
 }
 
 // move marks a lane as having work to do, so that whoever caused it can wait until the case stands still again.

@@ -17,8 +17,8 @@ const (
 	DeliveriesWorkflow = "deliveries"
 )
 
-// mostBatches bounds one run: what is left is for the next one.
-const mostBatches = 100
+// maxBatches bounds one run: what is left is for the next one.
+const maxBatches = 100
 
 // Messages makes the deliveries of the messages that wait, and has them sent. Sending goes on by itself: a mail server that does
 // not answer must not keep messages from the screens. A run with nothing to do is a local activity and no more.
@@ -28,7 +28,7 @@ func Messages(ctx workflow.Context) error {
 	})
 	var postman *activities.Postman
 	var f notify.Fanned
-	for range mostBatches {
+	for range maxBatches {
 		if err := workflow.ExecuteLocalActivity(local, postman.FanOutMessages).Get(ctx, &f); err != nil {
 			return err
 		}
@@ -57,7 +57,7 @@ func Deliveries(ctx workflow.Context) error {
 		RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
 	var postman *activities.Postman
-	for range mostBatches {
+	for range maxBatches {
 		var p activities.Posted
 		if err := workflow.ExecuteActivity(ctx, postman.SendDeliveries).Get(ctx, &p); err != nil || !p.More {
 			return err

@@ -27,12 +27,12 @@ func (f *file) countsOwn(ctx workflow.Context) bool {
 }
 
 // late tells whether the holder of a task is late at a moment.
-func (t *ticket) late(now time.Time) bool {
+func (t *task) late(now time.Time) bool {
 	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
 // release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
-func (f *file) release(ctx workflow.Context, t *ticket) bool {
+func (f *file) release(ctx workflow.Context, t *task) bool {
 	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {
 		return false
 	}
@@ -69,7 +69,7 @@ func (k *clock) handedTo(to procedure.Holder) {
 }
 
 // takeOver notes that a holder can act on a task from now on. It returns the task's new deadline; nil: it has not changed.
-func (f *file) takeOver(ctx workflow.Context, t *ticket) *procedure.Redated {
+func (f *file) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	now := f.now(ctx)
 	t.unmanned = false
 	if !t.round.late(now) || t.round.stage.Silence != procedure.Duty {
@@ -87,21 +87,21 @@ func (f *file) takeOver(ctx workflow.Context, t *ticket) *procedure.Redated {
 }
 
 // resumeTask is takeOver for a holder who had the task before, and could not act on it.
-func (c Case) resumeTask(t *ticket) {
+func (c Case) resumeTask(t *task) {
 	if p := c.takeOver(c.ctx, t); p != nil {
 		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 	}
 }
 
 // deadline is the own deadline of a task, beside that of its stage.
-func (t *ticket) deadline() *procedure.Redated {
+func (t *task) deadline() *procedure.Redated {
 	k := t.round.clock
 	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
 		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
 }
 
 // redated is the deadline of a task whose clock runs with new dates.
-func (f *file) redated(ctx workflow.Context, t *ticket) procedure.Redated {
+func (f *file) redated(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
@@ -116,9 +116,9 @@ func (f *file) redated(ctx workflow.Context, t *ticket) procedure.Redated {
 }
 
 // nextOwn is the task of a round whose own alarm comes first; nil: none has one.
-func (r *round) nextOwn() *ticket {
-	var first *ticket
-	for _, t := range r.tickets {
+func (r *round) nextOwn() *task {
+	var first *task
+	for _, t := range r.tasks {
 		if t.state == opened && t.own != nil && t.own.alarm != nil && !r.clock.stands() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
 			first = t
 		}
@@ -127,7 +127,7 @@ func (r *round) nextOwn() *ticket {
 }
 
 // ownAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
-func (c Case) ownAlarm(t *ticket) {
+func (c Case) ownAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
 	if own.alarm = nil; p.Rung == procedure.RungEscalate {
@@ -147,7 +147,7 @@ func (c Case) ownAlarm(t *ticket) {
 
 // reminder is what an alarm of a stage's clock means for one task; ok is false when it does not concern the task. Who waits for another
 // signer, or got the task after the deadline, gets no red card. The superior is told who had it then.
-func (c Case) reminder(t *ticket, rung procedure.Rung) (p procedure.Reminded, ok bool) {
+func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
 	p = procedure.Reminded{Task: t.id, Rung: rung}
 	if rung == procedure.RungEscalate {
 		p.To = t.round.superior

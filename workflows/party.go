@@ -39,7 +39,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	candidates := matter.Paper(party.PaperCandidates)
 	candidates.Until = c.lastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.LieOpen(party.PaperCandidates, "人选公示", span, party.Display)
+	c.AwaitDisplay(party.PaperCandidates, "人选公示", span, party.Display)
 	elected := c.electPartyCommittee(&matter)
 	for approved := false; !approved && !c.over(); {
 		c.Decide(party.Session)

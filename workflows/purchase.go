@@ -75,7 +75,7 @@ func (c purchaseCase) hear() {
 	paper.Until = c.lastDay(title, span)
 	c.Show(paper, span, purchase.Hearing)
 	c.Together(
-		func(k Case) { k.LieOpen(purchase.PaperNeed, title, span, purchase.Hearing) },
+		func(k Case) { k.AwaitDisplay(purchase.PaperNeed, title, span, purchase.Hearing) },
 		func(k Case) { k.Decide(purchase.Voices) })
 }
 
@@ -156,7 +156,7 @@ func (c purchaseCase) invite() {
 func (c purchaseCase) offers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {
-		c.LieOpen("single", "单一来源公示", procedure.Span{Figure: "single_notice", Unit: calendar.Workday}, purchase.Objections.Basis)
+		c.AwaitDisplay("single", "单一来源公示", procedure.Span{Figure: "single_notice", Unit: calendar.Workday}, purchase.Objections.Basis)
 		if c.take(purchase.Objections) != procedure.Agree {
 			return false
 		}

@@ -14,7 +14,7 @@ func (c purchaseCase) sign(period *clock) bool {
 	if purchase.Lawful(c.matter.Channel) {
 		c.pass("challenge", "质疑期届满", c.challengeEnds(), purchase.Protests, nil)
 	} else {
-		c.LieOpen("display", "拟定供应商公示", procedure.Span{Figure: "display", Unit: calendar.Workday}, purchase.Shown)
+		c.AwaitDisplay("display", "拟定供应商公示", procedure.Span{Figure: "display", Unit: calendar.Workday}, purchase.Shown)
 	}
 	answer := c.take(purchase.Signature)
 	c.Stop(period)

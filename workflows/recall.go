@@ -24,7 +24,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
 	k := openCase(ctx, recall.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
 	result := func(j count.Judged) { k.Post(paper(procedure.PaperResult, j.Text()+"。")) }
-	c := recallCase{onPaper{k, recall.Count, recall.Witnesses, result}, &matter}
+	c := recallCase{paperVote{k, recall.Count, recall.Witnesses, result}, &matter}
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended recall.Facts
 		err := json.Unmarshal(raw, &amended)
@@ -48,7 +48,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 }
 
 type recallCase struct {
-	onPaper
+	paperVote
 	matter *recall.Facts
 }
 

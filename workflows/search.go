@@ -16,8 +16,8 @@ type whereabouts struct {
 	due             string
 }
 
-// mostListed bytes keep a list below the engine's 2 KiB for a search attribute, with its quotes and commas.
-const mostListed = 1500
+// maxListed bytes keep a list below the engine's 2 KiB for a search attribute, with its quotes and commas.
+const maxListed = 1500
 
 // index tells the engine where a case stands that has come to rest, if that is news.
 func (f *file) index(ctx workflow.Context) {
@@ -51,7 +51,7 @@ func keywords(all []string) []string {
 	slices.Sort(all)
 	all, size := slices.Compact(all), 0
 	for i, word := range all {
-		if size += len(word) + len(`"",`); size > mostListed {
+		if size += len(word) + len(`"",`); size > maxListed {
 			return all[:i]
 		}
 	}

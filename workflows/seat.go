@@ -38,11 +38,11 @@ func (c Case) seats(r *round, p activities.Plan, a asking) {
 		switch {
 		case kept != nil:
 			kept.round = r
-			r.tickets = append(r.tickets, kept)
-		case r.stage.Sign == procedure.InTurn && len(r.tickets) > 0:
+			r.tasks = append(r.tasks, kept)
+		case r.stage.Sign == procedure.InTurn && len(r.tasks) > 0:
 			r.waiting = append(r.waiting, s)
 		case a.undone != nil && a.undone.seat == s.Holder: // he may have got the task from somebody else
-			c.issue(c.ctx, &ticket{round: r, seat: s.Holder, post: a.undone.post, holder: a.undone.holder}, procedure.SystemEngine, "")
+			c.issue(c.ctx, &task{round: r, seat: s.Holder, post: a.undone.post, holder: a.undone.holder}, procedure.SystemEngine, "")
 		default:
 			c.seat(r, s, "")
 		}
@@ -55,7 +55,7 @@ func (c Case) seats(r *round, p activities.Plan, a asking) {
 // seat opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
 // once, never a silent pass.
 func (c Case) seat(r *round, s turn, command string) {
-	t := &ticket{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
+	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
 		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
 	}
@@ -66,7 +66,7 @@ func (c Case) seat(r *round, s turn, command string) {
 }
 
 // unman records that nobody can act on a task.
-func (c Case) unman(t *ticket, recused *procedure.Recused, command string) {
+func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Tasked{Task: t.id, Recused: recused != nil}
 	switch h := t.holder; {
 	case recused != nil:
@@ -83,7 +83,7 @@ func (c Case) unman(t *ticket, recused *procedure.Recused, command string) {
 }
 
 // awaitsPosts tells whether a task stands, or stood, for a post that no unit had when its stage opened.
-func (t *ticket) awaitsPosts() bool {
+func (t *task) awaitsPosts() bool {
 	return t.holder.Missing() && (t.live() || t.shut == procedure.WhySeated)
 }
 
@@ -91,13 +91,13 @@ func (t *ticket) awaitsPosts() bool {
 func (r *round) unseated(places []turn) []turn {
 	return slices.DeleteFunc(slices.Clone(places), func(s turn) bool {
 		return slices.ContainsFunc(r.waiting, func(o turn) bool { return o.Holder.Same(s.Holder) }) ||
-			slices.ContainsFunc(r.tickets, func(o *ticket) bool { return o.added == "" && !o.seat.Missing() && o.seat.Same(s.Holder) })
+			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.Missing() && o.seat.Same(s.Holder) })
 	})
 }
 
 // mayReseat refuses a change of seats that the case has overtaken. The server decides such changes from the rows, which may lag.
 func (c Case) mayReseat(cmd procedure.Command) error {
-	switch t := c.tickets[cmd.Task]; {
+	switch t := c.tasks[cmd.Task]; {
 	case c.over():
 		return procedure.CaseOver()
 	case t == nil || !c.asking(t.round):
@@ -111,7 +111,7 @@ func (c Case) mayReseat(cmd procedure.Command) error {
 
 // reseat takes up a change among the people: a post was filled or left, or its holders became parties.
 func (c Case) reseat(cmd procedure.Command) {
-	t := c.tickets[cmd.Task]
+	t := c.tasks[cmd.Task]
 	if t.awaitsPosts() {
 		c.fillPosts(t, cmd)
 		return
@@ -136,7 +136,7 @@ func (c Case) reseat(cmd procedure.Command) {
 }
 
 // fillPosts gives every unit that has the post now a task of its own, also one that is appointed after the first.
-func (c Case) fillPosts(missing *ticket, cmd procedure.Command) {
+func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 	r := missing.round
 	places := r.unseated(cmd.Seats)
 	if missing.live() {
@@ -144,7 +144,7 @@ func (c Case) fillPosts(missing *ticket, cmd procedure.Command) {
 		c.emit(c.ctx, procedure.TaskClosed, procedure.SystemEngine, cmd.ID, procedure.Dropped{Task: missing.id, Why: missing.shut})
 	}
 	for _, s := range places {
-		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tickets, (*ticket).live) {
+		if r.stage.Sign == procedure.InTurn && slices.ContainsFunc(r.tasks, (*task).live) {
 			r.waiting = append(r.waiting, s)
 			continue
 		}

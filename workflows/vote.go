@@ -11,13 +11,13 @@ import (
 )
 
 // conduct names the activities of a vote by method; its value is never used.
-var conduct *ballot.Conductor
+var conduct *ballot.Activities
 
 // voteBudget is how long closing and counting may take: a million ballots are counted one by one.
 const voteBudget = 5 * time.Minute
 
-// LieOpen lets a period pass in which something is on display. It ends with the last day, whatever people do.
-func (c Case) LieOpen(clock, title string, span procedure.Span, basis procedure.Basis) {
+// AwaitDisplay lets a period pass in which something is on display. It ends with the last day, whatever people do.
+func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
 	c.lieOpen(c.Start(clock, title, span, basis), never)
 }
 

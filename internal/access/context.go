@@ -25,8 +25,8 @@ func From(ctx context.Context) *Principal {
 }
 
 // AuditActor is who makes a request, as the record of deeds names him; who is nil without a session.
-func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.Doer {
-	d := record.Doer{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
+func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.AuditActor {
+	d := record.AuditActor{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
 	if who != nil {
 		d.By, d.Post, d.Area = who.Actor(), who.Active.UnitName+"·"+who.Active.Role.Title(), who.Area
 	}

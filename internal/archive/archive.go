@@ -29,14 +29,14 @@ const (
 	proofFile = "证明.json"
 )
 
-// MostBytes is what all files may have together: an archive is checked in memory. A text costs three hashes a letter.
+// MaxBytes is what all files may have together: an archive is checked in memory. A text costs three hashes a letter.
 const (
-	MostBytes = 256 << 20
-	mostText  = 32 << 20
+	MaxBytes = 256 << 20
+	maxText  = 32 << 20
 )
 
 // ErrTooLarge is the refusal of more.
-var ErrTooLarge = fmt.Errorf("档案至多 %d MB，其中的文字每份至多 %d MB", MostBytes>>20, mostText>>20)
+var ErrTooLarge = fmt.Errorf("档案至多 %d MB，其中的文字每份至多 %d MB", MaxBytes>>20, maxText>>20)
 
 // Archive is one whose signature holds.
 type Archive struct {
@@ -66,7 +66,7 @@ func Sign(about string, files map[string][]byte, signer note.Signer, key string)
 	a := &Archive{About: about, Files: files, proof: proof{Key: key, Files: map[string]node{}}}
 	text, size := Format+"\n"+about+"\n", 0
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if size += len(files[name]); size > MostBytes {
+		if size += len(files[name]); size > MaxBytes {
 			return nil, ErrTooLarge
 		}
 		seed := make([]byte, sha256.Size)
@@ -96,7 +96,7 @@ func (a *Archive) line(name string) (_ string, err error) {
 		root = n.Hash
 	case isPaper(name) || !there || !utf8.Valid(content):
 		err = errProof
-	case len(content) > 3*mostText || utf8.RuneCount(content) > mostText: // a black letter has three bytes
+	case len(content) > 3*maxText || utf8.RuneCount(content) > maxText: // a black letter has three bytes
 		err = ErrTooLarge
 	default:
 		text = bytes.Runes(content)
@@ -176,7 +176,7 @@ func unzip(file []byte) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, left := map[string][]byte{}, uint64(2*MostBytes) // blacking out makes texts and proof longer
+	files, left := map[string][]byte{}, uint64(2*MaxBytes) // blacking out makes texts and proof longer
 	for _, f := range z.File {
 		if _, twice := files[f.Name]; twice {
 			return nil, fmt.Errorf("%q 有两份", f.Name)

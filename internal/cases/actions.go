@@ -198,8 +198,8 @@ func (m Loaded) within(span procedure.Span) string {
 // earlier are the stages to which the matter can be sent back from a task.
 func (m Loaded) earlier(t record.Task) []StageRef {
 	var refs []StageRef
-	i := slices.IndexFunc(m.snapshot.Turns, func(o procedure.Turn) bool { return o.Task == t.ID })
-	for _, name := range m.snapshot.Turns[i].Back {
+	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
+	for _, name := range m.snapshot.Tasks[i].Back {
 		title := name
 		if n := slices.IndexFunc(m.stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
 			title = m.stages[n].Title

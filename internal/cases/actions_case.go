@@ -39,7 +39,7 @@ func (m Loaded) republish() Action {
 			o.Needs.Notice = append(o.Needs.Notice, NoticeRef{Notice: n.ID, Title: n.Title, Until: n.Until})
 		}
 	}
-	o.Needs.Days, o.Needs.Period = procedure.MostDisplay, fmt.Sprintf("%d 日", procedure.MostDisplay)
+	o.Needs.Days, o.Needs.Period = procedure.MaxDisplay, fmt.Sprintf("%d 日", procedure.MaxDisplay)
 	return o
 }
 

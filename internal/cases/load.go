@@ -64,13 +64,13 @@ type Loaded struct {
 	parties   []procedure.Party // whom its form names
 	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
 	superiors map[procedure.Role]*procedure.Holder
-	snapshot  *procedure.Docket // the same for the rules of who may do what; nil until somebody asks them
+	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
 }
 
 // withSnapshot is the matter with its docket made up. It is made once for all offers of a page.
 func (m Loaded) withSnapshot() Loaded {
 	if m.snapshot == nil {
-		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Docket(m.proc, m.deadlines, m.now)
+		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Snapshot(m.proc, m.deadlines, m.now)
 		d.Figures, d.Units = m.windows.figures, m.windows.units
 		d.Displayed = slices.ContainsFunc(m.Notices, displayed)
 		m.snapshot = &d

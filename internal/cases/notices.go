@@ -5,7 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/paper"
+	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -35,7 +35,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	for _, n := range notices {
 		v := NoticeView{
 			Notice: n, DistrictName: units[n.District].Name, Open: n.Open(today), MayObject: n.MayObject(today), CaseVisible: visible[n.Case],
-			Body: paper.Blocks(n.Text),
+			Body: noticedoc.Blocks(n.Text),
 		}
 		if p, _ := s.Procedure(n.Kind); p.Board != "" {
 			v.PublicPage = rest.PublicPage(n.Case)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/paper"
+	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -21,12 +21,12 @@ type PreviewInput struct {
 
 // NoticePreview is a notice as it will hang, shown to whoever is about to publish it.
 type NoticePreview struct {
-	Series string        `json:"series,omitempty"`
-	No     string        `json:"no,omitempty"`
-	Title  string        `json:"title"`
-	Body   []paper.Block `json:"body"`
-	Signed string        `json:"signed"`
-	Day    string        `json:"day" doc:"civil day on which it would be published"`
+	Series string            `json:"series,omitempty"`
+	No     string            `json:"no,omitempty"`
+	Title  string            `json:"title"`
+	Body   []noticedoc.Block `json:"body"`
+	Signed string            `json:"signed"`
+	Day    string            `json:"day" doc:"civil day on which it would be published"`
 }
 
 // PreviewNotices are the notices that an answer publishes, in the words of the case and with the names that the recorder will add.
@@ -98,7 +98,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 			text = strings.Trim(text+"\n"+named, "\n")
 		}
-		p := NoticePreview{Series: n.Series, No: n.No, Title: n.Title, Body: paper.Blocks(text), Signed: n.Signed, Day: s.Clock.Today()}
+		p := NoticePreview{Series: n.Series, No: n.No, Title: n.Title, Body: noticedoc.Blocks(text), Signed: n.Signed, Day: s.Clock.Today()}
 		if n.Subject != "" {
 			p.Title = n.Subject
 		}

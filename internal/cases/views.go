@@ -3,7 +3,7 @@ package cases
 import (
 	"encoding/json"
 
-	"gongzhi/internal/paper"
+	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -217,5 +217,5 @@ type NoticeView struct {
 	CaseVisible  bool                `json:"case_visible" doc:"the session may open the case"`
 	PublicPage   string              `json:"public_page,omitempty" doc:"where everybody reads the vote or the election that the notice belongs to; empty: it belongs to none"`
 	PublicLink   string              `json:"public_link,omitempty" doc:"the same as a whole address, for a code on paper; only of a single notice"`
-	Body         []paper.Block       `json:"body" doc:"the text as it is laid out"`
+	Body         []noticedoc.Block   `json:"body" doc:"the text as it is laid out"`
 }

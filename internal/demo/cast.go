@@ -79,7 +79,7 @@ func (v *vote) letters() (all []letter, err error) {
 	}
 }
 
-// onPaper: two people read the sheet.
+// paperVote: two people read the sheet.
 func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 	for _, login := range []string{v.organiser, v.witness} {
 		c, err := v.as(login)

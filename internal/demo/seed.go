@@ -29,7 +29,7 @@ type Seeder interface {
 	SavePost(ctx context.Context, p record.Post) error
 	ImportList(ctx context.Context, v record.ListVersion) error
 	SetCounter(ctx context.Context, district, prefix string, year int, n int64) error
-	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, deed record.Deed) error
+	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
 	SaveSetting(ctx context.Context, name, value string) error
 	Setting(ctx context.Context, name string) (string, bool, error)
 }
@@ -232,7 +232,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 			continue
 		}
 		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},
-			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: day(2026, time.January, 8), Text: flow.Template(name).Text()}, record.Deed{})
+			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: day(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
 		if err != nil && !exists(err) {
 			return err
 		}

@@ -124,7 +124,7 @@ func (p *play) result() procedure.Forecast {
 	case o == nil && p.hangs != "":
 		f.Sentence = "哪天办结，现在还算不出：要看「" + p.hangs + "」。"
 	case o == nil && p.distant:
-		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", mostYears)
+		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", maxYears)
 	case o == nil:
 		f.Sentence = "以后的步骤太多，只算到这里。"
 	case o.State != procedure.Lapsed: // how it is decided is supposed, and no news

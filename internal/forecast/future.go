@@ -15,16 +15,16 @@ import (
 
 // How far a play goes: in answers, in years, and in days beside a wait that has no end.
 const (
-	mostAnswers = 2000
-	mostYears   = 12
-	openEnded   = 62
+	maxAnswers = 2000
+	maxYears   = 12
+	openEnded  = 62
 )
 
 // future answers task after task, until the case ends or the rest cannot be known.
 func (p *play) future(ctx workflow.Context) error {
 	p.wake(ctx)
 	given := map[string][]procedure.Answer{}
-	for n := 0; n < mostAnswers && !p.over && p.hangs == ""; {
+	for n := 0; n < maxAnswers && !p.over && p.hangs == ""; {
 		if err := p.request.Err(); err != nil {
 			return err
 		}
@@ -69,7 +69,7 @@ func (p *play) horizon() (time.Time, string) {
 			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEnded), s.title
 		}
 	}
-	return p.now.AddDate(mostYears, 0, 0), ""
+	return p.now.AddDate(maxYears, 0, 0), ""
 }
 
 // when is the moment at which a task is answered; one that has passed means at once.

@@ -134,7 +134,7 @@ func (r *rehearsal) follow(ctx workflow.Context) {
 const idleYears = 6
 
 func (r *rehearsal) run(ctx workflow.Context) {
-	for n := 0; n < mostAnswers && !r.over && r.err == nil; n++ {
+	for n := 0; n < maxAnswers && !r.over && r.err == nil; n++ {
 		r.follow(ctx)
 		now := r.time(ctx)
 		at := now.AddDate(idleYears, 0, 0)

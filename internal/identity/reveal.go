@@ -50,7 +50,7 @@ func Reveals(name string) bool {
 		return false
 	}
 	name = norm.NFKC.String(name)
-	return HasNumber(name) || birthday.MatchString(name) || mostDigits(name) >= bornTo-bornFrom
+	return HasNumber(name) || birthday.MatchString(name) || maxDigits(name) >= bornTo-bornFrom
 }
 
 // ContactReveals tells the same of a text with telephone numbers.
@@ -86,7 +86,7 @@ func digits(text string, n int) bool {
 	return n <= 0
 }
 
-func mostDigits(text string) int {
+func maxDigits(text string) int {
 	most := 0
 	for _, row := range digitGroups.FindAllString(text, -1) {
 		most = max(most, len(strings.Join(groups.FindAllString(row, -1), "")))

@@ -14,8 +14,8 @@ const (
 	CodeMoved = "indicators.moved" // somebody else has changed the sheet meanwhile
 )
 
-// MostIndicators bounds the queries that one look at a sheet takes.
-const MostIndicators = 60
+// MaxIndicators bounds the queries that one look at a sheet takes.
+const MaxIndicators = 60
 
 func refuse(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
@@ -51,8 +51,8 @@ func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 		}
 		clean.Systems = append(clean.Systems, kept)
 	}
-	if len(titles) > MostIndicators {
-		return s, refuse("指标最多 %d 项，现在有 %d 项。", MostIndicators, len(titles))
+	if len(titles) > MaxIndicators {
+		return s, refuse("指标最多 %d 项，现在有 %d 项。", MaxIndicators, len(titles))
 	}
 	return clean, nil
 }

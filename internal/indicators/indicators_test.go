@@ -98,7 +98,7 @@ func TestChecked(t *testing.T) {
 		"已经没有":     from(Source{Way: Answers, Kind: "xw-report", Stage: "callback", Answers: []procedure.Answer{"gone"}}),
 		"既计入又剔除":   func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
 		"最多 60 项": func(s *Sheet) {
-			for i := range MostIndicators {
+			for i := range MaxIndicators {
 				one := *first(s)
 				one.Title = fmt.Sprint(i)
 				s.Systems[1].Indicators = append(s.Systems[1].Indicators, one)
@@ -120,7 +120,7 @@ func TestChanges(t *testing.T) {
 	after.Systems[0].Indicators = after.Systems[0].Indicators[1:]
 	after.Systems[2].Indicators[1].Target = 95
 	const solved = "服务体系，「报事」在回访时答复「满意」或「已核实」的比例，剔除「已解释」，目标 "
-	require.Equal(t, []record.DeedChange{
+	require.Equal(t, []record.AuditChange{
 		{Name: "报事解决率", Before: solved + "90%，8 分", After: solved + "95%，8 分"},
 		{Name: "结对的驻区单位", Before: "组织体系，台账「驻区单位」里结对中的条数，目标每个社区 3 条，8 分"},
 	}, Changes(Default("XW"), after, catalog))

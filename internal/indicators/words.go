@@ -49,13 +49,13 @@ func labels(stage procedure.Stage, answers []procedure.Answer, between string) s
 }
 
 // Changes says for the record of deeds what is otherwise in a sheet than in the one before: a line for each indicator.
-func Changes(before, after Sheet, catalog []procedure.Procedure) []record.DeedChange {
+func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditChange {
 	was, first := before.lines(catalog)
 	is, second := after.lines(catalog)
-	var list []record.DeedChange
+	var list []record.AuditChange
 	for _, title := range slices.Concat(second, first) {
-		if was[title] != is[title] && !slices.ContainsFunc(list, func(c record.DeedChange) bool { return c.Name == title }) {
-			list = append(list, record.DeedChange{Name: title, Before: was[title], After: is[title]})
+		if was[title] != is[title] && !slices.ContainsFunc(list, func(c record.AuditChange) bool { return c.Name == title }) {
+			list = append(list, record.AuditChange{Name: title, Before: was[title], After: is[title]})
 		}
 	}
 	return list

@@ -16,8 +16,8 @@ import (
 const (
 	maxItems = 2000
 	maxWords = 20
-	// MostBytes is the largest file that is read.
-	MostBytes = 5 << 20
+	// MaxBytes is the largest file that is read.
+	MaxBytes = 5 << 20
 )
 
 // ListFault is one thing that is wrong with one row. A list is imported whole or not at all.
@@ -40,7 +40,7 @@ type Report struct {
 
 // spec is the table that is looked for. The kind may also stand above the items, or be the name of their sheet.
 var spec = func() table.Spec {
-	s := table.Spec{Name: "清单", Code: "list", Limits: table.Limits{File: MostBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
+	s := table.Spec{Name: "清单", Code: "list", Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
 	for i, c := range columns {
 		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.alike, Required: i == titleColumn})
 	}

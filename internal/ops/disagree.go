@@ -40,8 +40,8 @@ type Differing struct {
 // Kind implements Detector.
 func (Differing) Kind() Kind { return Disagree }
 
-// mostDiffering bounds how many cases are looked at one by one in a sweep: where there are more, the first say enough.
-const mostDiffering = 50
+// maxDiffering bounds how many cases are looked at one by one in a sweep: where there are more, the first say enough.
+const maxDiffering = 50
 
 // Detect implements Detector. What the lists show may be a moment old, so each case in doubt is asked about once more.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
@@ -89,7 +89,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		delete(doubts, f.Cause)
 	}
 	for _, number := range sorted(doubts) {
-		if len(found) >= mostDiffering {
+		if len(found) >= maxDiffering {
 			break
 		}
 		f, side, err := d.compare(ctx, number, doubts[number])
@@ -110,7 +110,7 @@ func (d Differing) follow(ctx context.Context) (found []Finding, explained int64
 	if err != nil {
 		return nil, 0, err
 	}
-	for _, number := range known[:min(len(known), mostDiffering)] {
+	for _, number := range known[:min(len(known), maxDiffering)] {
 		f, side, err := d.compare(ctx, number, time.Time{})
 		if err != nil {
 			return nil, 0, err

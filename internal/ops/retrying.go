@@ -52,7 +52,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	byCause := map[string][]record.Fault{}
 	asked := 0
 	for _, f := range faults {
-		if d.Engine().Sub(f.Last) > unheard && asked < mostAsked {
+		if d.Engine().Sub(f.Last) > unheard && asked < maxAsked {
 			asked++
 			ended, err := d.ended(ctx, f)
 			if err != nil {
@@ -91,8 +91,8 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 // A note that nobody has renewed for so long, although activities are tried at least once a minute, may be of an activity that ended
 // with its worker: the engine is asked, of a few at a time.
 const (
-	unheard   = 3 * time.Minute
-	mostAsked = 20
+	unheard  = 3 * time.Minute
+	maxAsked = 20
 )
 
 // ended asks the engine whether an activity has come to an end, and forgets it then.

@@ -18,7 +18,7 @@ func (d Differing) unborn(ctx context.Context) ([]Finding, error) {
 		return nil, err
 	}
 	var found []Finding
-	for _, o := range list[:min(len(list), mostDiffering)] {
+	for _, o := range list[:min(len(list), maxDiffering)] {
 		in, known, err := d.Machine.Inside(ctx, o.Case)
 		if err != nil {
 			return nil, err

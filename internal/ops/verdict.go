@@ -45,17 +45,17 @@ type Verdict struct {
 func (l Look) Judge() Verdict {
 	switch {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
-		return Verdict{Outcome: Stands, Text: l.deed() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
+		return Verdict{Outcome: Stands, Text: l.entry() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
 	case l.After.State == Resolved:
 		return l.over()
 	case !l.Swept:
-		return Verdict{Outcome: Unknown, Text: l.deed() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
+		return Verdict{Outcome: Unknown, Text: l.entry() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
 	case l.Run.Error != "":
-		return Verdict{Outcome: Unknown, Text: l.deed() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
+		return Verdict{Outcome: Unknown, Text: l.entry() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
 	case l.After.Missing != nil:
 		return l.waiting()
 	}
-	text := l.deed() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
+	text := l.entry() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
 	if l.After.Count < l.Before.Count {
 		text += fmt.Sprintf("受影响的办件由 %d 件减为 %d 件。", l.Before.Count, l.After.Count)
 	}
@@ -69,7 +69,7 @@ func (l Look) Judge() Verdict {
 func (l Look) over() Verdict {
 	switch {
 	case l.After.Quiet:
-		return Verdict{Outcome: Closed, Text: l.deed() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
+		return Verdict{Outcome: Closed, Text: l.entry() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
 	case l.Done == 0:
 		return Verdict{Outcome: Gone, Text: "没有一件办成；原因已经不在，不是这次处置的结果。"}
 	case l.Before.Missing != nil:
@@ -81,7 +81,7 @@ func (l Look) over() Verdict {
 func (l Look) waiting() Verdict {
 	since := *l.After.Missing
 	until := since.Add(patiences[l.After.Kind].after)
-	text := l.deed() + "原因从 " + second(since) + " 起检测不到"
+	text := l.entry() + "原因从 " + second(since) + " 起检测不到"
 	if l.Before.Missing != nil {
 		text += "（在这次处置以前）"
 	}
@@ -90,7 +90,7 @@ func (l Look) waiting() Verdict {
 }
 
 // deed is the half sentence about what was done.
-func (l Look) deed() string {
+func (l Look) entry() string {
 	if l.Done == 0 {
 		return "没有一件办成；"
 	}

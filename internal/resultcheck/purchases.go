@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-type offer struct {
+type bid struct {
 	Name       string
 	Price      int64
 	Void       bool
@@ -18,7 +18,7 @@ type offer struct {
 
 type purchaseForm struct {
 	Channel string
-	Offers  []offer
+	Offers  []bid
 }
 
 // minValid is the least number of valid offers that the law accepts in any circumstances.
@@ -64,11 +64,11 @@ func (c *checker) purchase() {
 
 func (c *checker) award(notice entry, round int) {
 	f := form[purchaseForm](c, notice)
-	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o offer) bool { return o.Void })
-	winners := slices.DeleteFunc(slices.Clone(f.Offers), func(o offer) bool {
+	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
+	winners := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool {
 		return !strings.Contains(notice.Note, "供应商："+o.Name) || !strings.Contains(notice.Note, "："+rules.Yuan(o.Price)+" 元")
 	})
-	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o offer) bool { return !o.Void }) {
+	if len(winners) > 0 && !slices.ContainsFunc(winners, func(o bid) bool { return !o.Void }) {
 		c.report("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
 	}
 	if least := minValid[f.Channel]; len(valid) < least.n {

@@ -9,11 +9,11 @@ import (
 
 // AuditLog is the record in which stands who has seen a roll.
 type AuditLog interface {
-	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
-	NoteDeed(ctx context.Context, d record.Deed) error
-	// NoteDailyDeed writes one unless the same person has done the same to the same thing on that day.
-	NoteDailyDeed(ctx context.Context, d record.Deed) error
-	Deeds(ctx context.Context, f record.DeedFilter) (record.Page[record.Deed], error)
+	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	WriteAudit(ctx context.Context, d record.AuditEntry) error
+	// WriteDailyAudit writes one unless the same person has done the same to the same thing on that day.
+	WriteDailyAudit(ctx context.Context, d record.AuditEntry) error
+	AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error)
 }
 
 // Readings is who has seen the people on rolls (谁看过名单), of votes and of elections. What cannot be put on record is not shown.
@@ -29,20 +29,20 @@ type Reading struct {
 
 // Read notes that somebody reads or searches the roll of a case: once a day.
 func (r Readings) Read(ctx context.Context, c record.Case) error {
-	return r.NoteDailyDeed(ctx, seen(c, "查看名单"))
+	return r.WriteDailyAudit(ctx, seen(c, "查看名单"))
 }
 
 // Print notes that somebody prints what has names in it, which comes page by page: each time, when the first page is asked for. Whoever asks
 // for others only has printed too.
 func (r Readings) Print(ctx context.Context, c record.Case, what, after string) error {
 	if after == "" {
-		return r.NoteDeed(ctx, seen(c, "打印"+what))
+		return r.WriteAudit(ctx, seen(c, "打印"+what))
 	}
-	return r.NoteDailyDeed(ctx, seen(c, "打印"+what))
+	return r.WriteDailyAudit(ctx, seen(c, "打印"+what))
 }
 
-func seen(c record.Case, what string) record.Deed {
-	return record.Deed{Kind: record.DeedRoll, What: what, Thing: c.Number, Name: c.Title}
+func seen(c record.Case, what string) record.AuditEntry {
+	return record.AuditEntry{Kind: record.AuditRoll, What: what, Thing: c.Number, Name: c.Title}
 }
 
 // shownReadings is how many of them a page shows; the record of deeds has all.
@@ -50,7 +50,7 @@ const shownReadings = 50
 
 // Of are those of the roll of a case, the newest first.
 func (r Readings) Of(ctx context.Context, number string) ([]Reading, error) {
-	page, err := r.AuditLog.Deeds(ctx, record.DeedFilter{Kind: record.DeedRoll, Of: number, Limit: shownReadings})
+	page, err := r.AuditLog.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditRoll, Of: number, Limit: shownReadings})
 	list := make([]Reading, len(page.Items))
 	for i, d := range page.Items {
 		list[i] = Reading{At: d.At, Name: d.By.Name, Post: d.Post, What: d.What}

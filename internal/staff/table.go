@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// MostBytes is how large a file may be.
-const MostBytes = 5 << 20
+// MaxBytes is how large a file may be.
+const MaxBytes = 5 << 20
 
 // The columns, in the order of the spec.
 const (
@@ -26,7 +26,7 @@ const (
 )
 
 func spec() table.Spec {
-	return table.Spec{Name: "人员表", Code: "staff", Limits: table.Limits{File: MostBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
+	return table.Spec{Name: "人员表", Code: "staff", Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 3000, Columns: 64}, Columns: []table.Column{
 		{Head: "单位", Also: []string{"单位名称", "所在单位", "工作单位", "部门"}, Required: true},
 		{Head: "单位代码", Also: []string{"单位编码", "机构代码"}},
 		{Head: "单位层级", Also: []string{"层级", "单位类型", "单位类别"}},

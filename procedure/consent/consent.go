@@ -84,13 +84,13 @@ var (
 	Roll = procedure.Stage{Name: "roll", Title: "核定清册", Next: "预览并公示清册", Segment: "清册", Does: "导入清册并公示", Binding: true,
 		Basis: procedure.Basis{Text: "最高法建筑物区分所有权解释（2020）第八条：面积依次按登记簿、实测、合同认定", Tag: "T"},
 		Seat:  organiser, EscalateTo: street, Undated: "清册须在表决前核定并公示，核定本身没有期限",
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "清册已导入，开始公示", Stands: procedure.OnRoll, Effect: procedure.Forward, Then: []string{"roll-objections"}}}}
+		Options: []procedure.Option{{Answer: procedure.Publish, Label: "清册已导入，开始公示", Requires: procedure.OnRoll, Effect: procedure.Forward, Then: []string{"roll-objections"}}}}
 	RollObjections = procedure.Stage{Name: "roll-objections", Title: "复核异议", Next: "冻结清册", Segment: "清册", Does: "答复清册异议并冻结清册", Binding: true,
 		Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复", Tag: "T"},
 		Seat:  organiser, EscalateTo: street, Undated: "公示期满即可办理；异议未全部答复不能冻结",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "异议已答复，冻结清册", Stands: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
-			{Answer: Renew, Label: "清册有更正，重新公示", Stands: procedure.OnRoll, Said: "重新公示", Effect: procedure.Forward, Opinion: true, Then: []string{"roll-objections"}},
+			{Answer: procedure.Submit, Label: "异议已答复，冻结清册", Requires: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
+			{Answer: Renew, Label: "清册有更正，重新公示", Requires: procedure.OnRoll, Said: "重新公示", Effect: procedure.Forward, Opinion: true, Then: []string{"roll-objections"}},
 		}}
 	Scheme = procedure.Stage{Name: "scheme", Title: "方案", Next: "预览并发布表决公告", Segment: "公告", Does: "提交改造方案、预算和费用分摊", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决", Tag: "D"},
@@ -103,7 +103,7 @@ var (
 	Certify = procedure.Stage{Name: "certify", Title: "录入平台结果", Next: "把认证结果送监票", Segment: "表决", Does: "录入官方平台认证的表决结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
 		Seat:  organiser, EscalateTo: street, Undated: "以官方平台出具结果的时间为准",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "认证结果已录入，送监票", Stands: procedure.OnResult, Effect: procedure.Forward, Then: []string{"witness"}}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "认证结果已录入，送监票", Requires: procedure.OnResult, Effect: procedure.Forward, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Next: "核对计票并监票", Segment: "表决", Does: "监督计票并签字", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为本平台设定的 3 日", Tag: "D"},
 		Seat:  witness, Within: days(CountingPeriod), RemindDays: 1, EscalateTo: street,
@@ -115,7 +115,7 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
 		Seat:  organiser, Within: days(ResultPublication), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "异议已答复，公布最终结果", Stands: procedure.OnObjections, Effect: procedure.Forward},
+			{Answer: procedure.Submit, Label: "异议已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
 			{Answer: Recount, Label: "异议成立，重新核对计票", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,

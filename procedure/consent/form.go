@@ -17,11 +17,11 @@ const (
 	UnitLift  = "UNIT_LIFT"     // 单元加装电梯
 )
 
-// MostExtension is the longest extension that can be stated on the notice, in days: three months, as 深圳 had it.
-const MostExtension = 90
+// MaxExtension is the longest extension that can be stated on the notice, in days: three months, as 深圳 had it.
+const MaxExtension = 90
 
-// MostEffect is the longest text on what is done when the vote passes, in characters: it is printed on the notice.
-const MostEffect = 500
+// MaxEffect is the longest text on what is done when the vote passes, in characters: it is printed on the notice.
+const MaxEffect = 500
 
 // Form is what is filed.
 type Form struct {
@@ -104,14 +104,14 @@ func Check(f Form, c Context) []procedure.Finding {
 	text("estate", f.Estate, "小区、楼栋或单元", 60)
 	text("title", f.Title, "事项名称", 60)
 	text("question", f.Question, "表决问题", 300)
-	if utf8.RuneCountInString(f.Effect) > MostEffect {
-		say(procedure.Block, "consent.effect", "effect", fmt.Sprintf("通过后的实施内容最多 %d 字。", MostEffect))
+	if utf8.RuneCountInString(f.Effect) > MaxEffect {
+		say(procedure.Block, "consent.effect", "effect", fmt.Sprintf("通过后的实施内容最多 %d 字。", MaxEffect))
 	}
 	if strings.TrimSpace(f.Effect) == "" {
 		say(procedure.Warn, "consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
 	}
-	if f.Extension < 0 || f.Extension > MostExtension {
-		say(procedure.Block, "consent.extension", "extension", fmt.Sprintf("延长的天数为 0 至 %d 日。", MostExtension))
+	if f.Extension < 0 || f.Extension > MaxExtension {
+		say(procedure.Block, "consent.extension", "extension", fmt.Sprintf("延长的天数为 0 至 %d 日。", MaxExtension))
 	}
 	if f.AffectsAll && f.LegalKind != Resident {
 		say(procedure.Block, "consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")

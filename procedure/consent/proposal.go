@@ -34,8 +34,8 @@ var mayPropose = map[string][]string{
 	UnitLift:  {ByUnitOwners, ByCommittee, ByResidents},
 }
 
-// mostPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units that a roll takes.
-const mostPetitionArea = 100_000_000_000
+// maxPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units that a roll takes.
+const maxPetitionArea = 100_000_000_000
 
 // petition reads the numbers of a joint proposal, or says what is missing or wrong.
 func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
@@ -64,7 +64,7 @@ func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 			continue
 		}
 		why := ""
-		if *a.into, why = rules.ParseArea(a.text, mostPetitionArea); why != "" {
+		if *a.into, why = rules.ParseArea(a.text, maxPetitionArea); why != "" {
 			fault(a.field, "%s：%s。", a.name, why)
 		}
 	}

@@ -37,14 +37,14 @@ func Check(d *Definition) Proof {
 	return c.explore()
 }
 
-// How large a definition may be. mostTasks keeps a case far from the 2,000 commands that the engine takes in one run.
+// How large a definition may be. maxTasks keeps a case far from the 2,000 commands that the engine takes in one run.
 const (
-	mostLines   = 120
-	mostFields  = 60
-	mostChoices = 60
-	mostAnswers = 10
-	mostDepth   = 3
-	mostTasks   = 600
+	maxLines   = 120
+	maxFields  = 60
+	maxChoices = 60
+	maxAnswers = 10
+	maxDepth   = 3
+	maxTasks   = 600
 )
 
 type checker struct {
@@ -128,8 +128,8 @@ func (c *checker) role(r procedure.Role) bool {
 
 func (c *checker) whole() {
 	d := c.d
-	if len(d.Lines()) > mostLines || len(d.Form) > mostFields || len(d.Clocks) > 10 || len(d.Prepare) > 10 || len(d.Text()) > MostBytes {
-		c.flaw("size", "一个事项最多 %d 步、%d 个栏目、10 个时限、10 项准备，共 %d KB", mostLines, mostFields, MostBytes>>10)
+	if len(d.Lines()) > maxLines || len(d.Form) > maxFields || len(d.Clocks) > 10 || len(d.Prepare) > 10 || len(d.Text()) > MaxBytes {
+		c.flaw("size", "一个事项最多 %d 步、%d 个栏目、10 个时限、10 项准备，共 %d KB", maxLines, maxFields, MaxBytes>>10)
 		return
 	}
 	if d.Format != Format {

@@ -64,8 +64,8 @@ func (c *checker) field(f Field) {
 		c.flaw("form.most", "这种栏目的上限最大是 %d", limits[f.Type][1])
 	case units != slices.Contains([]procedure.Level{procedure.Department, procedure.Street, procedure.Community}, f.Level):
 		c.flaw("form.type", "选单位的栏目，也只有它，要写明选部门、街道还是社区")
-	case (f.Type == procedure.FieldChoice) != (len(f.Choices) > 0) || len(f.Choices) > mostChoices:
-		c.flaw("form.choices", "单选的栏目，也只有它，要有 1 至 %d 个选项", mostChoices)
+	case (f.Type == procedure.FieldChoice) != (len(f.Choices) > 0) || len(f.Choices) > maxChoices:
+		c.flaw("form.choices", "单选的栏目，也只有它，要有 1 至 %d 个选项", maxChoices)
 	case c.d.ofResident(f) && f.Type != procedure.FieldText && f.Type != procedure.FieldLong && f.Type != procedure.FieldPhone &&
 		f.Type != procedure.FieldChoice && f.Type != procedure.FieldYes && f.Name != c.d.Concerned:
 		c.flaw("form.type", "居民在手机上只填文字、电话、单选、勾选和所在社区")

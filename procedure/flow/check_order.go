@@ -67,8 +67,8 @@ func (c *checker) leads(to string, in place) {
 
 func (c *checker) nested(l Line, in place) {
 	switch in.depth++; {
-	case in.depth > mostDepth:
-		c.flaw("size", "最多套 %d 层", mostDepth)
+	case in.depth > maxDepth:
+		c.flaw("size", "最多套 %d 层", maxDepth)
 		return
 	case l.Each != nil:
 		f := c.d.Field(l.Each.Of)
@@ -76,7 +76,7 @@ func (c *checker) nested(l Line, in place) {
 			c.flaw("order.each", "逐个单位办理，要用一个多选单位的栏目，并且不能再套一层")
 			return
 		}
-		in.each, in.beside, in.tasks = f, true, in.tasks*max(1, min(f.most(), mostTasks))
+		in.each, in.beside, in.tasks = f, true, in.tasks*max(1, min(f.most(), maxTasks))
 	case l.Every != nil:
 		c.period(l.Every.Period)
 		c.basis(l.Every.Basis)
@@ -218,8 +218,8 @@ func (c *checker) stage(list []Line, i int, in place) {
 	case s.Due != "" && !c.dated(s.Due):
 		c.flaw("wait.undated", "期限须是一个日期栏目")
 	}
-	if in.tasks > mostTasks {
-		c.flaw("order.long", "一件办件最多办它 %d 次：请减少单位的上限或定期的次数", mostTasks)
+	if in.tasks > maxTasks {
+		c.flaw("order.long", "一件办件最多办它 %d 次：请减少单位的上限或定期的次数", maxTasks)
 	}
 	if c.d.fills(l) && (in.beside || s.Sign != procedure.Single && s.Sign != procedure.Any) {
 		c.flaw("side.shared", "几家同时办理时不能填表：表只有一张")
@@ -229,8 +229,8 @@ func (c *checker) stage(list []Line, i int, in place) {
 			c.flaw("then.nowhere", "只能退回同一层里排在前面的环节")
 		}
 	}
-	if len(s.Answers) == 0 || len(s.Answers) > mostAnswers {
-		c.flaw("answer.none", "要有 1 至 %d 个答复", mostAnswers)
+	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
+		c.flaw("answer.none", "要有 1 至 %d 个答复", maxAnswers)
 		return
 	}
 	for n := range s.Answers {

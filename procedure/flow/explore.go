@@ -12,8 +12,8 @@ import (
 // The checker goes through every state of every list with Walk.Next. Lanes neither move clocks nor read each other's answers, so it takes
 // them one after the other, and nothing multiplies.
 
-// mostStates keeps a check below a second or two.
-const mostStates = 40_000
+// maxStates keeps a check below a second or two.
+const maxStates = 40_000
 
 // Way is one through a definition, from the filing to an end.
 type Way struct {
@@ -126,7 +126,7 @@ func (c *checker) explore() Proof {
 			ways = slices.Insert(ways, 1, late)
 		}
 	}
-	if e.states > mostStates {
+	if e.states > maxStates {
 		return Proof{Flaws: []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}}, States: e.states}
 	}
 	met := c.flaws // on the way: mostly they follow from those below
@@ -191,7 +191,7 @@ func (e *explorer) through(list []Line, begin state, top bool) []trail {
 	begin.Walk, begin.timed = Walk{Known: begin.Known}, false
 	nodes := []*node{{state: begin}}
 	known := map[string]*node{e.key(begin): nodes[0]}
-	for i := 0; i < len(nodes) && e.states <= mostStates; i++ {
+	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		if e.states++; n.end != "" || n.Over(list) {
 			if n.ends = true; top && n.end == "" {
@@ -213,7 +213,7 @@ func (e *explorer) through(list []Line, begin state, top bool) []trail {
 			}
 		}
 	}
-	if e.states > mostStates {
+	if e.states > maxStates {
 		return nil
 	}
 	for _, n := range nodes {
@@ -313,7 +313,7 @@ func trails(nodes []*node) (all []trail) {
 func (e *explorer) covering(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {
-			n = mostLines
+			n = maxLines
 		}
 		for _, mark := range t.marks {
 			n += strings.Count(mark, "!")

@@ -216,8 +216,8 @@ func (e *explorer) forms(old Values, stage string) []Values {
 				}
 			}
 		}
-		if all = next; len(all) > mostStates/20 {
-			e.states += mostStates + 1
+		if all = next; len(all) > maxStates/20 {
+			e.states += maxStates + 1
 			return nil
 		}
 	}

@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// MostBytes is how long a definition may be, as a file and as the text that every case takes along.
-const MostBytes = 96 << 10
+// MaxBytes is how long a definition may be, as a file and as the text that every case takes along.
+const MaxBytes = 96 << 10
 
 func unreadable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "definition.unreadable", format, args...)
@@ -25,8 +25,8 @@ func unreadable(format string, args ...any) error {
 
 // Read reads the file of a definition, YAML or JSON. It refuses words that the format does not have; all else is for Check.
 func Read(file []byte) (*Definition, error) {
-	if len(file) > MostBytes {
-		return nil, unreadable("事项定义最多 %d KB。", MostBytes>>10)
+	if len(file) > MaxBytes {
+		return nil, unreadable("事项定义最多 %d KB。", MaxBytes>>10)
 	}
 	var tree any
 	from := yaml.NewDecoder(bytes.NewReader(file))
@@ -37,7 +37,7 @@ func Read(file []byte) (*Definition, error) {
 		return nil, unreadable("一个文件只能有一个事项定义。")
 	}
 	text, err := json.Marshal(tree)
-	if err != nil || len(text) > MostBytes || !bytes.HasPrefix(text, []byte("{")) {
+	if err != nil || len(text) > MaxBytes || !bytes.HasPrefix(text, []byte("{")) {
 		return nil, unreadable("这不是事项定义的文件。")
 	}
 	var d Definition

@@ -327,8 +327,8 @@ func (f Field) choice(title string) *Choice {
 	return first(f.Choices, func(c Choice) bool { return c.Title == title })
 }
 
-// mostTitle is how long the title of a case is at most, in characters.
-const mostTitle = 80
+// maxTitle is how long the title of a case is at most, in characters.
+const maxTitle = 80
 
 // File implements procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
@@ -359,8 +359,8 @@ func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) 
 // Facts picks from the values of a form what the workflow must know.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	title := []rune(strings.Join(strings.Fields(form.Fill(d.Title)), " "))
-	if len(title) > mostTitle {
-		title = append(title[:mostTitle-1], '…')
+	if len(title) > maxTitle {
+		title = append(title[:maxTitle-1], '…')
 	}
 	facts := Facts{Title: string(title), Host: host.UnitName, Communities: []string{host.Unit}}
 	if d.Concerned != "" {

@@ -93,7 +93,7 @@ func TestDeedsAreOnRecord(t *testing.T) {
 		r := c.Do(http.MethodGet, "/deeds"+query, nil)
 		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 		require.NotContains(t, r.Body.String(), "my-password")
-		for _, d := range servertest.Read[record.Page[record.Deed]](t, r).Items {
+		for _, d := range servertest.Read[record.Page[record.AuditEntry]](t, r).Items {
 			all = append(all, line{d.By.User, d.What, d.Thing})
 		}
 		return all
@@ -104,19 +104,19 @@ func TestDeedsAreOnRecord(t *testing.T) {
 	}, lines(auditor, ""))
 	require.Len(t, lines(auditor, "?kind=account&person=admin&thing=street&from=2026-09-21&to=2026-09-21"), 1)
 	require.Empty(t, lines(auditor, "?to=2026-09-20"))
-	first := servertest.Read[record.Page[record.Deed]](t, auditor.Do(http.MethodGet, "/deeds?limit=2", nil))
+	first := servertest.Read[record.Page[record.AuditEntry]](t, auditor.Do(http.MethodGet, "/deeds?limit=2", nil))
 	require.Len(t, first.Items, 2)
 	require.Len(t, lines(auditor, "?after="+first.Next), 5)
 	servertest.RefusedWith(t, auditor.Do(http.MethodGet, "/deeds?after=x", nil), http.StatusUnprocessableEntity, "cursor.invalid")
-	shut := servertest.Read[record.Page[record.Deed]](t, auditor.Do(http.MethodGet, "/deeds?kind=account", nil)).Items[0]
+	shut := servertest.Read[record.Page[record.AuditEntry]](t, auditor.Do(http.MethodGet, "/deeds?kind=account", nil)).Items[0]
 	require.Equal(t, "星梧区·系统管理 127.0.0.1", shut.Post+" "+shut.Address)
-	require.Equal(t, []record.DeedChange{{Name: "状态", Before: "在用", After: "停用"}}, shut.Changes)
+	require.Equal(t, []record.AuditChange{{Name: "状态", Before: "在用", After: "停用"}}, shut.Changes)
 	require.True(t, servertest.Read[cases.Verification](t, auditor.Do(http.MethodGet, "/deeds/verify", nil)).OK)
 
 	for _, l := range lines(w.As("far"), "") {
 		require.Contains(t, []string{"far", ""}, l.by, "another district's")
 	}
-	own := servertest.Read[[]record.Deed](t, w.As("clerk").Do(http.MethodGet, "/me/sign-ins", nil))
+	own := servertest.Read[[]record.AuditEntry](t, w.As("clerk").Do(http.MethodGet, "/me/sign-ins", nil))
 	require.Equal(t, []string{"登录", "登录", "登录失败"}, []string{own[0].What, own[1].What, own[2].What})
 	require.Len(t, own, 3)
 }

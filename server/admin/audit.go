@@ -14,8 +14,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// DeedQuery selects deeds.
-type DeedQuery struct {
+// AuditQuery selects deeds.
+type AuditQuery struct {
 	Person string `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
 	Thing  string `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
 	Kind   string `query:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,record"`
@@ -23,8 +23,8 @@ type DeedQuery struct {
 	To     string `query:"to" maxLength:"10" doc:"last day"`
 }
 
-type deedPageInput struct {
-	DeedQuery
+type auditPageInput struct {
+	AuditQuery
 	rest.Paging
 }
 
@@ -32,8 +32,8 @@ type deedPageInput struct {
 const signInsShown = 50
 
 // filter reads what is asked for, within the area of the auditor.
-func (in DeedQuery) filter(ctx context.Context) (record.DeedFilter, error) {
-	f := record.DeedFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: record.DeedKind(in.Kind)}
+func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
+	f := record.AuditFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: record.AuditKind(in.Kind)}
 	if in.From != "" {
 		day, err := calendar.ParseDate(in.From)
 		if err != nil {
@@ -51,7 +51,7 @@ func (in DeedQuery) filter(ctx context.Context) (record.DeedFilter, error) {
 	return f, nil
 }
 
-func (s *Service) listDeeds(ctx context.Context, in *deedPageInput) (*rest.Reply[record.Page[record.Deed]], error) {
+func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*rest.Reply[record.Page[record.AuditEntry]], error) {
 	f, err := in.filter(ctx)
 	if err != nil {
 		return nil, err
@@ -61,25 +61,25 @@ func (s *Service) listDeeds(ctx context.Context, in *deedPageInput) (*rest.Reply
 			return nil, rest.Invalid("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
 		}
 	}
-	page, err := s.Audit.Deeds(ctx, f)
+	page, err := s.Audit.AuditEntries(ctx, f)
 	return rest.Answer(page), err
 }
 
-// mostExported is how many lines one workbook holds: it is made in memory.
-const mostExported = 50_000
+// maxExported is how many lines one workbook holds: it is made in memory.
+const maxExported = 50_000
 
-func (s *Service) deedsXLSX(ctx context.Context, in *DeedQuery) (*rest.Stream, error) {
+func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, error) {
 	f, err := in.filter(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f.Limit = mostExported
-	page, err := s.Audit.Deeds(ctx, f)
+	f.Limit = maxExported
+	page, err := s.Audit.AuditEntries(ctx, f)
 	if err != nil {
 		return nil, err
 	}
 	if page.Next != "" {
-		return nil, rest.Invalid("deeds.many", "超过 %d 条，请按日期分几次下载。", mostExported)
+		return nil, rest.Invalid("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
 	}
 	lines := table.Sheet{Name: "管理记录", Texts: []float64{8, 18, 14, 26, 16, 10, 24, 18, 18, 50}, Heads: []any{
 		"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要"}}
@@ -95,7 +95,7 @@ func (s *Service) deedsXLSX(ctx context.Context, in *DeedQuery) (*rest.Stream, e
 }
 
 // changesOf says in one cell what is otherwise than before.
-func changesOf(d record.Deed) string {
+func changesOf(d record.AuditEntry) string {
 	var all []string
 	for _, c := range d.Changes {
 		text := c.Name + "：" + c.After
@@ -107,13 +107,13 @@ func changesOf(d record.Deed) string {
 	return strings.Join(all, "；")
 }
 
-func (s *Service) verifyDeeds(ctx context.Context, _ *rest.None) (*rest.Reply[cases.Verification], error) {
-	found, err := s.Audit.VerifyDeeds(ctx)
+func (s *Service) verifyAuditLog(ctx context.Context, _ *rest.None) (*rest.Reply[cases.Verification], error) {
+	found, err := s.Audit.VerifyAuditLog(ctx)
 	return rest.Answer(cases.VerificationOf(found)), err
 }
 
 // ownSignIns shows everybody who has signed in, or tried to, with the own account.
-func (s *Service) ownSignIns(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.Deed], error) {
-	page, err := s.Audit.Deeds(ctx, record.DeedFilter{Kind: record.DeedSignIn, Of: access.From(ctx).User.ID, Limit: signInsShown})
+func (s *Service) ownSignIns(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.AuditEntry], error) {
+	page, err := s.Audit.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditSignIn, Of: access.From(ctx).User.ID, Limit: signInsShown})
 	return rest.Answer(page.Items), err
 }

@@ -131,8 +131,8 @@ func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Repl
 	return rest.Answer(v), err
 }
 
-// mostShown is how many changes of deadlines an answer lists; the rest are counted.
-const mostShown = 500
+// maxShown is how many changes of deadlines an answer lists; the rest are counted.
+const maxShown = 500
 
 // changes are the running deadlines of the scope that a calendar would set to another day.
 func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
@@ -150,7 +150,7 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 		if !moves {
 			continue
 		}
-		if v.Total++; len(v.Deadlines) < mostShown {
+		if v.Total++; len(v.Deadlines) < maxShown {
 			v.Deadlines = append(v.Deadlines, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
 				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
 		}

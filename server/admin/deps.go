@@ -75,10 +75,10 @@ type People interface {
 
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
-	Deeds(ctx context.Context, f record.DeedFilter) (record.Page[record.Deed], error)
-	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
-	NoteDeed(ctx context.Context, d record.Deed) error
-	VerifyDeeds(ctx context.Context) (record.Verification, error)
+	AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error)
+	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	WriteAudit(ctx context.Context, d record.AuditEntry) error
+	VerifyAuditLog(ctx context.Context) (record.Verification, error)
 }
 
 // Proposals keeps the changes that wait for a second person.

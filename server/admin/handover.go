@@ -129,6 +129,6 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 			return nil, err
 		}
 	}
-	return rest.Answer(w), s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedPost, What: "交接工作", Thing: in.ID,
-		Changes: []record.DeedChange{{Name: "接手人", After: to.Name}, {Name: "原因", After: reason}}})
+	return rest.Answer(w), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: in.ID,
+		Changes: []record.AuditChange{{Name: "接手人", After: to.Name}, {Name: "原因", After: reason}}})
 }

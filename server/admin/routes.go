@@ -36,11 +36,11 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Get("/officers", "officers", rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}, "三员分立的情况", rest.Bind(s.officers)).
 			Described("notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。"),
-		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listDeeds)).
+		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listAuditEntries)).
 			Described("本区的，和各区共用的（工作日历、通知模板），最近的在前。只增不改；每条的 hash 盖住它和以前的全部。" +
 				"密码、密钥不在其中。超过保存期限的按月整体删除。"),
-		rest.Get("/deeds.xlsx", "deedsXLSX", access.Audits, "下载管理记录", rest.Bind(s.deedsXLSX)),
-		rest.Get("/deeds/verify", "verifyDeeds", access.Audits, "校验管理记录的链", rest.Bind(s.verifyDeeds)).
+		rest.Get("/deeds.xlsx", "deedsXLSX", access.Audits, "下载管理记录", rest.Bind(s.auditXLSX)),
+		rest.Get("/deeds/verify", "verifyDeeds", access.Audits, "校验管理记录的链", rest.Bind(s.verifyAuditLog)).
 			Described("从保存的第一条核到最后一条，broken 为空就是没有改动过。"),
 		rest.Get("/me/sign-ins", "signIns", access.Owns, "我的登录记录", rest.Bind(s.ownSignIns)).
 			Described("最近 50 次，含失败的。"),

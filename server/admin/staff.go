@@ -107,7 +107,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 			return v, change, err
 		}
 	}
-	content, err := io.ReadAll(io.LimitReader(form.File, staff.MostBytes+1))
+	content, err := io.ReadAll(io.LimitReader(form.File, staff.MaxBytes+1))
 	if err != nil {
 		return v, change, err
 	}

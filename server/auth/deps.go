@@ -89,8 +89,8 @@ type People interface {
 
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
-	// NoteDeed writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
-	NoteDeed(ctx context.Context, d record.Deed) error
+	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }
 
 // Logins counts attempts at passwords across processes. A key is an opaque digest of account, or of account and address.

@@ -18,7 +18,7 @@ const (
 	KeyID        = keyID
 	KeyProved    = keyProved
 	MaxAttempts  = maxAttempts
-	MostCodes    = mostCodes
+	MaxCodes     = maxCodes
 	RulesSetting = rulesSetting
 	SessionIdle  = sessionIdle
 	Slowest      = slowest

@@ -22,8 +22,8 @@ type decodedSession struct {
 	values   map[string]any // texts and numbers, which nobody can change in place
 }
 
-// mostKnownSessions bounds what is remembered: then all is forgotten.
-const mostKnownSessions = 2_000
+// maxKnownSessions bounds what is remembered: then all is forgotten.
+const maxKnownSessions = 2_000
 
 // Decode implements scs.Codec.
 func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err error) {
@@ -35,7 +35,7 @@ func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err
 			return time.Time{}, nil, err
 		}
 		c.mu.Lock()
-		if c.known == nil || len(c.known) == mostKnownSessions {
+		if c.known == nil || len(c.known) == maxKnownSessions {
 			c.known = map[string]decodedSession{}
 		}
 		c.known[string(stored)] = s

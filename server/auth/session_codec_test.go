@@ -12,7 +12,7 @@ func TestSessionCodec(t *testing.T) {
 	t.Parallel()
 	var c sessionCodec
 	ends := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
-	for n := range int64(mostKnownSessions + 5) {
+	for n := range int64(maxKnownSessions + 5) {
 		stored, err := c.Encode(ends, map[string]any{KeySeen: n})
 		require.NoError(t, err)
 		for range 3 {

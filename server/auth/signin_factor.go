@@ -11,8 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mostCodes is how many wrong codes an account may be given in a row, from wherever: six digits are few. Recovery codes still open then.
-const mostCodes = 100
+// maxCodes is how many wrong codes an account may be given in a row, from wherever: six digits are few. Recovery codes still open then.
+const maxCodes = 100
 
 var (
 	errCodeNeeded = rest.NewProblem(http.StatusUnauthorized, "login.code", "请输入手机上的动态口令。")
@@ -47,7 +47,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	}
 	since := strconv.FormatInt(f.Since.UnixMicro(), 10) // a new factor begins without attempts
 	account, pair := LoginKey(user, "", since), LoginKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
-	if err := s.count(ctx, account, pair, mostCodes); err != nil {
+	if err := s.count(ctx, account, pair, maxCodes); err != nil {
 		return err
 	}
 	step, ok := stepOf(f.Secret, code, s.Clock.Engine())

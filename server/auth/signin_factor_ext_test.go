@@ -20,7 +20,7 @@ func TestCodesAreNotGuessedFromManyPlaces(t *testing.T) {
 	w.App.Auth.SetPause(func(context.Context, time.Duration) error { return nil })
 	secret, _ := w.WithFactor(w.As("operator"))
 	w.After(time.Minute)
-	for n := range auth.MostCodes {
+	for n := range auth.MaxCodes {
 		c := w.Client()
 		c.Addr = fmt.Sprintf("192.0.2.%d:4000", n+1)
 		require.NotEqual(t, http.StatusTooManyRequests, loginWith(w, c, "operator", "00000").Code)

@@ -63,8 +63,8 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	yes := map[bool]string{true: "是", false: "否"}
 	said := fmt.Sprintf("必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
 		yes[r.Factor], r.Days, r.Former, yes[r.Initial], yes[r.Again])
-	return rest.Answer(r.SignInRules), s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedAccount, What: "修改登录规则", Area: record.Everywhere,
-		Changes: []record.DeedChange{{Name: "登录规则", After: said}}})
+	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditAccount, What: "修改登录规则", Area: record.Everywhere,
+		Changes: []record.AuditChange{{Name: "登录规则", After: said}}})
 }
 
 // needsFactor tells whether somebody with these posts must have a second factor: the three officers can be made to use one.

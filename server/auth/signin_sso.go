@@ -149,7 +149,7 @@ func (s *Service) vouch(ctx context.Context, in SSOInput) error {
 }
 
 func (s *Service) noteFailedSSO(ctx context.Context) error {
-	return s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
+	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
 }
 
 // accountOf finds somebody's account: the first time by its name, from then on by his subject.
@@ -176,7 +176,7 @@ func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, erro
 	}
 	self := s.Access.AuditActor(rest.RequestOf(ctx), nil)
 	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
-	return u.ID, s.Logins.BindIdentity(record.WithDoer(ctx, self), who.Issuer, who.Subject, u, missing)
+	return u.ID, s.Logins.BindIdentity(record.WithAuditActor(ctx, self), who.Issuer, who.Subject, u, missing)
 }
 
 // leaveSSO ends the session whether or not the provider answers.

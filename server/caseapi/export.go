@@ -76,7 +76,7 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream
 		return nil, err
 	}
 	return rest.File(in.Number+" "+what+".zip", "application/zip", file),
-		s.Audit.NoteDeed(ctx, record.Deed{Kind: record.DeedExport, What: "导出" + what, Thing: in.Number})
+		s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
 func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive.Archive, error) {
@@ -179,7 +179,7 @@ func (s *Service) paperFiles(ctx context.Context, kase record.Case, checked reco
 			if files[name], err = p.Content(ctx); err != nil {
 				return err
 			}
-			if size += len(files[name]); size > archive.MostBytes {
+			if size += len(files[name]); size > archive.MaxBytes {
 				return archive.ErrTooLarge
 			}
 			index = fmt.Appendf(index, "　　→ %s\n", name)

@@ -21,8 +21,8 @@ type ListKeeper interface {
 	BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
 }
 
-// mostFaults is how many faults a report lists.
-const mostFaults = 500
+// maxFaults is how many faults a report lists.
+const maxFaults = 500
 
 // ListReport is what a file would make of the list in force. Nothing is stored.
 type ListReport struct {
@@ -98,7 +98,7 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	if err != nil {
 		return lists.Report{}, record.ListVersion{}, err
 	}
-	content, err := io.ReadAll(io.LimitReader(file, lists.MostBytes+1))
+	content, err := io.ReadAll(io.LimitReader(file, lists.MaxBytes+1))
 	if err != nil {
 		return lists.Report{}, record.ListVersion{}, err
 	}
@@ -117,7 +117,7 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 		return nil, err
 	}
 	next := lists.Next(r.Items, current.Items)
-	view := ListReport{Base: current.Version, Items: len(r.Items), Kept: len(next) - len(r.Items), Bad: r.Bad[:min(len(r.Bad), mostFaults)],
+	view := ListReport{Base: current.Version, Items: len(r.Items), Kept: len(next) - len(r.Items), Bad: r.Bad[:min(len(r.Bad), maxFaults)],
 		Unused: r.Unused, Notes: r.Notes, Questions: append([]table.Question{}, r.Questions...), Changes: lists.Diff(current.Items, next)}
 	if view.Changes == nil {
 		view.Changes = []ItemChange{}

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/paper"
+	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -51,7 +51,7 @@ func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream
 	if err != nil {
 		return nil, err
 	}
-	content, err := paper.Docx(paper.Sheet{Series: n.Series, No: n.No, Title: cmp.Or(n.Subject, n.Title), Body: views[0].Body,
+	content, err := noticedoc.Docx(noticedoc.Sheet{Series: n.Series, No: n.No, Title: cmp.Or(n.Subject, n.Title), Body: views[0].Body,
 		Signed: cmp.Or(n.Signed, views[0].DistrictName), Day: paperDay(n.From)})
 	return rest.File(n.Title+".docx", rest.DOCX, content), err
 }

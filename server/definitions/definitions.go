@@ -20,7 +20,7 @@ type Definitions interface {
 	Definitions(ctx context.Context, district string) ([]record.Definition, error)
 	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
 	// SaveDefinition refuses with definition.stale when the revision is not the one that is stored.
-	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, deed record.Deed) error
+	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
 	// Published is one version; nil: there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 }
@@ -166,8 +166,8 @@ func (d defined) row() DefinitionRow {
 		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired}
 }
 
-func (d defined) deed(what string) record.Deed {
-	return record.Deed{Kind: record.DeedDefinition, What: what, Thing: string(d.Kind), Name: d.text.Name}
+func (d defined) entry(what string) record.AuditEntry {
+	return record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: string(d.Kind), Name: d.text.Name}
 }
 
 func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
@@ -222,15 +222,15 @@ func changes(before, text *flow.Definition) []flow.Difference {
 	return flow.Differences(before, text)
 }
 
-func (s *Service) saveDefined(ctx context.Context, d defined, v *record.DefinitionVersion, deed record.Deed) (*rest.Reply[DefinitionView], error) {
-	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, deed); err != nil {
+func (s *Service) saveDefined(ctx context.Context, d defined, v *record.DefinitionVersion, entry record.AuditEntry) (*rest.Reply[DefinitionView], error) {
+	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, entry); err != nil {
 		return nil, err
 	}
 	return s.getDefinition(ctx, &rest.KindPath{Kind: string(d.Kind)})
 }
 
-// mostDefinitions is how many a district may have: every program holds all of them.
-const mostDefinitions = 200
+// maxDefinitions is how many a district may have: every program holds all of them.
+const maxDefinitions = 200
 
 func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
@@ -254,8 +254,8 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	if err != nil {
 		return nil, err
 	}
-	if len(all) >= mostDefinitions {
-		return nil, rest.Conflict("definition.many", "一个区最多 %d 个自己设计的事项。", mostDefinitions)
+	if len(all) >= maxDefinitions {
+		return nil, rest.Conflict("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
 	}
 	d := defined{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
@@ -263,13 +263,13 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 	for n := 2; slices.ContainsFunc(all, func(o defined) bool { return o.Kind == d.Kind }); n++ {
 		d.Kind = procedure.Kind(fmt.Sprint(base, "-", n))
 	}
-	return s.saveDefined(ctx, d, nil, d.deed("新建事项"))
+	return s.saveDefined(ctx, d, nil, d.entry("新建事项"))
 }
 
 // written is what comes from the editor, as a text of a definition. Which template it comes from is not the editor's to change.
 func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
-	if len(text.Text()) > flow.MostBytes {
-		return nil, rest.Invalid("definition.large", "事项定义最多 %d KB。", flow.MostBytes>>10)
+	if len(text.Text()) > flow.MaxBytes {
+		return nil, rest.Invalid("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
 	text.NameLines()
 	text.Template = d.text.Template
@@ -295,7 +295,7 @@ func (s *Service) draftDefinition(ctx context.Context, in *draftDefinitionInput)
 	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
 		d.Draft, d.Declined = nil, ""
 	}
-	return s.saveDefined(ctx, d, nil, record.Deed{})
+	return s.saveDefined(ctx, d, nil, record.AuditEntry{})
 }
 
 func (s *Service) discardDefinition(ctx context.Context, in *revisionInput) (*rest.Done, error) {
@@ -304,7 +304,7 @@ func (s *Service) discardDefinition(ctx context.Context, in *revisionInput) (*re
 		return nil, err
 	}
 	d.Draft, d.Proposer, d.ProposerName, d.Declined = nil, "", "", ""
-	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.deed("放弃事项的草稿"))
+	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.entry("放弃事项的草稿"))
 }
 
 func (s *Service) definitionFile(ctx context.Context, in *definitionFileInput) (*rest.Stream, error) {

@@ -161,7 +161,7 @@ func TestACaseKeepsItsVersion(t *testing.T) {
 	d.Field("reason").Only = []string{"review"}
 	w.Defines("xw-simple", d, true)
 	require.NoError(t, w.SaveDefinition(t.Context(), record.Definition{Kind: "xw-simple", District: "XW", Revision: 1, Version: 2},
-		&record.DefinitionVersion{At: w.Now, Text: flow.Template("simple").Text()}, record.Deed{}))
+		&record.DefinitionVersion{At: w.Now, Text: flow.Template("simple").Text()}, record.AuditEntry{}))
 	for version, want := range map[int][]string{1: {"reason"}, 2: nil} {
 		p, err := w.App.Cases.ProcedureOf(t.Context(), "xw-simple", version)
 		require.NoError(t, err)

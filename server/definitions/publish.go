@@ -206,7 +206,7 @@ func (s *Service) publishDefinition(ctx context.Context, in *revisionInput) (*re
 		return nil, err
 	}
 	if d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""; second {
-		return s.saveDefined(ctx, d, nil, d.deed("提请发布事项"))
+		return s.saveDefined(ctx, d, nil, d.entry("提请发布事项"))
 	}
 	return s.putInForce(ctx, d, "")
 }
@@ -214,12 +214,12 @@ func (s *Service) publishDefinition(ctx context.Context, in *revisionInput) (*re
 func (s *Service) putInForce(ctx context.Context, d defined, confirmed string) (*rest.Reply[DefinitionView], error) {
 	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
 	d.Version, d.Draft, d.Retired, d.Proposer, d.ProposerName = d.Version+1, nil, false, "", ""
-	deed := d.deed(fmt.Sprintf("发布事项第 %d 版", d.Version))
-	deed.Changes = []record.DeedChange{{Name: "摘要", After: flow.Digest(v.Text)}}
+	entry := d.entry(fmt.Sprintf("发布事项第 %d 版", d.Version))
+	entry.Changes = []record.AuditChange{{Name: "摘要", After: flow.Digest(v.Text)}}
 	for _, c := range changes(d.inForce, d.text) {
-		deed.Changes = append(deed.Changes, record.DeedChange{Name: c.What, Before: c.Before, After: c.After})
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: c.What, Before: c.Before, After: c.After})
 	}
-	return s.saveDefined(ctx, d, v, deed)
+	return s.saveDefined(ctx, d, v, entry)
 }
 
 // mayConfirm says why somebody is not the second person of a draft.
@@ -247,9 +247,9 @@ func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.
 	if d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason); d.Declined == "" {
 		return nil, rest.Invalid("reason.required", "请写明为什么不同意。")
 	}
-	deed := d.deed("不同意发布事项")
-	deed.Changes = []record.DeedChange{{Name: "理由", After: d.Declined}}
-	return s.saveDefined(ctx, d, nil, deed)
+	entry := d.entry("不同意发布事项")
+	entry.Changes = []record.AuditChange{{Name: "理由", After: d.Declined}}
+	return s.saveDefined(ctx, d, nil, entry)
 }
 
 // retireDefinition lets running cases go on.
@@ -265,5 +265,5 @@ func (s *Service) retireDefinition(ctx context.Context, in *retirementInput) (*r
 	if d.Retired = in.Body.Retired; d.Retired {
 		what = "停用事项"
 	}
-	return s.saveDefined(ctx, d, nil, d.deed(what))
+	return s.saveDefined(ctx, d, nil, d.entry(what))
 }

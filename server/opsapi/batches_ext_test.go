@@ -372,7 +372,7 @@ func TestBatch_Refusals(t *testing.T) {
 	w.Exec("UPDATE batches SET area = '/YT/HC/' WHERE id = 'b1'")
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/batches/b1", nil), http.StatusNotFound, "batch.not_found")
 
-	addCases(w, opsapi.MostFiltered)
+	addCases(w, opsapi.MaxFiltered)
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches", urgeAll), http.StatusUnprocessableEntity, "batch.many")
 	require.Contains(t, p.Detail, "1000")
 }

@@ -12,11 +12,11 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mostBatched is how many cases a batch may have, and mostFiltered how many a filter may find before their stages are looked at.
+// maxBatched is how many cases a batch may have, and maxFiltered how many a filter may find before their stages are looked at.
 const (
-	mostBatched  = 1000
-	mostFiltered = 1000
-	batchPage    = 200
+	maxBatched  = 1000
+	maxFiltered = 1000
+	batchPage   = 200
 )
 
 // frozen are the cases that an order is for, with the words of the filter that found them.
@@ -35,8 +35,8 @@ func (f *frozen) add(a ops.Affected) error {
 	if f.seen[key] {
 		return nil
 	}
-	if len(f.cases) == mostBatched {
-		return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", mostBatched)
+	if len(f.cases) == maxBatched {
+		return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxBatched)
 	}
 	f.seen[key] = true
 	f.cases = append(f.cases, a)
@@ -70,8 +70,8 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 		if err != nil {
 			return err
 		}
-		if n += len(page.Items); n > mostFiltered {
-			return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", mostFiltered)
+		if n += len(page.Items); n > maxFiltered {
+			return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
 		}
 		for _, kase := range page.Items {
 			if err := s.freezeCase(ctx, kase, in.Stage, f); err != nil {

@@ -19,7 +19,7 @@ import (
 func TestABatchHasALimit(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	addCases(w, opsapi.MostBatched-len(w.CaseRows))
+	addCases(w, opsapi.MaxBatched-len(w.CaseRows))
 	freeze := func(remedy ops.Remedy, stage string) error {
 		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), opsapi.BatchOrder{Remedy: remedy, Cases: &opsapi.BatchCases{Kind: "admission", Stage: stage}})
 		return err
@@ -30,7 +30,7 @@ func TestABatchHasALimit(t *testing.T) {
 	require.NoError(t, freeze(ops.Reconcile, ""))
 	require.ErrorContains(t, freeze(ops.Urge, ""), "一批至多", "one task too many")
 
-	addCases(w, opsapi.MostFiltered)
+	addCases(w, opsapi.MaxFiltered)
 	w.TaskRows = w.TaskRows[:2]
 	require.ErrorContains(t, freeze(ops.Urge, second.Stage), "一批至多", "too many to look through")
 }
@@ -65,12 +65,12 @@ func TestTheCasesOfAnIncident(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []ops.Affected{{Number: "XW-ZR-2026-099"}}, f.Cases(), "its row is lost")
 
-	for _, n := range []int{opsapi.MostRemedied, opsapi.MostRemedied + 1, opsapi.MostBatched, opsapi.MostBatched + 1} {
+	for _, n := range []int{opsapi.MaxRemedied, opsapi.MaxRemedied + 1, opsapi.MaxBatched, opsapi.MaxBatched + 1} {
 		w.App.Ops.Incidents = crowded{stored, n}
 		_, err = freeze("")
-		require.Equal(t, n > opsapi.MostBatched, err != nil, "a batch of %d: %v", n, err)
+		require.Equal(t, n > opsapi.MaxBatched, err != nil, "a batch of %d: %v", n, err)
 		_, err = w.App.Ops.Chosen(ctx, ops.Incident{ID: id}, nil)
-		require.Equal(t, n > opsapi.MostRemedied, err != nil, "a remedy for %d: %v", n, err)
+		require.Equal(t, n > opsapi.MaxRemedied, err != nil, "a remedy for %d: %v", n, err)
 	}
 
 	require.NoError(t, w.Alter(id, func(i *ops.Incident) { i.State = ops.Resolved }))

@@ -21,12 +21,12 @@ import (
 
 // prepare checks what an order would do to a case, as it is checked when it is done: nothing is stored.
 func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
-	onTask, onMatter, err := order.asAction(action, a)
+	onTask, onWhole, err := order.asAction(action, a)
 	switch {
 	case err != nil:
 		return cases.Prepared{}, err
 	case onTask == nil:
-		return s.Cases.PrepareOnCase(ctx, a.Number, *onMatter)
+		return s.Cases.PrepareOnCase(ctx, a.Number, *onWhole)
 	}
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }

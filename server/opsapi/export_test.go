@@ -11,9 +11,9 @@ import (
 
 const (
 	CheckupKeeps = checkupKeeps
-	MostBatched  = mostBatched
-	MostFiltered = mostFiltered
-	MostRemedied = mostRemedied
+	MaxBatched   = maxBatched
+	MaxFiltered  = maxFiltered
+	MaxRemedied  = maxRemedied
 	ShownCases   = shownCases
 )
 

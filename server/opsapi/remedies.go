@@ -17,8 +17,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mostRemedied is how many cases one remedy may touch; more is the business of a batch.
-const mostRemedied = 50
+// maxRemedied is how many cases one remedy may touch; more is the business of a batch.
+const maxRemedied = 50
 
 // remedyOffers are the remedies of an incident, with why one may not be used now.
 func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyOffer, error) {
@@ -179,7 +179,7 @@ func details(order RemedyOrder, offers []RemedyOffer) string {
 
 // chosen are the cases of an incident that a remedy is for: those named, or all of them.
 func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
-	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", mostRemedied)
+	page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, "", maxRemedied)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) 
 	case len(cases) == 0:
 		return nil, rest.Conflict("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
 	case len(numbers) == 0 && page.Next != "":
-		return nil, rest.Invalid("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", mostRemedied)
+		return nil, rest.Invalid("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRemedied)
 	}
 	return cases, nil
 }

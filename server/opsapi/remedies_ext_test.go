@@ -142,7 +142,7 @@ func TestRemedy_Republish(t *testing.T) {
 	require.True(t, o.Allowed)
 	require.Equal(t, []cases.NoticeRef{{Notice: "n1", Title: "听雨花园：名册公示", Until: "2026-09-12"}}, o.Needs.Notice)
 	require.Equal(t, 15, o.Needs.Least)
-	require.Equal(t, procedure.MostDisplay, o.Needs.Days)
+	require.Equal(t, procedure.MaxDisplay, o.Needs.Days)
 
 	for name, notices := range map[string][]record.Notice{"none": nil, "another one": w.NoticeRows[1:]} {
 		w.NoticeRows = notices

@@ -136,14 +136,14 @@ func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	if !onCase {
 		return s.inMachine(ctx, order, a.Number)
 	}
-	onTask, onMatter, err := order.asAction(action, a)
+	onTask, onWhole, err := order.asAction(action, a)
 	switch {
 	case err != nil:
 		return err
 	case onTask != nil:
 		_, err = s.Cases.ActOnTask(ctx, a.Task, *onTask)
 	default:
-		_, err = s.Cases.ActOnCase(ctx, a.Number, *onMatter, s.Auth.RequireProof)
+		_, err = s.Cases.ActOnCase(ctx, a.Number, *onWhole, s.Auth.RequireProof)
 	}
 	return err
 }

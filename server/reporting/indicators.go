@@ -17,7 +17,7 @@ import (
 // Indicators keeps the sheets of districts, and counts their sources in the units that a scope oversees.
 type Indicators interface {
 	IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error)
-	SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.DeedChange) error
+	SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error
 	IndicatorTally(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question) (indicators.Tally, error)
 	IndicatorItems(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question, l indicators.Listing) (record.Page[indicators.Item], error)
 }

@@ -108,7 +108,7 @@ func TestIndicatorSheet(t *testing.T) {
 	require.Len(t, e.Procedures[0].Stages, 1, "a stage without a choice has no share")
 	sheet := e.Sheet
 	sheet.Systems[0].Indicators[0].Source = indicators.Source{Way: indicators.Cases, Kind: "admission"}
-	deeds := func() int { return w.Number("SELECT count(*) FROM deeds WHERE kind = 'indicators'") }
+	auditEntries := func() int { return w.Number("SELECT count(*) FROM deeds WHERE kind = 'indicators'") }
 
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodPut, path, sheet), 403, "auth.forbidden")
 	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodPut, path, sheet), 404, "unit.not_found")
@@ -121,7 +121,7 @@ func TestIndicatorSheet(t *testing.T) {
 	for range 2 {
 		require.Equal(t, http.StatusNoContent, admin.Keyed(key, http.MethodPut, path, sheet).Code)
 	}
-	require.Equal(t, 1, deeds())
+	require.Equal(t, 1, auditEntries())
 	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE kind = 'indicators'"), "「社区工作准入」办结的件数")
 	v := scores(w, "director", "")
 	require.False(t, v.Default)
@@ -131,9 +131,9 @@ func TestIndicatorSheet(t *testing.T) {
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: e.Default}), 409, indicators.CodeMoved)
 	sheet.Version = 1
 	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, sheet).Code)
-	require.Equal(t, 1, deeds(), "nothing has changed")
+	require.Equal(t, 1, auditEntries(), "nothing has changed")
 	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, indicators.Sheet{Version: 1, Systems: e.Default}).Code)
-	require.Equal(t, 2, deeds())
+	require.Equal(t, 2, auditEntries())
 
 	for district, want := range map[string]int{"XW": 1, "HC": 0} {
 		w.Kind.District = district

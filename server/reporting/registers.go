@@ -71,12 +71,12 @@ type RegisterRowView struct {
 
 // RegisterEntryView is what one case did to a row.
 type RegisterEntryView struct {
-	Case    string              `json:"case"`
-	Visible bool                `json:"visible" doc:"the session may open the case"`
-	Title   string              `json:"title,omitempty" doc:"of a case that is visible"`
-	At      time.Time           `json:"at"`
-	State   string              `json:"state,omitempty" doc:"that it gave the row"`
-	Changes []record.DeedChange `json:"changes" doc:"values that it wrote over"`
+	Case    string               `json:"case"`
+	Visible bool                 `json:"visible" doc:"the session may open the case"`
+	Title   string               `json:"title,omitempty" doc:"of a case that is visible"`
+	At      time.Time            `json:"at"`
+	State   string               `json:"state,omitempty" doc:"that it gave the row"`
+	Changes []record.AuditChange `json:"changes" doc:"values that it wrote over"`
 }
 
 // oversees tells whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
@@ -162,7 +162,7 @@ func registerRowView(row record.RegisterRow, units map[string]record.Unit) Regis
 	for _, e := range slices.Backward(row.Entries) {
 		entry := RegisterEntryView{Case: e.Case, Visible: e.Visible, Title: e.CaseTitle, At: e.At, State: e.State}
 		for _, pair := range e.Replaced {
-			entry.Changes = append(entry.Changes, record.DeedChange{Name: pair[0].Title, Before: cellText(pair[0], units), After: cellText(pair[1], units)})
+			entry.Changes = append(entry.Changes, record.AuditChange{Name: pair[0].Title, Before: cellText(pair[0], units), After: cellText(pair[1], units)})
 		}
 		v.Entries = append(v.Entries, entry)
 	}

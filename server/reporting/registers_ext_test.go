@@ -31,7 +31,7 @@ func TestRegisters(t *testing.T) {
 	row := rows("street", "")[0]
 	require.Equal(t, []string{"示例医院", "槐荫社区", "结对中"}, []string{row.Name, row.UnitName, row.State})
 	require.Equal(t, map[string]string{"联系人": "示例-李", "经费": "1,234.50 元"}, row.Values)
-	require.Equal(t, []record.DeedChange{{Name: "联系人", Before: "示例-王", After: "示例-李"}}, row.Entries[0].Changes)
+	require.Equal(t, []record.AuditChange{{Name: "联系人", Before: "示例-王", After: "示例-李"}}, row.Entries[0].Changes)
 	require.Equal(t, []any{second, first, true, "结对共建"}, []any{row.Entries[0].Case, row.Entries[1].Case, row.Entries[0].Visible, row.Entries[0].Title})
 	beside := rows("street2", "")[0]
 	require.Equal(t, row.Values, beside.Values)

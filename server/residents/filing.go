@@ -97,8 +97,8 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 	return rest.Answer(append(reports, others...)), nil
 }
 
-// mostReports is how many cases come from one address before it has to pause. A carrier puts many phones behind one.
-const mostReports = 60
+// maxReports is how many cases come from one address before it has to pause. A carrier puts many phones behind one.
+const maxReports = 60
 
 // asResident lets a request go on as one of a resident. Its key is his secret, and officials see the ids of commands: so the id is
 // made of it.
@@ -158,7 +158,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 	if err := s.Cases.Admissible(ctx, cases.FilingIntake{Intake: intake, Of: p}, form, who); err != nil {
 		return nil, err
 	}
-	if err := s.paced(ctx, "report", mostReports); err != nil {
+	if err := s.paced(ctx, "report", maxReports); err != nil {
 		return nil, err
 	}
 	in := cases.CaseInput{Kind: p.Kind, Form: form}
@@ -174,7 +174,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 
 // paced refuses an address that has done something too often without a pause.
 func (s *Service) paced(ctx context.Context, what string, most int) error {
-	from, _ := record.DoerOf(ctx)
+	from, _ := record.AuditActorOf(ctx)
 	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("resident "+what, from.Address, ""), s.Clock.Engine(), residentPause, most)
 	if err == nil && n == 0 {
 		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")

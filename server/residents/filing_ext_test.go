@@ -90,11 +90,11 @@ func TestOneAddressHasToPause(t *testing.T) {
 	w := servertest.New(t)
 	w.TakesReports()
 	c := w.Client()
-	for range residents.MostReports {
+	for range residents.MaxReports {
 		require.Equal(t, http.StatusOK, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm).Code)
 	}
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm), 429, "resident.paced")
-	for range residents.MostWrongCodes {
+	for range residents.MaxWrongCodes {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 404, "resident.code")
 	}
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 429, "resident.paced")

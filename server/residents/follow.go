@@ -58,8 +58,8 @@ type FollowedAsk struct {
 
 // After so many wrong codes an address has to pause; the pause is also that of filing.
 const (
-	mostWrongCodes = 20
-	residentPause  = 5 * time.Minute
+	maxWrongCodes = 20
+	residentPause = 5 * time.Minute
 )
 
 var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
@@ -77,7 +77,7 @@ func (s *Service) filedBy(ctx context.Context, typed string) (record.Command, er
 		return record.Command{}, err
 	}
 	if id == "" {
-		return record.Command{}, cmp.Or[error](s.paced(ctx, "code", mostWrongCodes), errWrongCode)
+		return record.Command{}, cmp.Or[error](s.paced(ctx, "code", maxWrongCodes), errWrongCode)
 	}
 	return s.Reader.Command(ctx, id)
 }

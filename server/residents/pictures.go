@@ -16,9 +16,9 @@ import (
 
 // What a resident may attach. His page makes pictures smaller before it sends them.
 const (
-	mostPictures     = 3
-	mostPictureBytes = 5 << 20
-	mostPixels       = 16 << 20
+	maxPictures     = 3
+	maxPictureBytes = 5 << 20
+	maxPixels       = 16 << 20
 )
 
 var errPicture = rest.Invalid("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
@@ -28,11 +28,11 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 	for _, f := range files {
 		defer f.Close()
 	}
-	if len(files) > mostPictures {
-		return nil, rest.Invalid("picture.many", "最多 %d 张照片。", mostPictures)
+	if len(files) > maxPictures {
+		return nil, rest.Invalid("picture.many", "最多 %d 张照片。", maxPictures)
 	}
 	for _, f := range files {
-		content, err := io.ReadAll(io.LimitReader(f, mostPictureBytes+1))
+		content, err := io.ReadAll(io.LimitReader(f, maxPictureBytes+1))
 		if err != nil {
 			return nil, err
 		}
@@ -40,7 +40,7 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 		switch {
 		case err != nil || format != "jpeg" && format != "png":
 			return nil, errPicture
-		case len(content) > mostPictureBytes || int64(size.Width)*int64(size.Height) > mostPixels:
+		case len(content) > maxPictureBytes || int64(size.Width)*int64(size.Height) > maxPixels:
 			return nil, rest.Invalid("picture.large", "一张照片最多 5 MB、1600 万像素。")
 		}
 		all = append(all, content)

@@ -24,8 +24,8 @@ type FormFile struct {
 	Content []byte
 }
 
-// mostDrained is how much of a body that is too large is taken in all the same: a browser shows the answer only once it has sent everything.
-const mostDrained = 10 * MaxFile
+// maxDrained is how much of a body that is too large is taken in all the same: a browser shows the answer only once it has sent everything.
+const maxDrained = 10 * MaxFile
 
 // ReadForm reads the form of a page, with files of so many bytes together. now is the time of the machine, for the deadlines of connections.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
@@ -38,7 +38,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	}
 	var tooLarge *http.MaxBytesError
 	if errors.As(err, &tooLarge) {
-		_, _ = io.Copy(io.Discard, io.LimitReader(body, mostDrained)) // whoever goes away hears no answer
+		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // whoever goes away hears no answer
 		if files == 0 {
 			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
 		}

@@ -21,7 +21,7 @@ const (
 	Visible   Object = "visible"   // within the scope of the session
 	Own       Object = "own"       // belongs to the person: drafts, sessions, delegations, commands
 	MayStart  Object = "may_start" // the active post is the procedure's initiator
-	PerAction Object = "action"    // procedure.Docket.May decides
+	PerAction Object = "action"    // procedure.Snapshot.May decides
 	DemoOnly  Object = "demo_only" // exists in a demonstration only, otherwise 404
 
 	Organises    Object = "organises"     // the case is visible, and the post organises its vote: Procedure.Organisers

@@ -34,7 +34,7 @@ func (w *World) Defines(kind procedure.Kind, d *flow.Definition, published bool)
 	if published {
 		stored.Draft, stored.Version, version = nil, 1, &record.DefinitionVersion{By: "示例-陈十", At: w.Now, Text: d.Text()}
 	}
-	require.NoError(w.T, w.SaveDefinition(w.T.Context(), stored, version, record.Deed{}))
+	require.NoError(w.T, w.SaveDefinition(w.T.Context(), stored, version, record.AuditEntry{}))
 }
 
 const SimplePath = "/definitions/xw-simple"

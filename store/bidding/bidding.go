@@ -33,7 +33,7 @@ type Writer struct {
 }
 
 // Note writes a line into the record of what is done outside of cases, in the transaction of whoever calls it.
-type Note func(tx *gorm.DB, d record.Deed) error
+type Note func(tx *gorm.DB, d record.AuditEntry) error
 
 // NewWriter changes the suppliers and offers of a database.
 func NewWriter(d *db.DB, safe *rolls.Safe, note Note) *Writer { return &Writer{d, safe, note} }

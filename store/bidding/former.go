@@ -70,8 +70,8 @@ func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Fo
 	return db.Convert(rows, formerRow.former)
 }
 
-// mostCleared is how many offers are cleared at a time.
-const mostCleared = 200
+// maxCleared is how many offers are cleared at a time.
+const maxCleared = 200
 
 // UnclearedOffers implements bidding.Store.
 func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]bidding.Former, error) {
@@ -81,7 +81,7 @@ func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time
 		if err != nil {
 			return err
 		}
-		if err := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(mostCleared).Find(&rows).Error; err != nil {
+		if err := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared).Find(&rows).Error; err != nil {
 			return fmt.Errorf("look for files to delete: %w", err)
 		}
 		return nil

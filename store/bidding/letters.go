@@ -50,7 +50,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 		if err := tx.Where("case_number = ? AND supplier = ? AND id <> ?", l.Case, who.ID, l.ID).Find(&before).Error; err != nil {
 			return fmt.Errorf("read the letters: %w", err)
 		}
-		if len(before) >= bidding.MostLetters {
+		if len(before) >= bidding.MaxLetters {
 			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。", len(before))
 		}
 		now, err := w.db.Clock(tx, clock)

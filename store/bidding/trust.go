@@ -147,9 +147,9 @@ func (w *Writer) noteSupplier(tx *gorm.DB, what, supplier, why string) error {
 	if err := tx.Where("id = ?", supplier).Take(&row).Error; err != nil {
 		return fmt.Errorf("read the supplier: %w", err)
 	}
-	d := record.Deed{Kind: record.DeedSupplier, What: what, Thing: row.Code, Name: row.Name}
+	d := record.AuditEntry{Kind: record.AuditSupplier, What: what, Thing: row.Code, Name: row.Name}
 	if why != "" {
-		d.Changes = []record.DeedChange{{Name: "理由", After: why}}
+		d.Changes = []record.AuditChange{{Name: "理由", After: why}}
 	}
 	return w.note(tx, d)
 }

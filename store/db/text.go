@@ -29,8 +29,8 @@ func (t Tuples) Build(b clause.Builder) {
 	}
 }
 
-// mostTuples is how many rows are written with one statement: both databases bound how many values a statement may have.
-const mostTuples = 64
+// maxTuples is how many rows are written with one statement: both databases bound how many values a statement may have.
+const maxTuples = 64
 
 // Insert writes rows with a statement that has one question mark, behind VALUES.
 func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error {
@@ -51,7 +51,7 @@ func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error
 func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	return func(yield func(L) bool) {
 		for len(rows) > 0 {
-			n := min(1<<(bits.Len(uint(len(rows)))-1), mostTuples)
+			n := min(1<<(bits.Len(uint(len(rows)))-1), maxTuples)
 			if !yield(rows[:n]) {
 				return
 			}

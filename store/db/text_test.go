@@ -17,7 +17,7 @@ func TestFewLengths(t *testing.T) {
 		var again []int
 		for piece := range Pieces(rows) {
 			require.Equal(t, 1, bits.OnesCount(uint(len(piece))))
-			require.LessOrEqual(t, len(piece), mostTuples)
+			require.LessOrEqual(t, len(piece), maxTuples)
 			again = append(again, piece...)
 		}
 		require.True(t, slices.Equal(rows, again))

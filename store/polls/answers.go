@@ -22,8 +22,8 @@ type tableAnswerRow struct {
 
 func (tableAnswerRow) TableName() string { return "table_answers" }
 
-// mostAnswers is how many answers of one unit are asked for again, the newest: a few for each kind of file.
-const mostAnswers = 1000
+// maxAnswers is how many answers of one unit are asked for again, the newest: a few for each kind of file.
+const maxAnswers = 1000
 
 // KeepTableAnswers remembers what somebody of a unit answered to questions about the headings of a table, by their IDs.
 func (w *Writer) KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
@@ -48,7 +48,7 @@ func (w *Writer) KeepTableAnswers(ctx context.Context, unit string, answers map[
 // TableAnswers returns what KeepTableAnswers remembers of a unit.
 func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]string, error) {
 	var rows []tableAnswerRow
-	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(mostAnswers).Find(&rows).Error; err != nil {
+	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the answers: %w", err)
 	}
 	answers := make(map[string]string, len(rows))

@@ -79,7 +79,7 @@ func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit 
 }
 
 func countedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.CountedVoter, error) {
-	list := make([]ballot.CountedVoter, 0, min(limit, mostAtOnce))
+	list := make([]ballot.CountedVoter, 0, min(limit, maxAtOnce))
 	var v ballot.CountedVoter
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&v.No, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed, &v.Choice, &v.Leaf, &v.Sealed)

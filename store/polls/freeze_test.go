@@ -26,7 +26,7 @@ func testPollLarge(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	_, err = b.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	frozen, err := (&ballot.Conductor{Store: b, Secret: secret}).FreezeRoll(ctx, poll)
+	frozen, err := (&ballot.Activities{Store: b, Secret: secret}).FreezeRoll(ctx, poll)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.EqualValues(t, n, frozen.Voters)

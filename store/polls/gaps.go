@@ -88,8 +88,8 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 		if err != nil {
 			return err
 		}
-		return w.note(tx, record.Deed{Kind: record.DeedOperation, What: "缺少记录的表决继续收票", Thing: number, Name: terms.Title,
-			Changes: []record.DeedChange{{Name: "理由", After: reason}}})
+		return w.note(tx, record.AuditEntry{Kind: record.AuditOperation, What: "缺少记录的表决继续收票", Thing: number, Name: terms.Title,
+			Changes: []record.AuditChange{{Name: "理由", After: reason}}})
 	})
 }
 

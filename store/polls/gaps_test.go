@@ -34,7 +34,7 @@ func testPollGaps(t *testing.T, b storetest.Bundle) {
 
 	admin := procedure.Actor{User: "admin", Name: "示例-管理", Role: procedure.Admin}
 	storetest.Refused(t, b.ResumePoll(ctx, poll, "  ", admin, opens), ballot.CodeHeld)
-	doing := record.WithDoer(ctx, record.Doer{By: admin, At: opens})
+	doing := record.WithAuditActor(ctx, record.AuditActor{By: admin, At: opens})
 	require.NoError(t, b.ResumePoll(doing, poll, "硬盘坏了，没有更新的备份", admin, opens))
 	storetest.Refused(t, b.ResumePoll(ctx, poll, "再来一次", admin, opens), ballot.CodeHeld)
 	held, err := b.HoldPoll(ctx, poll, gap)
@@ -48,10 +48,10 @@ func testPollGaps(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, admin.Name, gaps[0].By)
 	gap.Decided, gap.By, gap.Reason = gaps[0].Decided, admin.Name, "硬盘坏了，没有更新的备份"
 	require.Equal(t, gap, gaps[0])
-	deeds, err := b.Deeds(ctx, record.DeedFilter{Of: poll})
+	auditEntries, err := b.AuditEntries(ctx, record.AuditFilter{Of: poll})
 	require.NoError(t, err)
-	require.Len(t, deeds.Items, 1)
-	require.Equal(t, gap.Reason, deeds.Items[0].Changes[0].After)
+	require.Len(t, auditEntries.Items, 1)
+	require.Equal(t, gap.Reason, auditEntries.Items[0].Changes[0].After)
 }
 
 // testPollWitnesses: two programs do not send the same, and what a witness lacks is known of votes that are not final.

@@ -46,7 +46,7 @@ type Writer struct {
 type Attach func(tx *gorm.DB, number string, ids []string) error
 
 // Note writes a line into the record of what is done outside of cases, in the transaction of whoever calls it.
-type Note func(tx *gorm.DB, d record.Deed) error
+type Note func(tx *gorm.DB, d record.AuditEntry) error
 
 // NewWriter changes the votes of a database. Now is the engine's time.
 func NewWriter(d *db.DB, safe *rolls.Safe, now func() time.Time, attach Attach, note Note) *Writer {

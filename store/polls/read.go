@@ -80,7 +80,7 @@ func (r pollRow) channels() map[ballot.Channel]int64 {
 
 // Leaves lists the ledger from an index on, in order.
 func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit int) ([]ballot.LeafRow, error) {
-	list := make([]ballot.LeafRow, 0, min(pageOf(limit), mostAtOnce))
+	list := make([]ballot.LeafRow, 0, min(pageOf(limit), maxAtOnce))
 	var leaf ballot.LeafRow
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&leaf.Index, &leaf.Text)

@@ -90,8 +90,8 @@ func noVoter(no string) error {
 	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
 }
 
-// mostAtOnce is for how many rows of a list there is room from the start.
-const mostAtOnce = 4096
+// maxAtOnce is for how many rows of a list there is room from the start.
+const maxAtOnce = 4096
 
 // pageOf is how many rows a list of a poll gives: as asked, or a thousand.
 func pageOf(limit int) int {
@@ -131,7 +131,7 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 
 // MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.
 func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit int) ([]ballot.MaskedVoter, error) {
-	list := make([]ballot.MaskedVoter, 0, min(pageOf(limit), mostAtOnce))
+	list := make([]ballot.MaskedVoter, 0, min(pageOf(limit), maxAtOnce))
 	var v ballot.MaskedVoter
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&v.No, &v.Pseudonym, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed)

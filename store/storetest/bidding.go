@@ -212,7 +212,7 @@ func testLetters(t *testing.T, b Bundle) {
 	require.Len(t, all, 1)
 	require.True(t, all[0].At.Equal(until), "it came when it came first")
 	require.Equal(t, who, all[0].Supplier)
-	for i := range bidding.MostLetters - 1 {
+	for i := range bidding.MaxLetters - 1 {
 		require.NoError(t, write(fmt.Sprint(i), until))
 	}
 	Refused(t, write("还有", until), bidding.CodeLetters)

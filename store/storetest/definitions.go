@@ -16,7 +16,7 @@ func testDefinitions(t *testing.T, b Bundle) {
 	ctx, other := t.Context(), OpenURL(t, b.URL)
 	text := flow.Template("simple")
 	d := record.Definition{Kind: "xw-simple", District: "XW", Draft: text.Text()}
-	save := func(v *record.DefinitionVersion) error { return b.SaveDefinition(ctx, d, v, record.Deed{}) }
+	save := func(v *record.DefinitionVersion) error { return b.SaveDefinition(ctx, d, v, record.AuditEntry{}) }
 	require.NoError(t, save(nil))
 	require.Equal(t, record.StaleDefinition(), save(nil), "it exists")
 	require.Empty(t, b.Catalog(), "a draft is no procedure")

@@ -172,7 +172,7 @@ func testIndicatorRows(t *testing.T, b Bundle) {
 
 // Of those who change the same version at once, one does, and that is on record.
 func testIndicatorSheet(t *testing.T, b Bundle) {
-	ctx := record.WithDoer(t.Context(), record.Doer{By: Officer, At: Now})
+	ctx := record.WithAuditActor(t.Context(), record.AuditActor{By: Officer, At: Now})
 	district := record.Unit{Code: "XW", Name: "示例区", Path: "/T/XW/"}
 	for version := range int64(2) {
 		var g errgroup.Group

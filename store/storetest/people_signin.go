@@ -70,7 +70,7 @@ func testFactors(t *testing.T, b Bundle) {
 	f, err = b.Factor(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, record.Factor{}, f)
-	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"}, told(t, b, record.DeedFilter{Thing: "li"}))
+	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"}, told(t, b, record.AuditFilter{Thing: "li"}))
 }
 
 func testPasswords(t *testing.T, b Bundle) {

@@ -104,10 +104,10 @@ func testErasure(t *testing.T, b Bundle) {
 	require.Equal(t, []string{
 		"联系电话保存期满，30 天以后删除 " + voteOf, "删除期满的联系电话 " + voteOf,
 		"姓名、住址和证件号码保存期满，30 天以后删除 " + voteOf, "删除期满的姓名、住址和证件号码 " + voteOf,
-	}, told(t, b, record.DeedFilter{Of: voteOf}))
-	deeds, err := b.VerifyDeeds(ctx)
+	}, told(t, b, record.AuditFilter{Of: voteOf}))
+	auditEntries, err := b.VerifyAuditLog(ctx)
 	require.NoError(t, err)
-	require.True(t, deeds.Whole())
+	require.True(t, auditEntries.Whole())
 	Refused(t, b.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: Now}), "roll.erased")
 }
 
@@ -131,5 +131,5 @@ func testErasureWaits(t *testing.T, b Bundle) {
 	require.NoError(t, b.HoldRoll(administers(t, Now), voteOf, false, hold))
 	require.Contains(t, k.after(periods, 901), "1990000")
 	require.NotContains(t, k.after(periods, 902+personal.Grace), "示例-户主")
-	require.Contains(t, told(t, b, record.DeedFilter{Of: voteOf}), "暂缓删除名单 "+voteOf+" 原因:→诉讼未了")
+	require.Contains(t, told(t, b, record.AuditFilter{Of: voteOf}), "暂缓删除名单 "+voteOf+" 原因:→诉讼未了")
 }

@@ -93,7 +93,7 @@ func testSupplierPassword(t *testing.T, b Bundle) {
 	require.Equal(t, "new", hash)
 	require.NoError(t, b.SaveReset(ctx, who.ID, bidding.Reset{Code: "sent", Until: until}))
 	gave := "给供应商重设码 " + who.Code
-	require.Equal(t, []string{gave, gave}, told(t, b, record.DeedFilter{}), "one that was sent is nobody's deed")
+	require.Equal(t, []string{gave, gave}, told(t, b, record.AuditFilter{}), "one that was sent is nobody's deed")
 }
 
 // testMandate: the last mandate of a supplier counts, and of its verdicts the last; nobody judges one that he has not seen.
@@ -122,5 +122,5 @@ func testMandate(t *testing.T, b Bundle) {
 	require.Equal(t, bidding.Distrust, all[0].Mandate.Trust())
 	require.Len(t, all[0].Mandate.Verdicts, 2)
 	require.Equal(t, []string{"通过授权委托书 " + who.Code, "不予通过授权委托书 " + who.Code + " 理由:→公章不符"},
-		told(t, b, record.DeedFilter{Kind: record.DeedSupplier}))
+		told(t, b, record.AuditFilter{Kind: record.AuditSupplier}))
 }

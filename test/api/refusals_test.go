@@ -73,8 +73,8 @@ func TestAnOpinionThatCannotBeStored(t *testing.T) {
 // endless always has more deeds.
 type endless struct{ admin.AuditLog }
 
-func (endless) Deeds(context.Context, record.DeedFilter) (record.Page[record.Deed], error) {
-	return record.Page[record.Deed]{Next: "more"}, nil
+func (endless) AuditEntries(context.Context, record.AuditFilter) (record.Page[record.AuditEntry], error) {
+	return record.Page[record.AuditEntry]{Next: "more"}, nil
 }
 
 func TestAnExportOfDeedsIsNeverCut(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/store"
 )
 
-// mostRehearsal is how long somebody may wait to read what would happen to as many cases as a batch may have.
-const mostRehearsal = 5 * time.Second
+// maxRehearsal is how long somebody may wait to read what would happen to as many cases as a batch may have.
+const maxRehearsal = 5 * time.Second
 
 // inBatch is how many cases a batch may have; rehearsals of a tenth show how the time grows.
 const inBatch = 1000
@@ -48,9 +48,9 @@ func batches(ctx context.Context, b *bench) error {
 		for i, r := range rehearsals {
 			of, worst := large[i].at(50), large[i].at(100)
 			rows = append(rows, []string{r.name, ms(small[i].at(50)), ms(of), ms(worst), ms(of / time.Duration(many)),
-				fmt.Sprintf("%.1f", of.Seconds()/small[i].at(50).Seconds()), verdict(worst < mostRehearsal)})
+				fmt.Sprintf("%.1f", of.Seconds()/small[i].at(50).Seconds()), verdict(worst < maxRehearsal)})
 		}
-		return p.table(fmt.Sprintf("rehearsal|%d cases: p50 ms|%d cases: p50 ms|max ms|a case ms|ratio|max < %s", few, many, mostRehearsal), rows)
+		return p.table(fmt.Sprintf("rehearsal|%d cases: p50 ms|%d cases: p50 ms|max ms|a case ms|ratio|max < %s", few, many, maxRehearsal), rows)
 	})
 }
 

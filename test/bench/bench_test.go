@@ -119,7 +119,7 @@ func TestSlowPageMisses(t *testing.T) {
 		return look{page: page, who: "a", query: query, took: took}
 	}
 	require.NoError(t, b.printPages(allPages, []look{
-		of("case", "slow", mostPage), of("case", "quick", time.Millisecond), of("case", "quick", time.Millisecond),
+		of("case", "slow", maxPage), of("case", "quick", time.Millisecond), of("case", "quick", time.Millisecond),
 		of("task", "once", time.Millisecond), of("task", "once", time.Millisecond), of("task", "once", time.Second),
 		{page: "lists", who: "a", path: "/lists", failed: fmt.Errorf("422")},
 	}, slowestQuery))

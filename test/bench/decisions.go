@@ -21,7 +21,7 @@ import (
 // What is required of a decision.
 const (
 	leastThroughput = 0.6
-	mostLatency     = 3.0
+	maxLatency      = 3.0
 )
 
 // decisions measures both shapes.
@@ -151,7 +151,7 @@ func (b *bench) printDecisions(product, base, floor, asked pace, ratios string) 
 		{"… behind a request", "", fmt.Sprintf("%.2f", asked.rate()/base.rate())},
 		{"ratio", "", fmt.Sprintf("%.2f", throughput), fmt.Sprintf("%.2f", latency), fmt.Sprintf("%.2f", product.took.at(95).Seconds()/base.took.at(95).Seconds())},
 		{"required", "", fmt.Sprintf("≥ %.1f: %s", leastThroughput, verdict(throughput >= leastThroughput)),
-			fmt.Sprintf("≤ %.0f: %s", mostLatency, verdict(latency <= mostLatency))},
+			fmt.Sprintf("≤ %.0f: %s", maxLatency, verdict(latency <= maxLatency))},
 		{"throughput ratio by round: " + ratios},
 	})
 }

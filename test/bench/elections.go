@@ -18,21 +18,21 @@ import (
 	"gongzhi/store"
 )
 
-// mostElections is what the board of elections may take with as many communities as a district has.
+// maxElections is what the board of elections may take with as many communities as a district has.
 const (
-	mostElections = 200 * time.Millisecond
-	communities   = 300
+	maxElections = 200 * time.Millisecond
+	communities  = 300
 )
 
-// mostVoters is the largest voters' roll that is measured, and mostCheck what its check may take.
+// maxVoters is the largest voters' roll that is measured, and maxCheck what its check may take.
 const (
-	mostVoters = 20_000
-	mostCheck  = 10 * time.Second
+	maxVoters = 20_000
+	maxCheck  = 10 * time.Second
 )
 
 // elections measures the board on which a district follows the elections of its communities, and the check of a large voters' roll.
 func elections(ctx context.Context, b *bench) error {
-	n, repeat, voters := communities, 200, mostVoters
+	n, repeat, voters := communities, 200, maxVoters
 	if b.quick {
 		n, repeat, voters = 20, 5, 200
 	}
@@ -74,8 +74,8 @@ func elections(ctx context.Context, b *bench) error {
 		if err != nil {
 			return err
 		}
-		return p.table(fmt.Sprintf("first ms|p50 ms|p95 ms|p95 < %s|roll checked ms|stored ms|checked < %s", mostElections, mostCheck), [][]string{{
-			ms(all[0]), ms(all.at(50)), ms(all.at(95)), verdict(all.at(95) < mostElections), ms(checked), ms(stored), verdict(checked < mostCheck)}})
+		return p.table(fmt.Sprintf("first ms|p50 ms|p95 ms|p95 < %s|roll checked ms|stored ms|checked < %s", maxElections, maxCheck), [][]string{{
+			ms(all[0]), ms(all.at(50)), ms(all.at(95)), verdict(all.at(95) < maxElections), ms(checked), ms(stored), verdict(checked < maxCheck)}})
 	})
 }
 

@@ -24,8 +24,8 @@ import (
 
 // What is required of an injected fault, and how long one is waited for.
 const (
-	mostUnseen = 90 * time.Second
-	lookedFor  = 4 * time.Minute
+	maxUnseen = 90 * time.Second
+	lookedFor = 4 * time.Minute
 )
 
 // fault is something that is broken for one case.
@@ -348,6 +348,6 @@ func (x *breaker) print() error {
 		rows = append(rows, []string{f.name, string(f.kind), strings.Join(names[f.name], ", ")})
 	}
 	rows = append(rows, []string{"the worst", "", fmt.Sprintf("%.1f", worst.Seconds()),
-		fmt.Sprintf("≤ %.0f, all seen (%d are not): %s", mostUnseen.Seconds(), unseen, verdict(unseen == 0 && worst <= mostUnseen))})
+		fmt.Sprintf("≤ %.0f, all seen (%d are not): %s", maxUnseen.Seconds(), unseen, verdict(unseen == 0 && worst <= maxUnseen))})
 	return x.table("fault|kind|seconds until it is on the list, by round|required", rows)
 }

@@ -14,8 +14,8 @@ import (
 	"gongzhi/store"
 )
 
-// mostPage is what a page of the console may take.
-const mostPage = 100 * time.Millisecond
+// maxPage is what a page of the console may take.
+const maxPage = 100 * time.Millisecond
 
 // page is one kind of page: the addresses it asks for. {case}, {task} and the like stand for one that the person sees.
 type page struct {
@@ -218,7 +218,7 @@ type judge struct {
 
 // slowestQuery holds the slowest query of the kind, by the median of its repetitions: a single slow request says more about the
 // machine.
-var slowestQuery = judge{"< 100 ms", mostPage, func(_ sample, slowest time.Duration) time.Duration { return slowest }}
+var slowestQuery = judge{"< 100 ms", maxPage, func(_ sample, slowest time.Duration) time.Duration { return slowest }}
 
 // printPages prints a line for each kind of page.
 func (b *bench) printPages(list []page, looks []look, j judge) error {

@@ -11,10 +11,10 @@ import (
 	"gongzhi/store"
 )
 
-// mostFound is what finding a person among accounts may take.
+// maxFound is what finding a person among accounts may take.
 const (
-	mostFound = 200 * time.Millisecond
-	accounts  = 2000
+	maxFound = 200 * time.Millisecond
+	accounts = 2000
 )
 
 // people measures the choice of a person, by everything that is typed until he is found, and the administrator's list of accounts.
@@ -71,8 +71,8 @@ func people(ctx context.Context, b *bench) error {
 		if err != nil {
 			return err
 		}
-		return p.table(fmt.Sprintf("requests|p50 ms|p95 ms|max ms|p95 < %s|all accounts ms", mostFound), [][]string{{
-			fmt.Sprint(len(found)), ms(found.at(50)), ms(found.at(95)), ms(found.at(100)), verdict(found.at(95) < mostFound), ms(listed.at(100))}})
+		return p.table(fmt.Sprintf("requests|p50 ms|p95 ms|max ms|p95 < %s|all accounts ms", maxFound), [][]string{{
+			fmt.Sprint(len(found)), ms(found.at(50)), ms(found.at(95)), ms(found.at(100)), verdict(found.at(95) < maxFound), ms(listed.at(100))}})
 	})
 }
 

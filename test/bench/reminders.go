@@ -17,8 +17,8 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// mostLate is how late the last of 10,000 reminders of one minute may be.
-const mostLate = time.Minute
+// maxLate is how late the last of 10,000 reminders of one minute may be.
+const maxLate = time.Minute
 
 // reminders measures very many deadlines in the same moment.
 func reminders(ctx context.Context, b *bench) error {
@@ -219,6 +219,6 @@ func (r *ladder) print() error {
 		row("the same, seconds after 09:00", r.since),
 		{"all messages lie in the boxes, after 09:00", "", "", "", "", "", "", secs(r.told)},
 		{fmt.Sprintf("required: all once (%d missing, %d twice), none early (%d): %s", len(r.due)-len(r.seen), twice, r.early, verdict(whole))},
-		{fmt.Sprintf("required: the last at most %s late: %s", mostLate, verdict(whole && r.written.at(100) <= mostLate))},
+		{fmt.Sprintf("required: the last at most %s late: %s", maxLate, verdict(whole && r.written.at(100) <= maxLate))},
 	})
 }

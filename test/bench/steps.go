@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// mostEvents is what one human step may cost in the engine's history.
-const mostEvents = 20
+// maxEvents is what one human step may cost in the engine's history.
+const maxEvents = 20
 
 // steps counts the history of steps that a person opened, decided and closed.
 func steps(ctx context.Context, b *bench) (err error) {
@@ -67,7 +67,7 @@ func row(name string, counted map[enumspb.EventType]int) []string {
 		sum += counted[kind]
 		which = append(which, fmt.Sprintf("%s %d", kind, counted[kind]))
 	}
-	return []string{name, fmt.Sprint(sum), fmt.Sprintf("≤ %d: %s", mostEvents, verdict(sum <= mostEvents)), strings.Join(which, ", ")}
+	return []string{name, fmt.Sprint(sum), fmt.Sprintf("≤ %d: %s", maxEvents, verdict(sum <= maxEvents)), strings.Join(which, ", ")}
 }
 
 // histories plays cases and reads what they left in the engine.

@@ -14,8 +14,8 @@ import (
 
 // What is required over 100,000 open cases.
 const (
-	mostLook  = 200 * time.Millisecond
-	mostSweep = 10 * time.Second
+	maxLook  = 200 * time.Millisecond
+	maxSweep = 10 * time.Second
 )
 
 // begun is how many open cases have a workflow that exists.

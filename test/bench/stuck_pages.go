@@ -38,7 +38,7 @@ var stuckPages = []page{
 var watchmen = []string{"ops.bai", "dc.hua", "audit.dou", "admin.shui"}
 
 // p95 holds the 95th percentile of all requests for a kind of page.
-var p95 = judge{"p95 < 200 ms", mostLook, func(all sample, _ time.Duration) time.Duration { return all.at(95) }}
+var p95 = judge{"p95 < 200 ms", maxLook, func(all sample, _ time.Duration) time.Duration { return all.at(95) }}
 
 // pages has those who watch look at every page.
 func (x *standstill) pages(ctx context.Context, s *shape) error {

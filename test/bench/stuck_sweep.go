@@ -90,7 +90,7 @@ func (x *standstill) printSweeps(few, many, differing swept, gone int) error {
 	row := func(name string, s swept) []string {
 		worst := max(s.first, s.took.at(100))
 		return []string{name, strconv.Itoa(x.open), strconv.Itoa(s.closed), secs(s.first), secs(s.took.at(50)), secs(s.took.at(100)),
-			fmt.Sprintf("< %s: %s", mostSweep, verdict(worst < mostSweep)), s.slow}
+			fmt.Sprintf("< %s: %s", maxSweep, verdict(worst < maxSweep)), s.slow}
 	}
 	fmt.Fprintf(x.out, "\nA sweep: POST /incidents/sweep until it is done, with all that it stores; %d, one after the other. The first one\n"+
 		"is that of the program's start; over few closed cases it finds everything anew.\n", sweepsEach)

@@ -124,7 +124,7 @@ func TestAReminderEarlyTwiceOrMissingIsNoticed(t *testing.T) {
 
 func TestAFaultThatIsNotSeenMisses(t *testing.T) {
 	t.Parallel()
-	for took, wants := range map[time.Duration]string{0: "all seen (1 are not): misses", mostUnseen: "all seen (0 are not): meets", mostUnseen + time.Second: "all seen (0 are not): misses"} {
+	for took, wants := range map[time.Duration]string{0: "all seen (1 are not): misses", maxUnseen: "all seen (0 are not): meets", maxUnseen + time.Second: "all seen (0 are not): misses"} {
 		var out bytes.Buffer
 		x := &breaker{place: &place{bench: &bench{out: &out}}, done: []broken{
 			{fault: fault{name: "one", kind: ops.Code}, took: took}, {fault: fault{name: "two", kind: ops.Code}, took: time.Second}}}

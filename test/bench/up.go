@@ -24,8 +24,8 @@ import (
 
 // What is required of gongzhi up.
 const (
-	mostStart  = 3 * time.Second
-	mostMemory = 400 // MiB
+	maxStart   = 3 * time.Second
+	maxMemory  = 400 // MiB
 	startLimit = time.Minute
 )
 
@@ -71,10 +71,10 @@ func ups(ctx context.Context, b *bench) error {
 	return b.table("figure|value|required", [][]string{
 		{fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
 			fmt.Sprintf("%d / %d / %d", starts.at(0).Milliseconds(), starts.at(50).Milliseconds(), starts.at(100).Milliseconds()),
-			fmt.Sprintf("< %s: %s", mostStart, verdict(starts.at(100) < mostStart))},
+			fmt.Sprintf("< %s: %s", maxStart, verdict(starts.at(100) < maxStart))},
 		{fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest), worked.String(), ""},
 		{fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", b.rest), fresh.String(),
-			fmt.Sprintf("< %d, both: %s", mostMemory, verdict(peak < mostMemory))},
+			fmt.Sprintf("< %d, both: %s", maxMemory, verdict(peak < maxMemory))},
 	})
 }
 

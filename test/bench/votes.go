@@ -111,9 +111,9 @@ func (l *laps) lap(name string) {
 }
 
 // conductor does what a workflow asks for. Time is real until the close, which comes when the bench wants it.
-func conductor(s *store.Store, secret ballot.Secret, l *laps) *ballot.Conductor {
+func acts(s *store.Store, secret ballot.Secret, l *laps) *ballot.Activities {
 	keeper := &ballot.Keeper{Store: s, Secret: secret, Now: time.Now}
-	return &ballot.Conductor{Store: s, Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
+	return &ballot.Activities{Store: s, Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
 		l.lap("close")
 		_, err := keeper.Checkpoint(ctx, number)
 		l.lap("checkpoint")
@@ -132,7 +132,7 @@ func openPoll(ctx context.Context, s *store.Store, secret ballot.Secret, number 
 	if err != nil {
 		return err
 	}
-	c := conductor(s, secret, l)
+	c := acts(s, secret, l)
 	terms := ballot.Terms{Number: number, District: demo.District, Unit: organiserUnit(), LegalKind: ballot.Owners278, Title: "外墙与屋面改造",
 		Question: "是否同意《外墙与屋面改造方案》？", Estate: "示例花园", Rule: rule, Revisable: true,
 		Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}}

@@ -23,10 +23,10 @@ import (
 
 // What is required at a million ballots.
 const (
-	mostTally     = 30 * time.Second
-	mostVerify    = time.Minute
-	mostPeak      = 1024 // MiB
-	mostBoard     = 200 * time.Millisecond
+	maxTally      = 30 * time.Second
+	maxVerify     = time.Minute
+	maxPeak       = 1024 // MiB
+	maxBoard      = 200 * time.Millisecond
 	ballotsAtOnce = 5_000
 )
 
@@ -171,7 +171,7 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 
 // tally closes the vote, signs its ledger and counts it, as the workflow asks for it.
 func tally(ctx context.Context, s *store.Store, secret ballot.Secret, number string, l *laps) error {
-	c := conductor(s, secret, l)
+	c := acts(s, secret, l)
 	c.Clock = func(t time.Time) time.Time { return t.Add(2 * window) }
 	c.Now = func() time.Time { return time.Now().Add(2 * window) }
 	l.last = time.Now()
@@ -258,7 +258,7 @@ func (v *voting) printMillion(n int, l *laps, boards sample, r verify.Report, pe
 		return strings.Join(parts, ", ")
 	}
 	whole := l.took["close"] + l.took["checkpoint"] + l.took["count"] + l.took["export"]
-	memory := func(mib int) string { return fmt.Sprintf("< %d: %s", mostPeak, verdict(mib > 0 && mib < mostPeak)) }
+	memory := func(mib int) string { return fmt.Sprintf("< %d: %s", maxPeak, verdict(mib > 0 && mib < maxPeak)) }
 	fmt.Fprintf(v.out, "\n%d ballots, loaded in transactions of %d. Memory: the peak of this process, which is bench, server, worker and engine in one,\nwithout PostgreSQL's own. Closing counts the ballots too.\n", n, ballotsAtOnce)
 	if floor, measured := l.took["floor"]; measured {
 		fmt.Fprintf(v.out, "PostgreSQL alone copies the rows that freezing writes in %.1f s.\n", floor.Seconds())
@@ -271,11 +271,11 @@ func (v *voting) printMillion(n int, l *laps, boards sample, r verify.Report, pe
 		{"peak memory while it was loaded, MiB", strconv.Itoa(peaks[0]), memory(peaks[0])},
 		{fmt.Sprintf("organiser's board, %d looks: p50 / p95 / max ms", len(boards)),
 			ms(boards.at(50)) + " / " + ms(boards.at(95)) + " / " + ms(boards.at(100)),
-			fmt.Sprintf("p95 < %d ms: %s", mostBoard.Milliseconds(), verdict(boards.at(95) < mostBoard))},
+			fmt.Sprintf("p95 < %d ms: %s", maxBoard.Milliseconds(), verdict(boards.at(95) < maxBoard))},
 		{fmt.Sprintf("count, checkpoint and export (%d MiB)", size), fmt.Sprintf("%.1f s: ", whole.Seconds()) + seconds("close", "checkpoint", "count", "export"),
-			fmt.Sprintf("< %s: %s", mostTally, verdict(whole < mostTally))},
+			fmt.Sprintf("< %s: %s", maxTally, verdict(whole < maxTally))},
 		{"peak memory meanwhile, MiB", strconv.Itoa(peaks[1]), memory(peaks[1])},
 		{fmt.Sprintf("verify vote, %d checks", len(r.Checks)), seconds("verify") + fmt.Sprintf(", peak %d MiB", peaks[2]),
-			fmt.Sprintf("< %s: %s", mostVerify, verdict(l.took["verify"] < mostVerify))},
+			fmt.Sprintf("< %s: %s", maxVerify, verdict(l.took["verify"] < maxVerify))},
 	})
 }

@@ -55,7 +55,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
-	c := ballot.Conductor{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
+	c := ballot.Activities{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
 	require.NoError(t, c.PreparePoll(ctx, ballot.Terms{Number: b.number, District: demo.District, Unit: "XW-0101", LegalKind: ballot.Resident,
 		Title: "楼道照明更新", Question: "是否同意更新楼道照明？", Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}}))
 	lines := demo.HuaiyinHouseholds()

@@ -82,7 +82,7 @@ var Table = []Rule{
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/table"}), Never: join(frameworks, effects)},
 	// How a notice stands on paper: it is handed the text, and knows no case.
-	{Folder: "internal/paper", Never: join(frameworks, effects)},
+	{Folder: "internal/noticedoc", Never: join(frameworks, effects)},
 	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
 	// A check of stored results reads records alone, and none of the code that has made them.
 	{Folder: "internal/resultcheck", Ours: pure, Never: join(frameworks, effects)},
@@ -114,7 +114,7 @@ var Table = []Rule{
 	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
 	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
-	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/paper", "server/rest"}), Never: frameworks},
+	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/noticedoc", "server/rest"}), Never: frameworks},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "server/rest"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table", "server/rest"}), Never: frameworks},
 	// The server registers the modules that it is given, and imports none of them.
@@ -122,7 +122,7 @@ var Table = []Rule{
 	// No area imports another.
 	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso"}), Never: []string{temporal, gorm}},
 	{Folder: "server/admin", Ours: join(services, []string{"internal/ops", "internal/staff"}), Never: frameworks},
-	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/paper", "internal/personal"}), Never: frameworks},
+	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
@@ -133,7 +133,7 @@ var Table = []Rule{
 	// A feature imports the core and itself, and no other feature. Its handlers reach neither the database nor the engine.
 	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/features/polls/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
 	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/features/polls/ballot"}), Never: frameworks},
-	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/paper", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/noticedoc", "internal/roll"}), Never: []string{temporal, gorm}},
 	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/features/elections/count"}), Never: frameworks},
 	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/notify", "internal/personal"}), Never: []string{temporal, gorm}},
 	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},

@@ -29,7 +29,7 @@ func (d *database) change(c *cobra.Command, f func(context.Context, *store.Store
 	if err != nil {
 		return err
 	}
-	made, err := f(record.WithDoer(c.Context(), atTheMachine()), s)
+	made, err := f(record.WithAuditActor(c.Context(), atTheMachine()), s)
 	if err = errors.Join(err, s.Close()); err != nil {
 		return err
 	}
@@ -38,8 +38,8 @@ func (d *database) change(c *cobra.Command, f func(context.Context, *store.Store
 }
 
 // atTheMachine is who gives a command, as the record of deeds names him: the machine knows no more than his account there.
-func atTheMachine() record.Doer {
-	return record.Doer{By: procedure.Actor{Name: operator()}, Area: record.Everywhere, At: time.Now()}
+func atTheMachine() record.AuditActor {
+	return record.AuditActor{By: procedure.Actor{Name: operator()}, Area: record.Everywhere, At: time.Now()}
 }
 
 // howTo says how a field is written, by its name in the API.

@@ -57,7 +57,7 @@ func importCommand(url string) *cobra.Command {
 	answers := map[string]int{}
 	c := d.flags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			content, err := readFile(args[0], lists.MostBytes)
+			content, err := readFile(args[0], lists.MaxBytes)
 			if err != nil {
 				return err
 			}
@@ -115,7 +115,7 @@ func bring(ctx context.Context, out io.Writer, s *store.Store, f file, district,
 		fmt.Fprintln(out, "还没有保存。核对无误后加上 --yes 再执行一次。")
 		return nil
 	}
-	v, err := s.BringList(record.WithDoer(ctx, atTheMachine()), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
+	v, err := s.BringList(record.WithAuditActor(ctx, atTheMachine()), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
 		By: operator(), Published: time.Now(), Items: next})
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))

@@ -111,7 +111,7 @@ func verifyCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			v, err := s.VerifyDeeds(c.Context())
+			v, err := s.VerifyAuditLog(c.Context())
 			if err == nil {
 				err = report(c.OutOrStdout(), "管理记录", v)
 			}

@@ -27,7 +27,7 @@ func staffCommand(url string) *cobra.Command {
 	answers := map[string]int{}
 	c := d.flags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			content, err := readFile(args[0], staff.MostBytes)
+			content, err := readFile(args[0], staff.MaxBytes)
 			if err != nil {
 				return err
 			}

@@ -68,8 +68,8 @@ func accepted(form notify.Form, text []byte) error {
 	return errors.New("机器人的回答读不懂")
 }
 
-// mostWords is how much of a vendor's words is kept, in characters.
-const mostWords = 120
+// maxWords is how much of a vendor's words is kept, in characters.
+const maxWords = 120
 
 // quoted are a vendor's words on one line. 企业微信 adds the number of the request and more, which differ from one refusal to the next.
 func quoted(words string) string {
@@ -80,8 +80,8 @@ func quoted(words string) string {
 		}
 		return r
 	}, words))
-	if runes := []rune(words); len(runes) > mostWords {
-		return string(runes[:mostWords]) + "…"
+	if runes := []rune(words); len(runes) > maxWords {
+		return string(runes[:maxWords]) + "…"
 	}
 	return words
 }

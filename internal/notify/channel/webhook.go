@@ -24,8 +24,8 @@ import (
 const (
 	// requestLimit bounds one request.
 	requestLimit = 5 * time.Second
-	// answerMost is how much of an answer is read.
-	answerMost = 16 << 10
+	// maxAnswer is how much of an answer is read.
+	maxAnswer = 16 << 10
 )
 
 // The headers of our own form. The signature is HMAC-SHA256 with the person's secret over «timestamp.body», in hex.
@@ -88,7 +88,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 		return reasonOf(err)
 	}
 	defer func() { _ = answer.Body.Close() }()
-	text, err := io.ReadAll(io.LimitReader(answer.Body, answerMost))
+	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	switch code := answer.StatusCode; {
 	case code >= 300 && code < 400:
 		return &notify.Hopeless{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}

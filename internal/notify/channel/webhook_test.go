@@ -192,7 +192,7 @@ func TestWebhookHangs(t *testing.T) {
 // TestWebhookLongAnswer: of a long answer only the beginning is read.
 func TestWebhookLongAnswer(t *testing.T) {
 	t.Parallel()
-	address, _ := robot(t, 200, strings.Repeat(" ", answerMost)+`{"errcode":0}`)
+	address, _ := robot(t, 200, strings.Repeat(" ", maxAnswer)+`{"errcode":0}`)
 	require.ErrorContains(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "读不懂")
 	address, _ = robot(t, 200, strings.Repeat(" ", 100)+`{"errcode":0}`)
 	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "the control")

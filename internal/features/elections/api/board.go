@@ -39,8 +39,8 @@ type keptElection struct {
 	plannedElection
 }
 
-// mostPlanned bounds what is kept: a city has fewer communities that elect at the same time.
-const mostPlanned = 5000
+// maxPlanned bounds what is kept: a city has fewer communities that elect at the same time.
+const maxPlanned = 5000
 
 func (k *plannedElections) find(number string, seq int64, today calendar.Date, version string) (plannedElection, bool) {
 	k.mu.Lock()
@@ -52,7 +52,7 @@ func (k *plannedElections) find(number string, seq int64, today calendar.Date, v
 func (k *plannedElections) keep(number string, e keptElection) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.all == nil || len(k.all) >= mostPlanned {
+	if k.all == nil || len(k.all) >= maxPlanned {
 		k.all = map[string]keptElection{}
 	}
 	k.all[number] = e
@@ -302,16 +302,16 @@ func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Elect
 }
 
 // overdue refuses a stage whose last day by law has passed.
-func (s *Service) overdue(ctx context.Context, number, stage string) (procedure.Hindrance, error) {
+func (s *Service) overdue(ctx context.Context, number, stage string) (procedure.BlockReason, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
-		return procedure.Hindrance{}, err
+		return procedure.BlockReason{}, err
 	}
 	p, err := s.planned(ctx, kase)
 	for _, f := range p.findings {
 		if step, _ := p.plan.Step(f.Field); f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
-			return procedure.Hindrance{Code: f.Code, Why: f.Message}, nil
+			return procedure.BlockReason{Code: f.Code, Why: f.Message}, nil
 		}
 	}
-	return procedure.Hindrance{}, err
+	return procedure.BlockReason{}, err
 }

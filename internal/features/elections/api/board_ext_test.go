@@ -37,8 +37,8 @@ func TestElectionsBoard(t *testing.T) {
 	}
 	require.Equal(t, electionapi.TurnoutView{Day: "2026-11-22", Voters: 100, Issued: 80, Returned: 75, Stations: 1, Counted: 1}, *look().Turnout)
 
-	conductor, opening := electionstest.Tallying(w, t)
-	_, err := conductor.CountBallot(t.Context(), opening)
+	acts, opening := electionstest.Tallying(w, t)
+	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	all := servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil))
 	require.Equal(t, electionapi.CommitteeFigures{Committees: 1, People: 2, Women: 1, PartyOpen: 2, HukouOpen: 2}, all.Total, "甲 and 丙: nobody has said more of them")
@@ -51,8 +51,8 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	for _, login := range []string{"street", "witness"} {
 		servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
-	conductor, opening := electionstest.Tallying(w, t)
-	_, err := conductor.CountBallot(t.Context(), opening)
+	acts, opening := electionstest.Tallying(w, t)
+	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	people := func() int {
 		return servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Total.People

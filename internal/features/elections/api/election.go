@@ -124,12 +124,12 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
-		hindrance, first, err := s.hindrance(ctx, t.Case, t.Stage, option.Stands)
+		reason, first, err := s.blockReason(ctx, t.Case, t.Stage, option.Requires)
 		if err != nil {
 			return nil, err
 		}
-		if hindrance.Why != "" {
-			blocked[option.Answer] = cases.Blocker{Why: rest.Conflict(hindrance.Code, "%s", hindrance.Why), First: first}
+		if reason.Why != "" {
+			blocked[option.Answer] = cases.Blocker{Why: rest.Conflict(reason.Code, "%s", reason.Why), First: first}
 		}
 	}
 	return blocked, nil
@@ -147,8 +147,8 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// hindrance is why an answer that stands on something cannot be given yet, and where people do that first.
-func (s *Service) hindrance(ctx context.Context, number, stage string, on procedure.Stand) (h procedure.Hindrance, first *cases.FirstStep, err error) {
+// blockReason is why an answer that stands on something cannot be given yet, and where people do that first.
+func (s *Service) blockReason(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case procedure.OnSheets:
 		h, err = procedure.Mendable(count.Ready(ctx, s.Counting, number))

@@ -82,8 +82,8 @@ func TestElectionsXLSX(t *testing.T) {
 	for _, login := range []string{"street", "witness"} {
 		require.Equal(t, http.StatusOK, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)).Code)
 	}
-	conductor, opening := electionstest.Tallying(w, t)
-	_, err := conductor.CountBallot(t.Context(), opening)
+	acts, opening := electionstest.Tallying(w, t)
+	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	_, votes = read("street")
 	require.Equal(t, []string{electionstest.ElectionNumber, "2026-11-22", "选举", "80", "75", "主任", "1", "甲", "50", "当选"}, votes[1][1:])

@@ -27,8 +27,8 @@ type TableVoter struct {
 	Handout *electorate.Handout `json:"handout,omitempty"`
 }
 
-// mostAtTable is how many voters a search at a table lists: whoever sees more types another letter.
-const mostAtTable = 20
+// maxAtTable is how many voters a search at a table lists: whoever sees more types another letter.
+const maxAtTable = 20
 
 type tableVotersInput struct {
 	BallotPath
@@ -90,7 +90,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 	}
 	found := []electorate.Elector{}
 	for _, text := range searched(in.Text) {
-		more, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: text}, "", mostAtTable)
+		more, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: text}, "", maxAtTable)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +100,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 			}
 		}
 	}
-	found = found[:min(len(found), mostAtTable)]
+	found = found[:min(len(found), maxAtTable)]
 	numbers, names := make([]string, len(found)), make([]string, len(found))
 	for i, v := range found {
 		numbers[i], names[i] = v.No, v.Name

@@ -15,7 +15,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/paper"
+	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -38,13 +38,13 @@ type boardPage struct {
 type votingDay struct {
 	Today bool
 	Day   string
-	Rows  []paper.Row
+	Rows  []noticedoc.Row
 }
 
 type boardNotice struct {
 	record.Notice
 	Anchor string // its place on the page
-	Body   []paper.Block
+	Body   []noticedoc.Block
 	Day    string
 	Object string // last day on which one may object; empty: one may not
 	Masked bool   // names are shortened to the surname
@@ -120,8 +120,8 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 		return nil
 	}
 	for _, n := range slices.Backward(notices) {
-		for _, b := range paper.Blocks(n.Text) {
-			if i := slices.IndexFunc(b.Rows, func(r paper.Row) bool { return r.Head == procedure.PollingHours }); i >= 0 {
+		for _, b := range noticedoc.Blocks(n.Text) {
+			if i := slices.IndexFunc(b.Rows, func(r noticedoc.Row) bool { return r.Head == procedure.PollingHours }); i >= 0 {
 				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows[i:]}
 			}
 		}
@@ -132,7 +132,7 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, today calendar.Date) error {
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: calls(notices, day, today)}
 	for _, n := range slices.Backward(notices) {
-		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Body: paper.Blocks(n.Text), Day: calendar.DateOf(n.From).Long()}
+		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Body: noticedoc.Blocks(n.Text), Day: calendar.DateOf(n.From).Long()}
 		if shown.Subject == "" {
 			shown.Subject = n.Title
 		}
@@ -154,7 +154,7 @@ func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, to
 }
 
 // mask hides the given names of residents, and tells whether there were any. The first row of a table says what its columns are.
-func mask(body []paper.Block) (hid bool) {
+func mask(body []noticedoc.Block) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
 		for i := range b.Names {
@@ -162,7 +162,7 @@ func mask(body []paper.Block) (hid bool) {
 		}
 		for i := range b.Rows {
 			if i > 0 {
-				b.Rows[i] = paper.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
+				b.Rows[i] = noticedoc.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
 			}
 		}
 	}

@@ -83,8 +83,8 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 	for _, login := range []string{"street", "witness"} {
 		servertest.Read[electionapi.CountSheetView](t, v.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
-	conductor, opening := electionstest.Tallying(v, t)
-	_, err := conductor.CountBallot(t.Context(), opening)
+	acts, opening := electionstest.Tallying(v, t)
+	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	require.NotContains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天投票")
 }

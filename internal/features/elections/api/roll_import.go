@@ -75,8 +75,8 @@ func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasio
 	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: key}, err
 }
 
-// mostReported is how many people of a kind a report lists.
-const mostReported = 500
+// maxReported is how many people of a kind a report lists.
+const maxReported = 500
 
 // readElectorate reads a file. What the community has answered before about the same headings need not be answered again.
 func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.FormFile, answered string) (electorate.Report, error) {
@@ -91,7 +91,7 @@ func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.For
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	content, err := io.ReadAll(io.LimitReader(file, electorate.MostBytes+1))
+	content, err := io.ReadAll(io.LimitReader(file, electorate.MaxBytes+1))
 	if err != nil {
 		return electorate.Report{}, err
 	}
@@ -117,7 +117,7 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 		return nil, err
 	}
 	v := ElectorateReport{Report: r, Good: len(r.Voters), Groups: []electorate.ResidentGroup{}, Fingerprint: electorate.Fingerprint(r.Voters)}
-	v.Left, v.Questions = r.Left[:min(len(r.Left), mostReported)], append([]table.Question{}, r.Questions[:min(len(r.Questions), mostReported)]...)
+	v.Left, v.Questions = r.Left[:min(len(r.Left), maxReported)], append([]table.Question{}, r.Questions[:min(len(r.Questions), maxReported)]...)
 	for _, voter := range r.Voters {
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Name != voter.Group {
 			v.Groups = append(v.Groups, electorate.ResidentGroup{Name: voter.Group})
@@ -128,7 +128,7 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 	if err != nil {
 		return nil, err
 	}
-	v.Twice, err = s.twice(ctx, twice[:min(len(twice), mostReported)])
+	v.Twice, err = s.twice(ctx, twice[:min(len(twice), maxReported)])
 	return rest.Answer(v), err
 }
 

@@ -80,10 +80,10 @@ func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Acto
 }
 
 // recusedOn refuses the session where it must recuse itself from the stage that stands on some work: the count sheets, or the roll.
-func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Stand) error {
+func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
-		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Stands == work }) {
+		if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Requires == work }) {
 			return s.Cases.Recused(ctx, kase.Number, stage.Name)
 		}
 	}
@@ -91,7 +91,7 @@ func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedur
 }
 
 // unrecused tells whether the session may do some work, for the buttons of a page.
-func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Stand) (bool, error) {
+func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
 	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
 	return h.Why == "", err
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // CountMembers tells how many members a recall or a departure leaves on its committee.
-func (c *Conductor) CountMembers(ctx context.Context, number string) (procedure.Remaining, error) {
+func (c *Activities) CountMembers(ctx context.Context, number string) (procedure.Remaining, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {
 		return procedure.Remaining{}, err

@@ -87,8 +87,8 @@ func Electing(t *testing.T) *servertest.Stored {
 	told.Case, told.Seq = ElectionNumber, 2
 	_, err = v.Store.Append(t.Context(), ElectionNumber, []procedure.Event{told})
 	require.NoError(t, err)
-	conductor, opening := Tallying(v, t)
-	require.NoError(t, conductor.OpenBallot(t.Context(), opening))
+	acts, opening := Tallying(v, t)
+	require.NoError(t, acts.OpenBallot(t.Context(), opening))
 	return v
 }
 
@@ -115,17 +115,17 @@ func Files(v *servertest.Stored, t *testing.T, kind procedure.Kind, prefix strin
 }
 
 // Tallying is who opens and counts the first ballot, as the workflow would.
-func Tallying(v *servertest.Stored, t *testing.T) (*count.Conductor, count.Opening) {
+func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Opening) {
 	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
-	conductor := &count.Conductor{Store: v.Store, Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
+	acts := &count.Activities{Store: v.Store, Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
 	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) {
 		return struct{ procedure.Elector }{catalog.Intakes(storedRolls{store: v.Store})[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
 	}}
-	return conductor, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
+	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
 
 // CountSheet is a count sheet of the only station. Somebody who was no candidate has votes too.

@@ -67,14 +67,14 @@ var meanings = map[int]map[string]string{
 
 // The bounds of what one file may make the server do.
 const (
-	MostBytes  = 10 << 20
-	mostRows   = 100_000
-	mostBad    = 500 // that are listed; the others are counted
+	MaxBytes   = 10 << 20
+	maxRows    = 100_000
+	maxBad     = 500 // that are listed; the others are counted
 	everywhere = "全社区"
 )
 
 var spec = func() table.Spec {
-	s := table.Spec{Name: "选民名单", Code: "electorate", Limits: table.Limits{File: MostBytes, Unpacked: 64 << 20, Rows: mostRows, Columns: 64}}
+	s := table.Spec{Name: "选民名单", Code: "electorate", Limits: table.Limits{File: MaxBytes, Unpacked: 64 << 20, Rows: maxRows, Columns: 64}}
 	for i, c := range columns {
 		wanted := table.Column{Head: c.Head, Also: c.also, Required: c.Required, Words: c.Choices}
 		if i == colGroup {

@@ -144,7 +144,7 @@ func cutHomes(rows []table.Row) {
 // blame notes what is wrong with a row.
 func (r *reader) blame(d *draft, col int, value, format string, args ...any) {
 	d.bad = true
-	if len(r.report.Bad) < mostBad {
+	if len(r.report.Bad) < maxBad {
 		r.report.Bad = append(r.report.Bad, BadRow{Sheet: d.row.Sheet, Row: d.row.Number, Column: columns[col].Head, Value: table.Shorten(value), Why: fmt.Sprintf(format, args...)})
 	}
 }

@@ -18,15 +18,15 @@ func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
 		shown := time.Time{}
-		if option.Stands == procedure.OnShownRoll {
+		if option.Requires == procedure.OnShownRoll {
 			var err error
 			if shown, err = h.shownSince(ctx, t.Case); err != nil {
 				return nil, err
 			}
 		}
-		err := ballot.Ready(ctx, h.Store, t.Case, option.Stands, shown)
+		err := ballot.Ready(ctx, h.Store, t.Case, option.Requires, shown)
 		if refusal := procedure.AsError(err); refusal != nil {
-			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStep(t.Case, option.Stands, refusal.Code)}
+			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStep(t.Case, option.Requires, refusal.Code)}
 		} else if err != nil {
 			return nil, err
 		}
@@ -35,7 +35,7 @@ func (h *Handlers) blockers(ctx context.Context, p procedure.Procedure, t record
 }
 
 // firstStep is where people bring what is missing; nil where another answer of the same task does.
-func firstStep(number string, on procedure.Stand, code string) *cases.FirstStep {
+func firstStep(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {
 	case ballot.CodeRoll:

@@ -47,9 +47,9 @@ func (h *Handlers) Module() module.Module {
 }
 
 // procedure returns a procedure with what writes the notices of its votes, which may be nil.
-func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, procedure.Papers) {
+func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, procedure.PollNotices) {
 	p, _ := h.Cases.Procedure(kind)
-	papers, _ := h.Cases.Intakes[kind].(procedure.Papers)
+	papers, _ := h.Cases.Intakes[kind].(procedure.PollNotices)
 	return p, papers
 }
 

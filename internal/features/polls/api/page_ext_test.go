@@ -45,7 +45,7 @@ func TestNoticePage(t *testing.T) {
 	for _, shown := range []string{"<h2>初步统计结果", "参与未达规定比例，表决不成立", "16.66%（2/12）", "不少于 2/3", "询异", "/api/v1/public/polls/" + servertest.PollNumber + "/export"} {
 		require.Contains(t, page, shown)
 	}
-	finished, err := w.Conductor.FinishPoll(t.Context(), servertest.PollNumber)
+	finished, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Empty(t, finished.Why)
 	require.NotContains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "<h2>初步统计结果")
@@ -132,7 +132,7 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		terms.Rule.Conditions = []string{"被占用专有部分的业主书面同意"}
 	})
 	w.Freeze()
-	require.NoError(t, w.Conductor.OpenPoll(t.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday, Closes: calendar.DateOf(servertest.Monday).AddDays(1).End()}))
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday, Closes: calendar.DateOf(servertest.Monday).AddDays(1).End()}))
 	const numbers = "同意至少 9 人（全体 12 人都参与时）；只有 8 人参与时，至少 6 人。"
 	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日才可以再次表决"}
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()

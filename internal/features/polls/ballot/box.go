@@ -13,7 +13,7 @@ import (
 
 // How many ballots share a transaction, and how long it may take.
 const (
-	mostBallots  = 256
+	maxBallots   = 256
 	ballotBudget = 30 * time.Second
 )
 
@@ -40,7 +40,7 @@ type boxed struct {
 // Cast waits until the ballot is accepted or refused, or ctx ends. In the last case it may still be accepted: the same request
 // again gives its receipt.
 func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
-	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.write, mostBallots, ballotBudget })
+	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.write, maxBallots, ballotBudget })
 	in := &boxed{cast: c}
 	if err := b.writer.Do(ctx, in); err != nil {
 		return Receipt{}, err

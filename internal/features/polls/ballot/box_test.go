@@ -90,12 +90,12 @@ func fill(t *testing.T, store *casterFunc, n int) map[string]error {
 func TestBallotsThatWaitShareATransaction(t *testing.T) {
 	t.Parallel()
 	store := &casterFunc{cast: accepted}
-	errs := fill(t, store, mostBallots+10)
-	require.Len(t, errs, mostBallots+11)
+	errs := fill(t, store, maxBallots+10)
+	require.Len(t, errs, maxBallots+11)
 	for voter, err := range errs {
 		require.NoError(t, err, voter)
 	}
-	require.Equal(t, []int{1, mostBallots, 10}, store.transactions())
+	require.Equal(t, []int{1, maxBallots, 10}, store.transactions())
 }
 
 func TestABallotThatCannotBeStoredTakesNoOtherWithIt(t *testing.T) {

@@ -12,7 +12,7 @@ const CodeShown = "poll.shown"
 
 // Ready says what people have to bring before an answer that stands on something can be taken; nil when nothing is missing. The API
 // offers by it, and the workflow refuses by it. shown is since when the roll is on display.
-func Ready(ctx context.Context, r Reader, number string, on procedure.Stand, shown time.Time) error {
+func Ready(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:
 		_, err := newestRoll(ctx, r, number)

@@ -44,7 +44,7 @@ func TestReady(t *testing.T) {
 			t.Parallel()
 			option, ok := tc.stage.Option(tc.answer)
 			require.True(t, ok)
-			err := ballot.Ready(t.Context(), &tc.kept, "", option.Stands, tc.shown)
+			err := ballot.Ready(t.Context(), &tc.kept, "", option.Requires, tc.shown)
 			if tc.code == "" {
 				require.NoError(t, err)
 				return

@@ -23,8 +23,8 @@ func ofBuilding(use string) string {
 // useWord is what may be the name of a use. Of two uses in one cell nobody knows which one holds.
 var useWord = regexp.MustCompile(`^[\p{Han}()（）]{2,}$`)
 
-// mostUses is how many unknown uses are asked about. A column with more of them says something else.
-const mostUses = 12
+// maxUses is how many unknown uses are asked about. A column with more of them says something else.
+const maxUses = 12
 
 // readUses asks once for each word that is none of the uses, and leaves out the rows of which the answer says that they are no property of
 // their own: a cellar that is registered with its home has no vote, one with a title of its own has (最高法建筑物区分所有权解释第二条).
@@ -39,7 +39,7 @@ func (k *checker) readUses(rows []table.Row) []table.Row {
 		c := &row.Cells[at]
 		word := meaning(fieldUse, clean(k.known[at], table.Cell{Text: ofBuilding(c.Text)}))
 		if slices.Contains(useWords, word) || !useWord.MatchString(word) || table.Nothing(word) || unsafe(k.known[at], *c) != "" ||
-			!asked[word] && len(asked) == mostUses {
+			!asked[word] && len(asked) == maxUses {
 			return false
 		}
 		asked[word] = true

@@ -23,8 +23,8 @@ func Secret() ballot.Secret { return ballot.Secret{1, 2, 3} }
 // Voting is a world in which the owners of an estate vote, on the real store. The engine is made up.
 type Voting struct {
 	*servertest.Stored
-	Conductor *ballot.Conductor
-	API       *pollapi.Handlers
+	Activities *ballot.Activities
+	API        *pollapi.Handlers
 }
 
 // With adds votes to a world.
@@ -44,7 +44,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
 	v := &Voting{Stored: servertest.NewStored(t, append(change, With)...)}
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
-	v.Conductor = &ballot.Conductor{Store: v.Store, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
+	v.Activities = &ballot.Activities{Store: v.Store, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := v.API.Keeper.Checkpoint(ctx, number)
 			return err
@@ -65,7 +65,7 @@ func (v *Voting) Prepare(change ...func(*ballot.Terms)) {
 	for _, c := range change {
 		c(&terms)
 	}
-	require.NoError(v.T, v.Conductor.PreparePoll(v.T.Context(), terms))
+	require.NoError(v.T, v.Activities.PreparePoll(v.T.Context(), terms))
 }
 
 // Enrol imports the roll: twelve owners of 80 m² each, in one building.
@@ -88,7 +88,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 // Freeze makes the roll certain.
 func (v *Voting) Freeze() {
 	v.T.Helper()
-	frozen, err := v.Conductor.FreezeRoll(v.T.Context(), servertest.PollNumber)
+	frozen, err := v.Activities.FreezeRoll(v.T.Context(), servertest.PollNumber)
 	require.NoError(v.T, err)
 	require.Empty(v.T, frozen.Why)
 }
@@ -96,7 +96,7 @@ func (v *Voting) Freeze() {
 // Begin opens the window: it began an hour ago, and ends tomorrow at ten.
 func (v *Voting) Begin() {
 	v.T.Helper()
-	require.NoError(v.T, v.Conductor.OpenPoll(v.T.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday.Add(-time.Hour), Closes: servertest.Monday.AddDate(0, 0, 1)}))
+	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday.Add(-time.Hour), Closes: servertest.Monday.AddDate(0, 0, 1)}))
 }
 
 // Votes hands in a ballot on the web.
@@ -112,7 +112,7 @@ func (v *Voting) Hands(no string, c ballot.Choice) {
 	v.T.Helper()
 	for by, name := range map[string]string{"director": "示例-郑八", "street": "示例-周六"} {
 		_, _, err := v.Store.EnterSheet(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Paper, Request: "paper " + no + by,
-			By: procedure.Actor{User: by, Name: name}}, v.Conductor.Clock)
+			By: procedure.Actor{User: by, Name: name}}, v.Activities.Clock)
 		require.NoError(v.T, err)
 	}
 }
@@ -121,14 +121,14 @@ func (v *Voting) Hands(no string, c ballot.Choice) {
 func (v *Voting) Ends() {
 	v.T.Helper()
 	v.Later(24 * time.Hour)
-	require.NoError(v.T, v.Conductor.ClosePoll(v.T.Context(), servertest.PollNumber))
+	require.NoError(v.T, v.Activities.ClosePoll(v.T.Context(), servertest.PollNumber))
 }
 
 // Counted ends the vote and counts it.
 func (v *Voting) Counted() {
 	v.T.Helper()
 	v.Ends()
-	counted, err := v.Conductor.CountPoll(v.T.Context(), servertest.PollNumber)
+	counted, err := v.Activities.CountPoll(v.T.Context(), servertest.PollNumber)
 	require.NoError(v.T, err)
 	require.Empty(v.T, counted.Why)
 }
@@ -175,9 +175,9 @@ func VoteWorld(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	t.Helper()
 	v := Opened(t, change...)
 	v.Votes("0001", ballot.Yes)
-	require.NoError(t, v.Conductor.Checkpoint(t.Context(), servertest.PollNumber))
+	require.NoError(t, v.Activities.Checkpoint(t.Context(), servertest.PollNumber))
 	v.Hands("0002", ballot.No)
-	require.NoError(t, v.Conductor.Checkpoint(t.Context(), servertest.PollNumber))
+	require.NoError(t, v.Activities.Checkpoint(t.Context(), servertest.PollNumber))
 	return v
 }
 

@@ -204,7 +204,7 @@ func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	content, err := io.ReadAll(io.LimitReader(file, contracts.MostBytes+1))
+	content, err := io.ReadAll(io.LimitReader(file, contracts.MaxBytes+1))
 	if err != nil {
 		return nil, err
 	}

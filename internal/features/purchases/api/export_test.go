@@ -3,11 +3,11 @@ package api
 // What the external tests of this package need of its internals.
 
 const (
-	MostRegistered = mostRegistered
-	MostSent       = mostSent
-	PlainSupplier  = plainSupplier
-	SentFor        = sentFor
-	SupplierIdle   = supplierIdle
+	MaxRegistered = maxRegistered
+	MaxSent       = maxSent
+	PlainSupplier = plainSupplier
+	SentFor       = sentFor
+	SupplierIdle  = supplierIdle
 )
 
 // AnswerLast has what is done after an answer be done before it.

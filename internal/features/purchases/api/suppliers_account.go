@@ -15,8 +15,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mostRegistered is how many suppliers may register from one address within the time of a lock: people of one office share it.
-const mostRegistered = 20
+// maxRegistered is how many suppliers may register from one address within the time of a lock: people of one office share it.
+const maxRegistered = 20
 
 func registerPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.Newest(personal.Supplier)}
@@ -77,7 +77,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err != nil {
 		return page, err
 	}
-	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("register "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, mostRegistered)
+	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("register "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, maxRegistered)
 	if err != nil {
 		return page, err
 	}

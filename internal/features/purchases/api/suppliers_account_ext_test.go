@@ -50,9 +50,9 @@ func TestTooManySuppliersFromOnePlace(t *testing.T) {
 	m := newMarket(t)
 	sendsMail(m)
 	for _, path := range []string{"/gys/register", "/gys/password"} {
-		for n := range purchaseapi.MostRegistered + 1 {
+		for n := range purchaseapi.MaxRegistered + 1 {
 			r := (&purchasestest.Browser{M: m}).Post(path, purchasestest.Registration(purchasestest.Sunny))
-			require.Equal(t, n == purchaseapi.MostRegistered, r.Code == http.StatusTooManyRequests, "%s, %d", path, n)
+			require.Equal(t, n == purchaseapi.MaxRegistered, r.Code == http.StatusTooManyRequests, "%s, %d", path, n)
 		}
 	}
 }

@@ -264,7 +264,7 @@ func TestLetterFromPage(t *testing.T) {
 	require.Equal(t, procedure.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, letters(m, "street")[0].Case)
 
-	for i := range bidding.MostLetters - 1 {
+	for i := range bidding.MaxLetters - 1 {
 		require.Equal(t, http.StatusSeeOther, b.Writes("question", fmt.Sprint(i)).Code)
 	}
 	refuses(t, b.Writes("question", "还有"), 409, "直接联系")

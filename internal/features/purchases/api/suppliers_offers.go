@@ -11,8 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mostOffered is how many files an offer may have.
-const mostOffered = 5
+// maxOffered is how many files an offer may have.
+const maxOffered = 5
 
 // preciseTime writes a moment on which something depends.
 func preciseTime(t time.Time) string {
@@ -82,8 +82,8 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 
 // offeredFiles are the files of an offer by name and type, as far as they are taken.
 func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
-	if len(sent) > mostOffered {
-		return nil, rest.Invalid("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", mostOffered)
+	if len(sent) > maxOffered {
+		return nil, rest.Invalid("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOffered)
 	}
 	files := make([]bidding.File, len(sent))
 	for i, f := range sent {

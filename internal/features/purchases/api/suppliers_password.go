@@ -21,7 +21,7 @@ import (
 const (
 	sentFor     = 15 * time.Minute // how long a code is good that was sent
 	givenFor    = 24 * time.Hour   // and one that an official has given
-	mostSent    = 3                // codes to one account within the time of a lock
+	maxSent     = 3                // codes to one account within the time of a lock
 	resetLength = 12
 )
 
@@ -75,7 +75,7 @@ func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
-	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("forgotten "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, mostRegistered)
+	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("forgotten "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, maxRegistered)
 	if err != nil {
 		return page, err
 	}
@@ -119,7 +119,7 @@ func (s *Service) reachSupplier(ctx context.Context, code string) error {
 	default:
 		return nil
 	}
-	if n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("code "+suppliersPath+" "+who.ID, "", ""), s.Clock.Engine(), auth.LockFor, mostSent); err != nil || n == 0 {
+	if n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("code "+suppliersPath+" "+who.ID, "", ""), s.Clock.Engine(), auth.LockFor, maxSent); err != nil || n == 0 {
 		return err
 	}
 	secret, err := s.newReset(ctx, who.ID, "", sentFor)

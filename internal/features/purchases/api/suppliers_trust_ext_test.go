@@ -81,7 +81,7 @@ func TestForgottenPassword(t *testing.T) {
 	for range 5 {
 		asks(purchasestest.Sunny)
 	}
-	require.Len(t, *sent, 2+purchaseapi.MostSent, "nobody floods a mailbox")
+	require.Len(t, *sent, 2+purchaseapi.MaxSent, "nobody floods a mailbox")
 }
 
 // TestResetCodeByHand: where nothing is sent, an official who has seen the papers gives a code.

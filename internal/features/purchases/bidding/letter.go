@@ -30,16 +30,16 @@ func (l Letter) Content() procedure.Letter {
 	return procedure.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
 }
 
-// MostLetters is how many letters a supplier may write about one purchase.
-const MostLetters = 20
+// MaxLetters is how many letters a supplier may write about one purchase.
+const MaxLetters = 20
 
 // Check refuses a letter that says nothing, and gives it its id: the same letter sent twice is one.
 func (l Letter) Check() (Letter, error) {
 	if !slices.Contains(procedure.LetterAbouts, l.About) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")
 	}
-	if n := utf8.RuneCountInString(l.Points); n == 0 || n > mostStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), control) {
-		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请写明事项和理由，最多 %d 个字。", mostStatement)
+	if n := utf8.RuneCountInString(l.Points); n == 0 || n > maxStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), control) {
+		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请写明事项和理由，最多 %d 个字。", maxStatement)
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q", l.Case, l.Supplier.ID, l.About, l.Points))
 	l.ID = hex.EncodeToString(sum[:16])

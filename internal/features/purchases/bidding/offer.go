@@ -44,8 +44,8 @@ type Receipt struct {
 	Fingerprint string
 }
 
-// mostStatement is how long the words of an offer are; whatever is longer belongs into a file.
-const mostStatement = 5000
+// maxStatement is how long the words of an offer are; whatever is longer belongs into a file.
+const maxStatement = 5000
 
 // Check refuses what is no offer.
 func (o Offer) Check() error {
@@ -54,8 +54,8 @@ func (o Offer) Check() error {
 	}
 	if n := utf8.RuneCountInString(o.Statement); n == 0 && len(o.Files) == 0 {
 		return procedure.Errorf(procedure.Invalid, CodeText, "请写明怎样提供服务，或者上传文件。")
-	} else if n > mostStatement || !utf8.ValidString(o.Statement) || strings.ContainsFunc(o.Statement, control) {
-		return procedure.Errorf(procedure.Invalid, CodeText, "说明最多 %d 个字，不能有特殊控制字符；更长的内容请放在文件里。", mostStatement)
+	} else if n > maxStatement || !utf8.ValidString(o.Statement) || strings.ContainsFunc(o.Statement, control) {
+		return procedure.Errorf(procedure.Invalid, CodeText, "说明最多 %d 个字，不能有特殊控制字符；更长的内容请放在文件里。", maxStatement)
 	}
 	return nil
 }

@@ -15,8 +15,8 @@ type Line struct {
 }
 
 const (
-	mostLines = 50
-	mostName  = 60
+	maxLines = 50
+	maxName  = 60
 )
 
 // ReadLines reads a budget as people type it: a line for each, with the sum at its end.
@@ -30,11 +30,11 @@ func ReadLines(typed string) (all []Line, err error) {
 			continue
 		}
 		l := Line{Name: strings.Join(words[:len(words)-1], " ")}
-		if l.Fen, err = ReadYuan(words[len(words)-1]); err != nil || l.Name == "" || utf8.RuneCountInString(l.Name) > mostName || !utf8.ValidString(l.Name) || strings.ContainsFunc(l.Name, control) {
+		if l.Fen, err = ReadYuan(words[len(words)-1]); err != nil || l.Name == "" || utf8.RuneCountInString(l.Name) > maxName || !utf8.ValidString(l.Name) || strings.ContainsFunc(l.Name, control) {
 			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细每行写一项：先写名称，空一格，再写金额，如：志愿者补贴 12000。请检查“%.60s”。", strings.TrimSpace(text))
 		}
-		if all = append(all, l); len(all) > mostLines {
-			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更细的请放在文件里。", mostLines)
+		if all = append(all, l); len(all) > maxLines {
+			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更细的请放在文件里。", maxLines)
 		}
 	}
 	return all, nil
@@ -47,7 +47,7 @@ func (o Offer) Proposes(c procedure.Call) (Offer, error) {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
 	}
 	var err error
-	if o.Project, err = line(o.Project, "项目名称", mostName); err != nil {
+	if o.Project, err = line(o.Project, "项目名称", maxName); err != nil {
 		return o, err
 	}
 	if o.Price < 1 || o.Price > c.Most {

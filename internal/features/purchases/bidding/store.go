@@ -61,7 +61,7 @@ type Store interface {
 	Reader
 	// AddSupplier registers one. It refuses a code that has an account with CodeRegistered.
 	AddSupplier(ctx context.Context, s Supplier, passwordHash string) error
-	// AddLetter keeps a letter; the same again changes nothing. It refuses more than MostLetters with CodeLetters.
+	// AddLetter keeps a letter; the same again changes nothing. It refuses more than MaxLetters with CodeLetters.
 	AddLetter(ctx context.Context, l Letter, clock func(time.Time) time.Time) error
 	// SaveReset gives a supplier a code, in place of an earlier one.
 	SaveReset(ctx context.Context, supplier string, r Reset) error

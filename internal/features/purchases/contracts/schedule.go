@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// MostBytes is the largest file that ReadSchedule reads.
-const MostBytes = 2 << 20
+// MaxBytes is the largest file that ReadSchedule reads.
+const MaxBytes = 2 << 20
 
 // The columns of a schedule, in order.
 const (
@@ -33,7 +33,7 @@ var guides = []table.Guide{
 
 var schedule = table.Spec{
 	Name: "合同节点表", Code: "schedule",
-	Limits: table.Limits{File: MostBytes, Unpacked: 20 << 20, Rows: 500, Columns: 100},
+	Limits: table.Limits{File: MaxBytes, Unpacked: 20 << 20, Rows: 500, Columns: 100},
 	Columns: []table.Column{
 		{Head: "节点", Also: []string{"里程碑", "阶段", "期次", "分期"}, Required: true},
 		{Head: "完成日期", Also: []string{"截止日期", "完成时间", "期限"}, Required: true},

@@ -151,8 +151,8 @@ func first(errs ...error) error {
 	return nil
 }
 
-// Check refuses terms that the law does not admit, or that do not fit together. payMost is how many days a contract may allow for payment.
-func (t Terms) Check(r rules.PurchaseRule, payMost int) error {
+// Check refuses terms that the law does not admit, or that do not fit together. maxPayDays is how many days a contract may allow for payment.
+func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	for _, text := range []struct{ is, name string }{{t.Number, "合同编号"}, {t.Title, "合同名称"}, {t.Item, "采购品目"}, {t.Provider.Name, "承接单位"}} {
 		if strings.TrimSpace(text.is) == "" {
 			return invalid(CodeTerms, "请填写%s。", text.name)
@@ -174,8 +174,8 @@ func (t Terms) Check(r rules.PurchaseRule, payMost int) error {
 		return invalid(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。", rules.Yuan(t.Price), rules.Yuan(t.Budget), t.by("政府采购法第六条：严格按照批准的预算执行"))
 	case t.Signed.IsZero() || t.Signed.After(until):
 		return invalid(CodeDay, "签订日期不能晚于合同止日。")
-	case t.PayWithin < 1 || t.PayWithin > payMost:
-		return invalid(CodeTerms, "付款期限须在 1 至 %d 日之间%s。", payMost, t.by("保障中小企业款项支付条例第九条"))
+	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
+		return invalid(CodeTerms, "付款期限须在 1 至 %d 日之间%s。", maxPayDays, t.by("保障中小企业款项支付条例第九条"))
 	case len(t.Funds) == 0:
 		return invalid(CodeBudget, "请填写已经批复的年度预算%s。", t.by("政府采购法第六条：没有预算的项目不得采购"))
 	}

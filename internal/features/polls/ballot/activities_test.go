@@ -86,8 +86,8 @@ func (k *kept) SaveResult(_ context.Context, _ string, r ballot.Result) error {
 func (k *kept) VoidPoll(context.Context, string) error   { k.voided = true; return nil }
 func (k *kept) FinishPoll(context.Context, string) error { k.finished = true; return nil }
 
-func conduct(k *kept) *ballot.Conductor {
-	return &ballot.Conductor{Secret: ballot.Secret{}, Store: k, Now: func() time.Time { return time.Unix(0, 0).UTC() }}
+func conduct(k *kept) *ballot.Activities {
+	return &ballot.Activities{Secret: ballot.Secret{}, Store: k, Now: func() time.Time { return time.Unix(0, 0).UTC() }}
 }
 
 func households(yes int64) rules.Totals {

@@ -1,4 +1,4 @@
-package paper
+package noticedoc
 
 import (
 	"archive/zip"

@@ -11,12 +11,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// ticketState is the state of one open task inside the workflow.
-type ticketState int
+// taskState is the state of one open task inside the workflow.
+type taskState int
 
 const (
-	opened  ticketState = iota
-	blocked             // waits for an extra signer before, or is one after
+	opened  taskState = iota
+	blocked           // waits for an extra signer before, or is one after
 	done
 	silent // the time is up and the stage lets silence be noted
 	closed
@@ -28,8 +28,8 @@ const (
 	after  = "after"  // 后加签
 )
 
-// ticket is a task of one holder.
-type ticket struct {
+// task is a task of one holder.
+type task struct {
 	id      string
 	round   *round
 	seat    procedure.Holder // to whom the stage gave it, before any 转办
@@ -38,8 +38,8 @@ type ticket struct {
 	holder  procedure.Holder
 	owner   *procedure.Holder // while a helper has it (委派)
 	added   string
-	parent  *ticket
-	state   ticketState
+	parent  *task
+	state   taskState
 	read    map[string]bool
 	urges   []time.Time
 	told    []time.Time // when an operator had the superior told
@@ -56,7 +56,7 @@ type ticket struct {
 }
 
 // label is what was answered, as its button says it.
-func (t *ticket) label() string {
+func (t *task) label() string {
 	if o, ok := t.round.stage.Option(t.answer); ok && t.parent == nil {
 		return o.Label
 	}
@@ -64,18 +64,18 @@ func (t *ticket) label() string {
 }
 
 // live tells whether somebody still has to do something.
-func (t *ticket) live() bool { return t.state == opened || t.state == blocked }
+func (t *task) live() bool { return t.state == opened || t.state == blocked }
 
 // hindered tells what a blocked task waits for: an extra signer before it, or, for one added after, its parent.
-func (t *ticket) hindered(r *round) bool {
+func (t *task) hindered(r *round) bool {
 	if t.added == after && t.parent.state != done {
 		return true
 	}
-	return slices.ContainsFunc(r.tickets, func(o *ticket) bool { return o.parent == t && o.added == before && o.live() })
+	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == before && o.live() })
 }
 
 // issue opens a task of which the round and the people are given.
-func (f *file) issue(ctx workflow.Context, t *ticket, by procedure.Actor, command string) {
+func (f *file) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
 	t.id, t.read = f.taskID(), map[string]bool{}
 	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.stage.Does, Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
@@ -93,11 +93,11 @@ func (f *file) issue(ctx workflow.Context, t *ticket, by procedure.Actor, comman
 	}
 	f.emit(ctx, procedure.TaskOpened, by, command, e)
 	f.add(t)
-	r.tickets = append(r.tickets, t)
+	r.tasks = append(r.tasks, t)
 }
 
 // otherPost is the post whose task it is; nil while that holds it.
-func (t *ticket) otherPost() *procedure.Holder {
+func (t *task) otherPost() *procedure.Holder {
 	if t.post == t.holder {
 		return nil
 	}
@@ -105,14 +105,14 @@ func (t *ticket) otherPost() *procedure.Holder {
 }
 
 // drop closes a task that nobody needs to answer any more.
-func (c Case) drop(ctx workflow.Context, t *ticket, why string) {
+func (c Case) drop(ctx workflow.Context, t *task, why string) {
 	t.state, t.shut = closed, why
 	c.emit(ctx, procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: t.id, Why: why})
 }
 
 // standing finds the answer given in a seat before a step was asked again.
-func standing(kept []*ticket, seat procedure.Holder) *ticket {
-	i := slices.IndexFunc(kept, func(t *ticket) bool { return t.added == "" && t.seat == seat })
+func standing(kept []*task, seat procedure.Holder) *task {
+	i := slices.IndexFunc(kept, func(t *task) bool { return t.added == "" && t.seat == seat })
 	if i < 0 {
 		return nil
 	}
@@ -122,7 +122,7 @@ func standing(kept []*ticket, seat procedure.Holder) *ticket {
 // progress changes whenever an answer, an extra signer or a removal may let the round go on.
 func (r *round) progress() int {
 	n := 0
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		n += 1 + int(t.state)*100
 	}
 	return n
@@ -130,10 +130,10 @@ func (r *round) progress() int {
 
 // settled tells whether the step needs no further answers.
 func (r *round) settled() bool {
-	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tickets, (*ticket).live) {
+	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		return true
 	}
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.state != done {
 			continue
 		}
@@ -152,7 +152,7 @@ func (r *round) settled() bool {
 
 // vetoes tells whether an answer ends its step. A signer added after a decision can refuse only where the stage knows a
 // refusal; elsewhere his objection brings the decision back to the one who made it.
-func (t *ticket) vetoes() bool {
+func (t *task) vetoes() bool {
 	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect {
 		return false
 	}
@@ -161,14 +161,14 @@ func (t *ticket) vetoes() bool {
 }
 
 // pendingAfter tells whether a signer added after a decided task has still to sign.
-func (r *round) pendingAfter(t *ticket) bool {
-	return slices.ContainsFunc(r.tickets, func(o *ticket) bool { return o.parent == t && o.added == after && o.live() })
+func (r *round) pendingAfter(t *task) bool {
+	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == after && o.live() })
 }
 
 // conclude reads the answer of the step from the answers of its tasks.
 func (r *round) conclude() {
 	count := map[procedure.Answer]int{}
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.state != done && t.state != silent {
 			continue
 		}
@@ -192,7 +192,7 @@ func (r *round) conclude() {
 
 // named is to whom the answer of the step gives the matter.
 func (r *round) named() *procedure.Holder {
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.state == done && t.answer == r.answer && t.to != nil {
 			return t.to
 		}
@@ -203,7 +203,7 @@ func (r *round) named() *procedure.Holder {
 // summary counts the answers in words: 「同意 4，附条件同意 1」.
 func (r *round) summary(count map[procedure.Answer]int) string {
 	asked := 0
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.added == "" {
 			asked++
 		}
@@ -237,7 +237,7 @@ func (r *round) why() string {
 	if r.moot != nil && r.moot() {
 		return "事项已结束"
 	}
-	for _, t := range r.tickets {
+	for _, t := range r.tasks {
 		if t.state == done && t.added == "" {
 			return fmt.Sprintf("%s已由%s办理", r.stage.Title, t.actor.Title())
 		}

@@ -6,32 +6,32 @@ import (
 	"time"
 )
 
-// Docket is where a case stands, as far as it decides who may do what now. The rules in may.go look at nothing else. The case makes it
+// Snapshot is where a case stands, as far as it decides who may do what now. The rules in may.go look at nothing else. The case makes it
 // of its own state, the server of the rows that people see: so a button and the case behind it say the same. What rows do not tell is
 // left out there and speaks against nobody; the case has the last word.
-type Docket struct {
+type Snapshot struct {
 	Of        Procedure
 	Now       time.Time // case time
 	State     CaseState
-	Still     *Stillness // it lies still by an operator's order
-	Initiator Actor      // who filed it, in which post. Without a role: any post that may start the procedure
-	Applicant string     // the initiator's unit by name, where it is known
-	Sealed    bool       // nobody withdraws it any more
-	Turns     []Turn     // its tasks, in the order they were opened
-	Dials     []Dial     // its clocks
-	Bearers   []string   // units that carry the matter out
-	Displayed bool       // a notice was on display, and can be again
-	Amended   int64      // the event that last changed the form
+	Still     *Stillness      // it lies still by an operator's order
+	Initiator Actor           // who filed it, in which post. Without a role: any post that may start the procedure
+	Applicant string          // the initiator's unit by name, where it is known
+	Sealed    bool            // nobody withdraws it any more
+	Tasks     []TaskSnapshot  // its tasks, in the order they were opened
+	Clocks    []ClockSnapshot // its clocks
+	Bearers   []string        // units that carry the matter out
+	Displayed bool            // a notice was on display, and can be again
+	Amended   int64           // the event that last changed the form
 	// What amendments depend on: the stages and waits that are open, the figures of the case, and the units that have a part in it.
 	Open    []string
 	Figures map[string]int64
 	Units   []string
 	// Passed tells whether the case has gone past the step that followed the round of a task.
-	Passed func(Turn) bool
+	Passed func(TaskSnapshot) bool
 }
 
-// Turn is a task (待办): somebody's turn to act.
-type Turn struct {
+// TaskSnapshot is a task (待办): somebody's turn to act.
+type TaskSnapshot struct {
 	Task    string
 	Lane    string // its line of work, as the record numbers it; empty: the record does not say
 	Parent  string // the task it was added to
@@ -40,8 +40,8 @@ type Turn struct {
 	Options []Option // its answers, as they were offered
 	Round   int64    // equal for neighbours, greater for a round that was entered later
 	Holder  Holder
-	Owner   *Holder // while a helper has it (委派): to whom it returns
-	Dial    *Dial   // the clock it runs on, unless that has stopped
+	Owner   *Holder        // while a helper has it (委派): to whom it returns
+	Clock   *ClockSnapshot // the clock it runs on, unless that has stopped
 
 	Live    bool   // somebody still has to do something
 	Blocked bool   // but others first: an extra signer
@@ -66,8 +66,8 @@ type Turn struct {
 	Reader   string // who has read it
 }
 
-// Dial is a clock of the case (期限).
-type Dial struct {
+// ClockSnapshot is a clock of the case (期限).
+type ClockSnapshot struct {
 	Name     string
 	Title    string
 	Most     int  // days of its period
@@ -79,7 +79,7 @@ type Dial struct {
 }
 
 // Answers are what may be said to a task now: its own options, or a helper's advice.
-func (t Turn) Answers() []Option {
+func (t TaskSnapshot) Answers() []Option {
 	if t.Owner != nil {
 		return HelperOptions()
 	}
@@ -87,19 +87,19 @@ func (t Turn) Answers() []Option {
 }
 
 // Beside tells whether a task belongs to work that runs beside another's: neither on its lane nor below it.
-func (t Turn) Beside(o Turn) bool {
+func (t TaskSnapshot) Beside(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }
 
-func (d Docket) turn(task string) *Turn {
-	i := slices.IndexFunc(d.Turns, func(t Turn) bool { return t.Task == task })
+func (d Snapshot) turn(task string) *TaskSnapshot {
+	i := slices.IndexFunc(d.Tasks, func(t TaskSnapshot) bool { return t.Task == task })
 	if i < 0 {
 		return nil
 	}
-	return &d.Turns[i]
+	return &d.Tasks[i]
 }
 
 // signers are the extra signers of a task who have not acted.
-func (d Docket) signers(t Turn) []Turn {
-	return slices.DeleteFunc(slices.Clone(d.Turns), func(o Turn) bool { return o.Parent != t.Task || !o.Live })
+func (d Snapshot) signers(t TaskSnapshot) []TaskSnapshot {
+	return slices.DeleteFunc(slices.Clone(d.Tasks), func(o TaskSnapshot) bool { return o.Parent != t.Task || !o.Live })
 }

@@ -1,6 +1,6 @@
-// Package paper lays a notice out as it hangs on paper, by 党政机关公文格式 (GB/T 9704-2012): what of its text is a table or a list of names,
+// Package noticedoc lays a notice out as it hangs on paper, by 党政机关公文格式 (GB/T 9704-2012): what of its text is a table or a list of names,
 // and the file that Word and WPS open.
-package paper
+package noticedoc
 
 import (
 	"regexp"

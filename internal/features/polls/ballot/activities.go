@@ -14,10 +14,10 @@ import (
 	"gongzhi/rules"
 )
 
-// Conductor does what the workflow of a vote asks for: its methods are the activities, under the names that histories know. Everything
+// Activities does what the workflow of a vote asks for: its methods are the activities, under the names that histories know. Everything
 // it does can be repeated. What people have to mend is an answer (Why), not an error: the engine would try it again for ever. No ballot
 // passes through it.
-type Conductor struct {
+type Activities struct {
 	Store  Store
 	Secret Secrets
 	// Calendar gives the calendar in force.
@@ -62,11 +62,11 @@ func (t Tally) Outcome() string {
 
 // Answering is an answer that somebody wants to give.
 type Answering struct {
-	Number string           `json:"number"`
-	Stage  string           `json:"stage"`
-	Answer procedure.Answer `json:"answer"`
-	Stands procedure.Stand  `json:"stands,omitempty"` // what people have to bring for it
-	Shown  time.Time        `json:"shown,omitzero"`   // since when the roll is on display
+	Number string                 `json:"number"`
+	Stage  string                 `json:"stage"`
+	Answer procedure.Answer       `json:"answer"`
+	Stands procedure.Precondition `json:"stands,omitempty"` // what people have to bring for it
+	Shown  time.Time              `json:"shown,omitzero"`   // since when the roll is on display
 }
 
 // Dating asks for the dates of a notice that is published now.
@@ -96,12 +96,12 @@ func mendable(err error) (why string, other error) {
 }
 
 // PreparePoll creates the poll of a case.
-func (c *Conductor) PreparePoll(ctx context.Context, t Terms) error {
+func (c *Activities) PreparePoll(ctx context.Context, t Terms) error {
 	return c.Store.PreparePoll(ctx, t)
 }
 
 // FreezeRoll turns the newest roll into voters.
-func (c *Conductor) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
+func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
 	f, err := c.frozen(ctx, number)
 	if err != nil {
 		f = Frozen{}
@@ -110,7 +110,7 @@ func (c *Conductor) FreezeRoll(ctx context.Context, number string) (Frozen, erro
 	return f, err
 }
 
-func (c *Conductor) frozen(ctx context.Context, number string) (Frozen, error) {
+func (c *Activities) frozen(ctx context.Context, number string) (Frozen, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return Frozen{}, err
@@ -130,7 +130,7 @@ func (c *Conductor) frozen(ctx context.Context, number string) (Frozen, error) {
 	return Frozen{Version: v.Version, Fingerprint: v.Fingerprint, Voters: p.Voters, Total: p.All}, nil
 }
 
-func (c *Conductor) freeze(ctx context.Context, p Poll, v RollVersion) error {
+func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	c.freezing.Lock()
 	defer c.freezing.Unlock()
 	secret, err := c.Secret.Of(ctx, p.Number)
@@ -171,18 +171,18 @@ func rollLines(ctx context.Context, r Reader, number string, version int) iter.S
 }
 
 // ReadyPoll says what people have to bring before an answer can be taken.
-func (c *Conductor) ReadyPoll(ctx context.Context, r Answering) (procedure.Hindrance, error) {
+func (c *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
 	return procedure.Mendable(Ready(ctx, c.Store, r.Number, r.Stands, r.Shown))
 }
 
 // RollHead is what the notice of the newest roll says of it.
-func (c *Conductor) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
+func (c *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
 	v, err := newestRoll(ctx, c.Store, number)
 	return v.Head(), err
 }
 
 // DatePoll reckons the dates that the notice of a vote names, and fixes them.
-func (c *Conductor) DatePoll(ctx context.Context, r Dating) (procedure.Dates, error) {
+func (c *Activities) DatePoll(ctx context.Context, r Dating) (procedure.Dates, error) {
 	cal, err := c.Calendar(ctx)
 	if err != nil {
 		return procedure.Dates{}, err
@@ -195,12 +195,12 @@ func (c *Conductor) DatePoll(ctx context.Context, r Dating) (procedure.Dates, er
 }
 
 // OpenPoll opens the window.
-func (c *Conductor) OpenPoll(ctx context.Context, w Window) error {
+func (c *Activities) OpenPoll(ctx context.Context, w Window) error {
 	return c.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
 }
 
 // QuoratePoll tells whether as many take part as the rule asks; true where it asks nothing.
-func (c *Conductor) QuoratePoll(ctx context.Context, number string) (bool, error) {
+func (c *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return false, err
@@ -213,13 +213,13 @@ func (c *Conductor) QuoratePoll(ctx context.Context, number string) (bool, error
 }
 
 // ExtendPoll moves the close.
-func (c *Conductor) ExtendPoll(ctx context.Context, w Window) error {
+func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
 // ClosePoll closes the window and signs the ledger. The database's clock decides: a call that comes a moment too early is repeated by
 // the engine.
-func (c *Conductor) ClosePoll(ctx context.Context, number string) error {
+func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 	if _, err := c.Store.ClosePoll(ctx, number, c.Clock); err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func (c *Conductor) ClosePoll(ctx context.Context, number string) error {
 }
 
 // CountPoll counts the ballots, one by one and not from the running sums, and judges the result, or judges the certified one.
-func (c *Conductor) CountPoll(ctx context.Context, number string) (Tally, error) {
+func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
 	t, err := c.count(ctx, number)
 	if err != nil {
 		t = Tally{}
@@ -236,7 +236,7 @@ func (c *Conductor) CountPoll(ctx context.Context, number string) (Tally, error)
 	return t, err
 }
 
-func (c *Conductor) count(ctx context.Context, number string) (Tally, error) {
+func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
 		return Tally{}, err
@@ -277,7 +277,7 @@ func (c *Conductor) count(ctx context.Context, number string) (Tally, error) {
 }
 
 // recount counts the ballots and makes sure that the running sums, which everybody has looked at, say the same.
-func (c *Conductor) recount(ctx context.Context, number string) (rules.Totals, error) {
+func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, error) {
 	t, err := c.Store.CountBallots(ctx, number)
 	if err != nil {
 		return t, err
@@ -307,7 +307,7 @@ func (r Result) Tally() Tally {
 }
 
 // FinishPoll ends 询异: the result is final. It waits while an objection to the result has no answer.
-func (c *Conductor) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
+func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
 	if err = answered(ctx, c.Store, number, "result", "结果"); err == nil {
 		err = c.Store.FinishPoll(ctx, number)
 	}
@@ -316,7 +316,7 @@ func (c *Conductor) FinishPoll(ctx context.Context, number string) (f Finished, 
 }
 
 // VoidPoll ends a poll whose case ended before. A final result stays what it is, also when the project ends early.
-func (c *Conductor) VoidPoll(ctx context.Context, number string) error {
+func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := c.Store.Poll(ctx, number)
 	var refusal *procedure.Error
 	switch {

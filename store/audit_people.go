@@ -29,13 +29,13 @@ func userAsIs(tx *gorm.DB, id string) (row userRow, err error) {
 	return row, nil
 }
 
-// noteUser says how an account changed; old is what it was, without an id: there was none.
-func noteUser(tx *gorm.DB, old userRow, c record.UserChange) error {
+// auditUser says how an account changed; old is what it was, without an id: there was none.
+func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	now, err := userAsIs(tx, old.ID)
 	if err != nil {
 		return err
 	}
-	d := record.Deed{Kind: record.DeedAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
+	d := record.AuditEntry{Kind: record.AuditAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
 	d.Changes = differing(d.Changes, "姓名", old.Name, now.Name)
 	d.Changes = differing(d.Changes, "状态", inUse(old.Disabled), inUse(now.Disabled))
 	if c.PasswordHash != nil {
@@ -44,7 +44,7 @@ func noteUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	if len(d.Changes) == 0 {
 		return nil
 	}
-	switch by, _ := record.DoerOf(tx.Statement.Context); {
+	switch by, _ := record.AuditActorOf(tx.Statement.Context); {
 	case c.PasswordHash != nil && by.By.User == now.ID:
 		d.What = "修改自己的密码"
 	case c.PasswordHash != nil:
@@ -57,12 +57,12 @@ func noteUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	if d.Area, err = areaOf(tx, now.Home); err != nil {
 		return err
 	}
-	return note(tx, d)
+	return audit(tx, d)
 }
 
-// noteFactor says what happened to somebody's second factor.
-func noteFactor(tx *gorm.DB, what, user string) error {
-	if _, known := record.DoerOf(tx.Statement.Context); !known {
+// auditFactor says what happened to somebody's second factor.
+func auditFactor(tx *gorm.DB, what, user string) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
 	who, err := userAsIs(tx, user)
@@ -73,19 +73,19 @@ func noteFactor(tx *gorm.DB, what, user string) error {
 	if err != nil {
 		return err
 	}
-	return note(tx, record.Deed{Kind: record.DeedAccount, What: what, Thing: who.ID, Name: who.Name, Area: area})
+	return audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: who.ID, Name: who.Name, Area: area})
 }
 
-func noteNewUser(tx *gorm.DB, row userRow) error {
-	return note(tx, record.Deed{Kind: record.DeedAccount, What: "新建账号", Thing: row.ID, Name: row.Name, Changes: differing(nil, "姓名", "", row.Name)})
+func auditNewUser(tx *gorm.DB, row userRow) error {
+	return audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "新建账号", Thing: row.ID, Name: row.Name, Changes: differing(nil, "姓名", "", row.Name)})
 }
 
-// notePost says who got a post, or which post ended or changed; old has no id where there was none.
-func notePost(tx *gorm.DB, old, now postRow) error {
-	if _, known := record.DoerOf(tx.Statement.Context); !known {
+// auditPost says who got a post, or which post ended or changed; old has no id where there was none.
+func auditPost(tx *gorm.DB, old, now postRow) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
-	d := record.Deed{Kind: record.DeedPost, What: "任职"}
+	d := record.AuditEntry{Kind: record.AuditPost, What: "任职"}
 	if old.ID != "" {
 		d.What = "修改任期"
 		if now.ToDay != "" && (old.ToDay == "" || now.ToDay < old.ToDay) {
@@ -112,11 +112,11 @@ func notePost(tx *gorm.DB, old, now postRow) error {
 	}
 	d.Changes = differing(d.Changes, "任职起", old.FromDay, now.FromDay)
 	d.Changes = differing(d.Changes, "任职止", old.ToDay, now.ToDay)
-	return note(tx, d)
+	return audit(tx, d)
 }
 
-func noteUnit(tx *gorm.DB, old, now unitRow) error {
-	d := record.Deed{Kind: record.DeedUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
+func auditUnit(tx *gorm.DB, old, now unitRow) error {
+	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
 		d.What = "新建单位"
 	}
@@ -127,23 +127,23 @@ func noteUnit(tx *gorm.DB, old, now unitRow) error {
 	if len(d.Changes) == 0 {
 		return nil
 	}
-	return note(tx, d)
+	return audit(tx, d)
 }
 
-func noteDelegation(tx *gorm.DB, what string, row delegationRow) error {
-	if _, known := record.DoerOf(tx.Statement.Context); !known {
+func auditDelegation(tx *gorm.DB, what string, row delegationRow) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
 	to, err := userAsIs(tx, row.ToUser)
 	if err != nil {
 		return err
 	}
-	d := record.Deed{Kind: record.DeedDelegation, What: what, Thing: to.ID, Name: to.Name}
+	d := record.AuditEntry{Kind: record.AuditDelegation, What: what, Thing: to.ID, Name: to.Name}
 	term := row.BeginDay + " 至 " + row.EndDay
 	if row.Revoked == db.Never {
 		d.Changes = differing(nil, "期限", "", term)
 	} else {
 		d.Changes = differing(nil, "期限", term, "")
 	}
-	return note(tx, d)
+	return audit(tx, d)
 }

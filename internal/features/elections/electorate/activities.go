@@ -7,23 +7,23 @@ import (
 	"gongzhi/procedure"
 )
 
-// Conductor does what the workflow of an election asks for about its roll: its methods are the activities, under the names that histories
+// Activities does what the workflow of an election asks for about its roll: its methods are the activities, under the names that histories
 // know. Everything it does can be repeated, and no name passes through it.
-type Conductor struct{ Store Store }
+type Activities struct{ Store Store }
 
 // ReadyElectorate says why a roll cannot be settled yet.
-func (c *Conductor) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.Hindrance, error) {
+func (c *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
 	return procedure.Mendable(Ready(ctx, c.Store, number, p))
 }
 
 // SettleElectorate makes the newest version of a roll the one that counts.
-func (c *Conductor) SettleElectorate(ctx context.Context, number string) error {
+func (c *Activities) SettleElectorate(ctx context.Context, number string) error {
 	_, err := c.Store.SettleElectorate(ctx, number)
 	return err
 }
 
 // ReopenElectorate lets a roll be verified anew.
-func (c *Conductor) ReopenElectorate(ctx context.Context, number string) error {
+func (c *Activities) ReopenElectorate(ctx context.Context, number string) error {
 	return c.Store.ReopenElectorate(ctx, number)
 }
 
@@ -34,7 +34,7 @@ type Changes struct {
 }
 
 // ElectorateChanges tells whether a roll was corrected after it was published with some number of voters.
-func (c *Conductor) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
+func (c *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
 	versions, err := c.Store.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 {
 		return Changes{}, err

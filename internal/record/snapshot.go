@@ -8,11 +8,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Docket is where a case stands as its rows tell it: the rules of who may do what look at it. Clocks are those of the case; without them
+// Snapshot is where a case stands as its rows tell it: the rules of who may do what look at it. Clocks are those of the case; without them
 // nothing is known of them.
-func (d Desk) Docket(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Docket {
+func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	k := d.Case
-	docket := procedure.Docket{
+	snapshot := procedure.Snapshot{
 		Of: of, Now: now, State: k.State, Still: k.Suspended, Applicant: k.UnitName,
 		Initiator: procedure.Actor{User: k.Initiator, Unit: k.Unit, Role: k.InitiatorRole},
 	}
@@ -20,13 +20,13 @@ func (d Desk) Docket(of procedure.Procedure, clocks []Deadline, now time.Time) p
 	for _, t := range d.Tasks {
 		stage, _ := of.Stage(t.Stage)
 		if of.Sealed != "" && t.Stage == of.Sealed && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
-			docket.Sealed = true
+			snapshot.Sealed = true
 		}
 		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer {
-			docket.Bearers = append(docket.Bearers, t.Holder.Unit)
+			snapshot.Bearers = append(snapshot.Bearers, t.Holder.Unit)
 		}
 		if t.Unfinished() {
-			docket.Open = append(docket.Open, t.Stage)
+			snapshot.Open = append(snapshot.Open, t.Stage)
 		}
 		if t.Unfinished() && stage.Halts != "" {
 			halted = append(halted, stage.Halts)
@@ -34,20 +34,20 @@ func (d Desk) Docket(of procedure.Procedure, clocks []Deadline, now time.Time) p
 	}
 	for _, w := range d.Waits {
 		if w.Closed == nil {
-			docket.Open = append(docket.Open, w.What)
+			snapshot.Open = append(snapshot.Open, w.What)
 		}
 	}
 	for _, c := range clocks {
-		docket.Dials = append(docket.Dials, c.dial(slices.Contains(halted, c.Clock)))
+		snapshot.Clocks = append(snapshot.Clocks, c.dial(slices.Contains(halted, c.Clock)))
 	}
-	docket.Turns = d.turns(of, docket.Dials)
-	docket.Passed = func(t procedure.Turn) bool { return d.passed(docket.Turns, t) }
-	return docket
+	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
+	snapshot.Passed = func(t procedure.TaskSnapshot) bool { return d.passed(snapshot.Tasks, t) }
+	return snapshot
 }
 
 // dial is a clock as the rules look at it; held: the procedure makes it stand still, whoever else does.
-func (c Deadline) dial(held bool) procedure.Dial {
-	return procedure.Dial{
+func (c Deadline) dial(held bool) procedure.ClockSnapshot {
+	return procedure.ClockSnapshot{
 		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,
 		Stopped: c.State == "stopped", Stands: c.State == "paused",
 		ByHand: c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
@@ -58,8 +58,8 @@ func (c Deadline) dial(held bool) procedure.Dial {
 // Unfinished tells whether somebody still has to act on a task.
 func (t Task) Unfinished() bool { return t.State == TaskOpen || t.State == TaskBlocked }
 
-// turns are the tasks of the case as the rules look at them.
-func (d Desk) turns(of procedure.Procedure, dials []procedure.Dial) []procedure.Turn {
+// taskSnapshots are the tasks of the case as the rules look at them.
+func (d Desk) taskSnapshots(of procedure.Procedure, dials []procedure.ClockSnapshot) []procedure.TaskSnapshot {
 	type round struct {
 		stage, lane string
 		n           int
@@ -73,7 +73,7 @@ func (d Desk) turns(of procedure.Procedure, dials []procedure.Dial) []procedure.
 		}
 		again[r] = again[r] || t.WhyClosed == procedure.WhyTakenBack
 	}
-	turns := make([]procedure.Turn, 0, len(d.Tasks))
+	turns := make([]procedure.TaskSnapshot, 0, len(d.Tasks))
 	for _, t := range d.Tasks {
 		r := round{t.Stage, t.Lane, t.Round}
 		for t.State == TaskDone && t.Added == "" && again[r] {
@@ -83,18 +83,18 @@ func (d Desk) turns(of procedure.Procedure, dials []procedure.Dial) []procedure.
 		if turn.Back = t.Returns; t.Returns == nil {
 			turn.Back = d.before(t.Stage)
 		}
-		if i := slices.IndexFunc(dials, func(k procedure.Dial) bool { return k.Name == t.Clock && !k.Stopped }); t.Clock != "" && i >= 0 {
-			turn.Dial = &dials[i]
+		if i := slices.IndexFunc(dials, func(k procedure.ClockSnapshot) bool { return k.Name == t.Clock && !k.Stopped }); t.Clock != "" && i >= 0 {
+			turn.Clock = &dials[i]
 		}
 		turns = append(turns, turn)
 	}
 	return turns
 }
 
-func (t Task) turn(of procedure.Procedure, round int64) procedure.Turn {
+func (t Task) turn(of procedure.Procedure, round int64) procedure.TaskSnapshot {
 	stage, known := of.Stage(t.Stage)
 	stage.Sign = t.Sign
-	u := procedure.Turn{
+	u := procedure.TaskSnapshot{
 		Task: t.ID, Lane: t.Lane, Parent: t.Parent, Added: t.Added, Stage: stage, Options: t.Options, Round: round, Holder: t.Holder, Owner: t.Owner,
 		Live: t.Unfinished(), Blocked: t.State == TaskBlocked, Done: t.State == TaskDone, Answer: t.Answer, Label: t.Label,
 		User: t.ActorUser, For: t.ActorFor, Name: t.ActorName, Shut: t.WhyClosed,
@@ -130,7 +130,7 @@ func (d Desk) before(stage string) []string {
 
 // passed tells whether the case has gone past the step that followed a round: somebody was asked after all of a later round was over.
 // Rounds that run side by side do not pass each other.
-func (d Desk) passed(all []procedure.Turn, mine procedure.Turn) bool {
+func (d Desk) passed(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {
 		opened, closed time.Time
 		live           bool

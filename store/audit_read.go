@@ -12,9 +12,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// Deeds gives what was done outside of cases, the newest first.
-func (r *Reader) Deeds(ctx context.Context, f record.DeedFilter) (record.Page[record.Deed], error) {
-	var page record.Page[record.Deed]
+// AuditEntries gives what was done outside of cases, the newest first.
+func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error) {
+	var page record.Page[record.AuditEntry]
 	q := r.db.Read(ctx).Order("seq DESC")
 	if f.Area != "" {
 		q = q.Where("(area = ? OR area >= ? AND area < ?)", record.Everywhere, f.Area, f.Area+string(maxRune))
@@ -43,7 +43,7 @@ func (r *Reader) Deeds(ctx context.Context, f record.DeedFilter) (record.Page[re
 	if f.Limit > 0 {
 		q = q.Limit(f.Limit + 1)
 	}
-	var rows []deedRow
+	var rows []auditRow
 	if err := q.Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read the record of deeds: %w", err)
 	}
@@ -52,26 +52,26 @@ func (r *Reader) Deeds(ctx context.Context, f record.DeedFilter) (record.Page[re
 		page.Next = strconv.FormatInt(rows[f.Limit-1].Seq, 10)
 	}
 	var err error
-	page.Items, err = db.Convert(rows, deedRow.deed)
+	page.Items, err = db.Convert(rows, auditRow.entry)
 	return page, err
 }
 
-// VerifyDeeds computes the hash of every line of the record of deeds again, from where it begins to where it ends.
-func (r *Reader) VerifyDeeds(ctx context.Context) (record.Verification, error) {
+// VerifyAuditLog computes the hash of every line of the record of deeds again, from where it begins to where it ends.
+func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error) {
 	v := record.Verification{Broken: []record.Break{}}
 	var moment []*sql.TxOptions // it may go on meanwhile; a transaction of SQLite is of one moment anyway
 	if r.db.Postgres() {
 		moment = append(moment, &sql.TxOptions{Isolation: sql.LevelRepeatableRead, ReadOnly: true})
 	}
 	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error {
-		var chain deedChainRow
+		var chain auditChainRow
 		if err := tx.Take(&chain).Error; err != nil {
 			return fmt.Errorf("read where the record of deeds ends: %w", err)
 		}
 		w := walk{last: chainRow{Head: chain.Gone, Hash: chain.Anchor}}
 		const most = 2000
 		for after := int64(-1); ; {
-			var rows []deedRow
+			var rows []auditRow
 			if err := tx.Where("seq > ?", after).Order("seq").Limit(most).Find(&rows).Error; err != nil {
 				return fmt.Errorf("read the record of deeds: %w", err)
 			}

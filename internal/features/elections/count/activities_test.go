@@ -66,8 +66,8 @@ func newPolling(t *testing.T, stations ...string) *polling {
 	return p
 }
 
-func (p *polling) conductor() *Conductor {
-	return &Conductor{Store: p, Now: func() time.Time { return time.Time{} },
+func (p *polling) acts() *Activities {
+	return &Activities{Store: p, Now: func() time.Time { return time.Time{} },
 		Filed:   func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },
 		Elector: func(procedure.Kind) (procedure.Elector, error) { return p, nil },
 		Voters:  func(context.Context, string) (int64, error) { return 0, nil }}
@@ -77,7 +77,7 @@ func (p *polling) last() Ballot { return p.ballots[len(p.ballots)-1] }
 
 func (p *polling) open(kind Kind) []rules.Contest {
 	p.t.Helper()
-	require.NoError(p.t, p.conductor().OpenBallot(p.t.Context(), Opening{N: len(p.ballots) + 1, Kind: kind}))
+	require.NoError(p.t, p.acts().OpenBallot(p.t.Context(), Opening{N: len(p.ballots) + 1, Kind: kind}))
 	return p.last().Contests()
 }
 
@@ -91,7 +91,7 @@ func (p *polling) enter(station string, issued, returned int64, women []string, 
 
 func (p *polling) count() Judged {
 	p.t.Helper()
-	j, err := p.conductor().CountBallot(p.t.Context(), Opening{N: len(p.ballots)})
+	j, err := p.acts().CountBallot(p.t.Context(), Opening{N: len(p.ballots)})
 	require.NoError(p.t, err)
 	return j
 }

@@ -7,14 +7,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// docket is where the case stands, for the rules of who may do what (procedure.Docket). Of the tasks it holds those that a command can
+// snapshot is where the case stands, for the rules of who may do what (procedure.Snapshot). Of the tasks it holds those that a command can
 // depend on: a case has thousands when it has run for long.
-func (c Case) docket(cmd procedure.Command) procedure.Docket {
-	d := procedure.Docket{
+func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
+	d := procedure.Snapshot{
 		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.sealed, Bearers: c.executing,
 		Amended: c.amended, Figures: c.filing.Figures,
-		Passed: func(t procedure.Turn) bool {
-			r := c.tickets[t.Task].round
+		Passed: func(t procedure.TaskSnapshot) bool {
+			r := c.tasks[t.Task].round
 			return !c.asking(r) && r.lane.led != r
 		},
 	}
@@ -27,34 +27,34 @@ func (c Case) docket(cmd procedure.Command) procedure.Docket {
 	if c.suspended != nil {
 		d.Still = &procedure.Stillness{Since: *c.suspended}
 	}
-	switch t := c.tickets[cmd.Task]; {
+	switch t := c.tasks[cmd.Task]; {
 	case t == nil:
 	case cmd.Action == procedure.ActTakeBack: // who has acted after it?
-		d.Turns = make([]procedure.Turn, 0, len(c.order))
+		d.Tasks = make([]procedure.TaskSnapshot, 0, len(c.order))
 		for _, id := range c.order {
-			d.Turns = append(d.Turns, c.tickets[id].turn(c.file))
+			d.Tasks = append(d.Tasks, c.tasks[id].snapshot(c.file))
 		}
 	default:
-		d.Turns = make([]procedure.Turn, 0, len(t.round.tickets))
-		for _, o := range t.round.tickets {
-			d.Turns = append(d.Turns, o.turn(c.file))
+		d.Tasks = make([]procedure.TaskSnapshot, 0, len(t.round.tasks))
+		for _, o := range t.round.tasks {
+			d.Tasks = append(d.Tasks, o.snapshot(c.file))
 		}
 	}
-	d.Dials = make([]procedure.Dial, 0, len(c.clocks))
+	d.Clocks = make([]procedure.ClockSnapshot, 0, len(c.clocks))
 	for _, k := range c.clocks {
-		d.Dials = append(d.Dials, k.dial())
+		d.Clocks = append(d.Clocks, k.dial())
 	}
 	return d
 }
 
-func (k *clock) dial() procedure.Dial {
-	return procedure.Dial{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.stands(),
+func (k *clock) dial() procedure.ClockSnapshot {
+	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.stands(),
 		ByHand: k.ordered && !k.held, Fixed: k.fixed, Extended: k.extended}
 }
 
-func (t *ticket) turn(f *file) procedure.Turn {
+func (t *task) snapshot(f *file) procedure.TaskSnapshot {
 	r := t.round
-	u := procedure.Turn{
+	u := procedure.TaskSnapshot{
 		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
 		Live: t.live(), Blocked: t.state == blocked, Late: r.ended(), Done: t.state == done, Answer: t.answer,
 		User: t.actor.User, For: t.actor.For, Name: t.actor.Title(),
@@ -70,7 +70,7 @@ func (t *ticket) turn(f *file) procedure.Turn {
 	}
 	if r.clock != nil && !r.clock.stopped {
 		dial := r.clock.dial()
-		u.Dial = &dial
+		u.Clock = &dial
 	}
 	if u.Alone = r.superior == nil; !u.Alone {
 		u.ToldTo = r.superior.Title()

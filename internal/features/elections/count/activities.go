@@ -11,10 +11,10 @@ import (
 	"gongzhi/rules"
 )
 
-// Conductor does what the workflow of an election asks for: its methods are the activities, under the names that histories know. Everything
+// Activities does what the workflow of an election asks for: its methods are the activities, under the names that histories know. Everything
 // it does can be repeated. What people have to mend is an answer (Why), not an error: the engine would try it again for ever. No name passes
 // through it.
-type Conductor struct {
+type Activities struct {
 	Store Store
 	// Filed finds a case with its application as it stands.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
@@ -56,7 +56,7 @@ func (j Judged) ForWitness() string {
 }
 
 // OpenBallot prepares a ballot, so that its sheets can be entered.
-func (c *Conductor) OpenBallot(ctx context.Context, o Opening) error {
+func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
@@ -92,7 +92,7 @@ func (c *Conductor) OpenBallot(ctx context.Context, o Opening) error {
 }
 
 // electorOf returns the Elector of a case, and its form.
-func (c *Conductor) electorOf(ctx context.Context, number string) (procedure.Elector, []byte, error) {
+func (c *Activities) electorOf(ctx context.Context, number string) (procedure.Elector, []byte, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {
 		return nil, nil, err
@@ -105,7 +105,7 @@ func (c *Conductor) electorOf(ctx context.Context, number string) (procedure.Ele
 }
 
 // unlisted compares those whom a case has elected so far with its voters' roll.
-func (c *Conductor) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
+func (c *Activities) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
 	elector, form, err := c.electorOf(ctx, number)
 	checker, checks := elector.(procedure.RollChecker)
 	if err != nil || !checks {
@@ -120,7 +120,7 @@ func (c *Conductor) unlisted(ctx context.Context, number string, seated []rules.
 	return checker.Unlisted(ctx, number, form, elected)
 }
 
-func (c *Conductor) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []procedure.Station, error) {
 	elector, form, err := c.electorOf(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -137,7 +137,7 @@ func (c *Conductor) elect(ctx context.Context, number string, figures map[string
 }
 
 // ReadyBallot says why a count cannot end yet; empty: it can.
-func (c *Conductor) ReadyBallot(ctx context.Context, number string) (procedure.Hindrance, error) {
+func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
 	return procedure.Mendable(Ready(ctx, c.Store, number))
 }
 
@@ -159,7 +159,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 }
 
 // CountBallot counts the last ballot. It may be asked again when somebody's election has become void.
-func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
+func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
@@ -197,7 +197,7 @@ func (c *Conductor) CountBallot(ctx context.Context, o Opening) (j Judged, err e
 }
 
 // RecountBallot sets the sheets of a ballot aside: they are entered anew.
-func (c *Conductor) RecountBallot(ctx context.Context, number string, n int) error {
+func (c *Activities) RecountBallot(ctx context.Context, number string, n int) error {
 	return c.Store.SettleBallot(ctx, number, n, nil)
 }
 

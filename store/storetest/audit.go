@@ -23,16 +23,16 @@ import (
 // administers makes what is done in a context the deeds of an administrator of the district XW.
 func administers(t *testing.T, at time.Time) context.Context {
 	t.Helper()
-	return record.WithDoer(t.Context(), record.Doer{
+	return record.WithAuditActor(t.Context(), record.AuditActor{
 		By:   procedure.Actor{User: "admin", Name: "示例-管", Unit: "XW-BG", Role: procedure.Admin},
 		Post: "示例区准入办·系统管理", Address: "192.0.2.7", Area: "/T/XW/", At: at,
 	})
 }
 
 // told is the record of deeds in words, the oldest first.
-func told(t *testing.T, b Bundle, f record.DeedFilter) (lines []string) {
+func told(t *testing.T, b Bundle, f record.AuditFilter) (lines []string) {
 	t.Helper()
-	page, err := b.Deeds(t.Context(), f)
+	page, err := b.AuditEntries(t.Context(), f)
 	require.NoError(t, err)
 	for _, d := range page.Items {
 		line := d.What + " " + d.Thing
@@ -44,8 +44,8 @@ func told(t *testing.T, b Bundle, f record.DeedFilter) (lines []string) {
 	return lines
 }
 
-// testDeeds: whatever an administrator does leaves a line with what was before, in the same transaction, and what is refused leaves none.
-func testDeeds(t *testing.T, b Bundle) {
+// testAuditLog: whatever an administrator does leaves a line with what was before, in the same transaction, and what is refused leaves none.
+func testAuditLog(t *testing.T, b Bundle) {
 	SaveTree(t, b)
 	saveUsers(t, b, "li") // by the program itself
 	ctx := administers(t, Now)
@@ -62,7 +62,7 @@ func testDeeds(t *testing.T, b Bundle) {
 	own := notify.Default(notify.Kinds()[0])
 	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Template{Kind: own.Kind, Subject: "新标题", Text: own.Text}, "admin", Now))
 	require.NoError(t, b.EnterTerms(ctx, map[string]procedure.TermEntry{"0101": {Ends: calendar.Date{Year: 2027, Month: 3, Day: 1}, On: calendar.DateOf(Now)}}))
-	lines := told(t, b, record.DeedFilter{})
+	lines := told(t, b, record.AuditFilter{})
 	require.Equal(t, []string{
 		"新建账号 sun 姓名:→孙某",
 		"任职 sun 岗位:→梧桐里街道办事处·街道社区办 任职起:→2026-01-01",
@@ -77,41 +77,41 @@ func testDeeds(t *testing.T, b Bundle) {
 	}, lines)
 	require.NotContains(t, strings.Join(Dump(t, b, "deeds"), "\n"), "secret")
 
-	page, err := b.Deeds(t.Context(), record.DeedFilter{Limit: 3})
+	page, err := b.AuditEntries(t.Context(), record.AuditFilter{Limit: 3})
 	require.NoError(t, err)
 	require.Len(t, page.Items, 3)
 	last := page.Items[0]
 	require.Equal(t, "admin 示例-管 示例区准入办·系统管理 192.0.2.7 "+Now.UTC().String(),
 		strings.Join([]string{last.By.User, last.By.Name, last.Post, last.Address, last.At.String()}, " "))
 	require.Equal(t, "8", page.Next)
-	require.Len(t, told(t, b, record.DeedFilter{Before: 8}), 7)
+	require.Len(t, told(t, b, record.AuditFilter{Before: 8}), 7)
 
-	for want, f := range map[int]record.DeedFilter{
-		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.DeedPost}, 1: {Area: "/T/LH/"}, // the words of messages are everybody's
+	for want, f := range map[int]record.AuditFilter{
+		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.AuditPost}, 1: {Area: "/T/LH/"}, // the words of messages are everybody's
 	} {
 		require.Len(t, told(t, b, f), want, "%+v", f)
 	}
-	require.Empty(t, told(t, b, record.DeedFilter{Until: Now}))
-	require.Len(t, told(t, b, record.DeedFilter{From: Now, Until: Now.Add(time.Second), Of: "0101"}), 1)
+	require.Empty(t, told(t, b, record.AuditFilter{Until: Now}))
+	require.Len(t, told(t, b, record.AuditFilter{From: Now, Until: Now.Add(time.Second), Of: "0101"}), 1)
 
-	seen := record.Deed{Kind: record.DeedRoll, What: "查看名单", Thing: "V-1"}
+	seen := record.AuditEntry{Kind: record.AuditRoll, What: "查看名单", Thing: "V-1"}
 	var g errgroup.Group
 	for range 5 {
-		g.Go(func() error { return b.NoteDailyDeed(ctx, seen) })
+		g.Go(func() error { return b.WriteDailyAudit(ctx, seen) })
 	}
 	require.NoError(t, g.Wait())
-	require.NoError(t, b.NoteDailyDeed(t.Context(), seen), "the program itself reads too")
-	require.Len(t, told(t, b, record.DeedFilter{Of: "V-1"}), 1)
-	require.NoError(t, b.NoteDailyDeed(administers(t, Now.AddDate(0, 0, 1)), seen))
-	require.Len(t, told(t, b, record.DeedFilter{Of: "V-1"}), 2, "another day")
+	require.NoError(t, b.WriteDailyAudit(t.Context(), seen), "the program itself reads too")
+	require.Len(t, told(t, b, record.AuditFilter{Of: "V-1"}), 1)
+	require.NoError(t, b.WriteDailyAudit(administers(t, Now.AddDate(0, 0, 1)), seen))
+	require.Len(t, told(t, b, record.AuditFilter{Of: "V-1"}), 2, "another day")
 }
 
-// testDeedChain: the record verifies, also while many write at once and after its oldest months have gone, and every change of it is seen.
-func testDeedChain(t *testing.T, b Bundle) {
+// testAuditChain: the record verifies, also while many write at once and after its oldest months have gone, and every change of it is seen.
+func testAuditChain(t *testing.T, b Bundle) {
 	SaveTree(t, b)
 	whole := func() int64 {
 		t.Helper()
-		v, err := b.VerifyDeeds(t.Context())
+		v, err := b.VerifyAuditLog(t.Context())
 		require.NoError(t, err)
 		require.Empty(t, v.Broken)
 		return v.Events
@@ -130,7 +130,7 @@ func testDeedChain(t *testing.T, b Bundle) {
 		t.Helper()
 		_, err := raw.ExecContext(t.Context(), do)
 		require.NoError(t, err)
-		v, err := b.VerifyDeeds(t.Context())
+		v, err := b.VerifyAuditLog(t.Context())
 		require.NoError(t, err)
 		require.NotEmpty(t, v.Broken, do)
 		_, err = raw.ExecContext(t.Context(), undo)
@@ -145,30 +145,30 @@ func testDeedChain(t *testing.T, b Bundle) {
 	tamper("UPDATE deeds SET seq = 0 WHERE seq = 1", "UPDATE deeds SET seq = 1 WHERE seq = 0")
 }
 
-// testOldDeeds: whole months go, and what is left verifies from where it begins.
-func testOldDeeds(t *testing.T, b Bundle) {
+// testOldAuditEntries: whole months go, and what is left verifies from where it begins.
+func testOldAuditEntries(t *testing.T, b Bundle) {
 	o := options()
-	o.URL, o.KeepDeeds = b.URL, 184*24*time.Hour
+	o.URL, o.KeepAudit = b.URL, 184*24*time.Hour
 	s, err := store.Open(t.Context(), o)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	for month := range 12 {
 		ctx := administers(t, time.Date(2026, time.January+time.Month(month), 20, 9, 0, 0, 0, calendar.Zone))
-		require.NoError(t, s.NoteDeed(ctx, record.Deed{Kind: record.DeedSignIn, What: "登录", Thing: "admin"}))
+		require.NoError(t, s.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: "admin"}))
 	}
 	require.NoError(t, s.ClearLeftovers(t.Context()))
 	require.NoError(t, s.ClearLeftovers(t.Context()), "nothing more goes")
-	page, err := s.Deeds(t.Context(), record.DeedFilter{})
+	page, err := s.AuditEntries(t.Context(), record.AuditFilter{})
 	require.NoError(t, err)
 	require.Equal(t, "删除期满的管理记录 2026-06-01以前的，至第 5 条", page.Items[0].What+" "+page.Items[0].Name)
 	require.Len(t, page.Items, 8)
 	require.Equal(t, time.June, page.Items[7].At.Month())
-	v, err := s.VerifyDeeds(t.Context())
+	v, err := s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
 	require.True(t, v.Whole(), "%v", v.Broken)
 	_, err = b.Raw(t).ExecContext(t.Context(), "DELETE FROM deeds WHERE seq = 6")
 	require.NoError(t, err)
-	v, err = s.VerifyDeeds(t.Context())
+	v, err = s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
 	require.False(t, v.Whole(), "one more is missing than was removed")
 }

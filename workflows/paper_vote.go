@@ -9,43 +9,43 @@ import (
 )
 
 // tally names the activities of a count on paper by method; its value is never used.
-var tally *count.Conductor
+var tally *count.Activities
 
-// onPaper is a case in which people vote on paper: an election, a by-election, a recall.
-type onPaper struct {
+// paperVote is a case in which people vote on paper: an election, a by-election, a recall.
+type paperVote struct {
 	Case
 	counting, witnesses procedure.Stage
 	tell                func(count.Judged) // publishes what a ballot came to. Whom the notice names is added by the recorder
 }
 
 // until waits for the end of a day of the plan, or for its beginning.
-func (c onPaper) until(what, title string, moment time.Time, basis procedure.Basis) {
+func (c paperVote) until(what, title string, moment time.Time, basis procedure.Basis) {
 	c.untilOr(what, title, moment, basis, never)
 }
 
 // untilOr is until for a wait that can lose its object.
-func (c onPaper) untilOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
+func (c paperVote) untilOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
 // vote waits for the day, has the ballots cast then, and tells what they came to.
-func (c onPaper) vote(n int, kind count.Kind, day calendar.Date) procedure.Counted {
+func (c paperVote) vote(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.until("polling", "投票日", day.Start(), c.counting.Basis)
 	return c.cast(n, kind, day)
 }
 
 // cast opens a ballot whose day has come, and tells what it came to.
-func (c onPaper) cast(n int, kind count.Kind, day calendar.Date) procedure.Counted {
+func (c paperVote) cast(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.lasting("准备计票单", tally.OpenBallot, nil, c.ballot(n, kind, day))
 	return c.count(n, kind, day)
 }
 
-func (c onPaper) ballot(n int, kind count.Kind, day calendar.Date) count.Opening {
+func (c paperVote) ballot(n int, kind count.Kind, day calendar.Date) count.Opening {
 	return count.Opening{Number: c.filing.Case, N: n, Kind: kind, Day: day, Figures: c.filing.Figures, AsOf: c.asOf}
 }
 
 // count has the sheets of a ballot entered, counts them, and has the witness confirm the result before it is announced.
-func (c onPaper) count(n int, kind count.Kind, day calendar.Date) procedure.Counted {
+func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	for why := ""; !c.over(); {
 		c.Decide(c.counting, DueOn(day), About(why), Provided(c.sheetsAgree))
 		c.Forbid() // people have voted: nobody takes it back
@@ -63,7 +63,7 @@ func (c onPaper) count(n int, kind count.Kind, day calendar.Date) procedure.Coun
 }
 
 // announce puts a result on record and hangs it up.
-func (c onPaper) announce(j count.Judged) procedure.Counted {
+func (c paperVote) announce(j count.Judged) procedure.Counted {
 	if !c.over() {
 		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)
 		c.tell(j)
@@ -72,14 +72,14 @@ func (c onPaper) announce(j count.Judged) procedure.Counted {
 }
 
 // judge counts a ballot.
-func (c onPaper) judge(n int, kind count.Kind, day calendar.Date) (j count.Judged) {
+func (c paperVote) judge(n int, kind count.Kind, day calendar.Date) (j count.Judged) {
 	c.lasting("计票", tally.CountBallot, &j, c.ballot(n, kind, day))
 	return j
 }
 
 // sheetsAgree refuses the end of a count while the sheet of a station is missing, or two people have read it differently.
-func (c onPaper) sheetsAgree(k Case, _ string, _ procedure.Answer) error {
-	var h procedure.Hindrance
+func (c paperVote) sheetsAgree(k Case, _ string, _ procedure.Answer) error {
+	var h procedure.BlockReason
 	if err := effect(k.ctx, "核对计票单", tally.ReadyBallot, &h, c.filing.Case); err != nil || h.Why == "" {
 		return err
 	}

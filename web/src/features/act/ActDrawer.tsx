@@ -9,7 +9,7 @@ import { stillRefused } from "../../lib/proposals";
 import { AlikeCases } from "../lists/AlikeCases";
 import { ListPreview } from "../lists/ListPreview";
 import { NoticePreviews } from "../notices/NoticePreviews";
-import { VoteBrief } from "../poll/VoteBrief";
+import { VoteBrief } from "../polls/VoteBrief";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { DisputedSelect } from "./DisputedSelect";

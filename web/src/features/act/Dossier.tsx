@@ -2,8 +2,8 @@ import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
 import { FileList } from "../../components/Uploads";
 import { hourOf, shortDay } from "../../lib/dates";
-import { AnswerDots, Dot } from "../case/AnswerDots";
-import { hearings, isMany, markOf, voices } from "../case/answers";
+import { AnswerDots, Dot } from "../../components/AnswerDots";
+import { hearings, isMany, markOf, voices } from "../../lib/answers";
 import { useEvents } from "../case/api";
 
 /** What is asked of the decider, until when, and on which basis. */

@@ -2,7 +2,7 @@ import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { NoticeSeries } from "../notices/NoticeSeries";
+import { NoticeSeries } from "../elections/NoticeSeries";
 import { NoticeState } from "../notices/NoticeState";
 
 /** What the case has published, the newest first. */

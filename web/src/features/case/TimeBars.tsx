@@ -2,7 +2,7 @@ import type { Deadline } from "../../api/types";
 import { useNow } from "../../app/now";
 import { type Day, dayOf, shortDay } from "../../lib/dates";
 import { barsOf } from "./bars";
-import "./pictures.css";
+import "../../components/pictures.css";
 
 /** The time of a case: each clock as a bar against its legal end, pauses hatched. The words beside it say the same. */
 export function TimeBars({ of, day = shortDay }: { of: Deadline[]; day?: (d?: Day) => string }) {

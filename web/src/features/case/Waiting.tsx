@@ -4,8 +4,8 @@ import type { CaseDetail } from "../../api/types";
 import { DueTag, HolderTag } from "../../components/Tags";
 import { lastDay, moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
-import { AnswerDots } from "./AnswerDots";
-import { hearings, isMany, isOpen } from "./answers";
+import { AnswerDots } from "../../components/AnswerDots";
+import { hearings, isMany, isOpen } from "../../lib/answers";
 
 /** Of more tasks than this only the most pressing are listed at first. */
 const listed = 7;

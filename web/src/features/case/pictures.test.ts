@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Deadline, Task } from "../../api/types";
-import { hearings, tally, voices } from "./answers";
+import { hearings, tally, voices } from "../../lib/answers";
 import { barsOf } from "./bars";
 
 describe("who has answered", () => {

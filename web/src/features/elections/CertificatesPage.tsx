@@ -5,7 +5,7 @@ import { useToday } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { useElection } from "./api";
 import { seatedOf } from "./days";
-import "../print/print.css";
+import "../../components/print.css";
 import "./certificate.css";
 
 /** The certificates (当选证书) of a committee, a sheet for each member, with room for the seal. */

@@ -4,7 +4,7 @@ import type { Contest, ElectionBallot, ElectionBoard } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { StateTag } from "../../components/Tags";
 import { shortDay } from "../../lib/dates";
-import { isOpen } from "../case/answers";
+import { isOpen } from "../../lib/answers";
 import { useCase } from "../case/api";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";

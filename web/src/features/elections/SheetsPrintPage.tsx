@@ -6,7 +6,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { longDay } from "../../lib/dates";
 import { useElection } from "./api";
 import { votedOn } from "./days";
-import "../print/print.css";
+import "../../components/print.css";
 import "./count-paper.css";
 
 /** The count sheets (计票单) on paper, one for each polling station: filled in and signed there, and then entered by two people. */

@@ -6,7 +6,7 @@ import { useNotice } from "./api";
 import { NoticeLinks } from "./NoticeLinks";
 import { NoticeSheet } from "./NoticeSheet";
 import { NoticeState } from "./NoticeState";
-import { VoteResult } from "./VoteResult";
+import { VoteResult } from "../polls/VoteResult";
 import "./notice.css";
 
 /** One notice, as on paper. */

@@ -9,13 +9,13 @@ import { useUnitName } from "../../components/useUnitName";
 import { dayOf, longDay, longMoment, withYears } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
 import { clockStates, units } from "../../lib/names";
-import { AnswerDots } from "../case/AnswerDots";
-import { hearings, isMany } from "../case/answers";
+import { AnswerDots } from "../../components/AnswerDots";
+import { hearings, isMany } from "../../lib/answers";
 import { useCase } from "../case/api";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
 import { ReceiptSheet } from "./ReceiptSheet";
-import "./print.css";
+import "../../components/print.css";
 
 /** The approval form, or the receipt of a refusal, on paper (A4): what was applied for, what everyone said, the deadlines, the signatures. */
 export function Component() {

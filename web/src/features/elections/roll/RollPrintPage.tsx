@@ -5,7 +5,7 @@ import type { Elector } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { useElection } from "../api";
 import { useElectorate, useWholeRoll } from "./api";
-import "../../print/print.css";
+import "../../../components/print.css";
 import "./roll.css";
 
 /** The roll as it hangs on the wall: group by group, with the last four places of each number. */

@@ -1,14 +1,14 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import { Button } from "antd";
 import { Link } from "react-router";
-import type { ContractRow } from "../../api/types";
-import { useMe } from "../../app/session";
-import { ListPage } from "../../components/ListPage";
-import { UnitSelect } from "../../components/UnitSelect";
-import { useFilters } from "../../components/useFilters";
-import { shortDay } from "../../lib/dates";
-import { compact } from "../../lib/filters";
-import { formatYuan } from "../../lib/money";
+import type { ContractRow } from "../../../api/types";
+import { useMe } from "../../../app/session";
+import { ListPage } from "../../../components/ListPage";
+import { UnitSelect } from "../../../components/UnitSelect";
+import { useFilters } from "../../../components/useFilters";
+import { shortDay } from "../../../lib/dates";
+import { compact } from "../../../lib/filters";
+import { formatYuan } from "../../../lib/money";
 import { registerLink, useAwaited, useContracts } from "./api";
 import "./contracts.css";
 

@@ -1,15 +1,15 @@
 import { Alert, Button, Modal } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
-import type { KnownSupplier } from "../../api/types";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { ReasonForm } from "../../components/ReasonForm";
-import { SearchField } from "../../components/SearchField";
-import { moment } from "../../lib/dates";
+import { sentenceOf } from "../../../api/errors";
+import type { KnownSupplier } from "../../../api/types";
+import { EmptyState, Loaded } from "../../../components/Loaded";
+import { ReasonForm } from "../../../components/ReasonForm";
+import { SearchField } from "../../../components/SearchField";
+import { moment } from "../../../lib/dates";
 import { mandateLink, useResetCode, useSuppliers, useVerdict } from "./api";
 import { TrustTag } from "./TrustTag";
-import "../case/case.css";
+import "../../case/case.css";
 
 /** Who bids for the purchases of this installation, and whether he acts for the organisation whose name he gives. */
 export function Component() {

@@ -1,6 +1,6 @@
-import type { Task } from "../../api/types";
-import { useUnits } from "../../components/useUnits";
-import { type Hearing, type Mark, markOf, marks, tally } from "./answers";
+import type { Task } from "../api/types";
+import { useUnits } from "./useUnits";
+import { type Hearing, type Mark, markOf, marks, tally } from "../lib/answers";
 import "./pictures.css";
 
 /** Up to this many bodies have their names beside their dots. */

@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
-import { api, data, type idempotent } from "../../api/client";
-import { keys } from "../../api/keys";
-import type { ContractEntry, ContractSchedule, ContractTerms } from "../../api/types";
-import { formOf } from "../../api/upload";
-import type { Answers } from "../../components/Questions";
-import { usePages } from "../../components/usePages";
-import { compact } from "../../lib/filters";
+import { api, data, type idempotent } from "../../../api/client";
+import { keys } from "../../../api/keys";
+import type { ContractEntry, ContractSchedule, ContractTerms } from "../../../api/types";
+import { formOf } from "../../../api/upload";
+import type { Answers } from "../../../components/Questions";
+import { usePages } from "../../../components/usePages";
+import { compact } from "../../../lib/filters";
 
 type Header = ReturnType<typeof idempotent>;
 

@@ -1,7 +1,7 @@
 import { Button } from "antd";
-import type { Contract } from "../../api/types";
-import { moment } from "../../lib/dates";
-import { formatYuan } from "../../lib/money";
+import type { Contract } from "../../../api/types";
+import { moment } from "../../../lib/dates";
+import { formatYuan } from "../../../lib/money";
 import type { Doing } from "./EntryForm";
 
 /** Everything that was written down, the newest first, and the ledger that it adds up to. */

@@ -2,7 +2,7 @@ import { PrinterOutlined } from "@ant-design/icons";
 import { Button } from "antd";
 import type { ReactNode } from "react";
 import { Link, useParams } from "react-router";
-import "../../print/print.css";
+import "../../../components/print.css";
 import "./pollprint.css";
 
 interface Props {

@@ -1,8 +1,8 @@
 import { Form, Input, InputNumber, Radio, Select } from "antd";
-import type { Contract, ContractStage } from "../../api/types";
-import { DayInput } from "../../components/DayInput";
-import { MoneyInput } from "../../components/MoneyInput";
-import { formatYuan } from "../../lib/money";
+import type { Contract, ContractStage } from "../../../api/types";
+import { DayInput } from "../../../components/DayInput";
+import { MoneyInput } from "../../../components/MoneyInput";
+import { formatYuan } from "../../../lib/money";
 import type { Values } from "./EntryForm";
 import { grounds, verdicts } from "./words";
 

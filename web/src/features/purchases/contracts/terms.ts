@@ -1,4 +1,4 @@
-import type { ContractTerms } from "../../api/types";
+import type { ContractTerms } from "../../../api/types";
 import { emptyLine, type Line, linesOf, milestonesOf, sumOf } from "./schedule";
 
 /** The form of a contract that is to be registered: what is not filled in yet is undefined or empty. */

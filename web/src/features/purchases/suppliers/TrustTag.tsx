@@ -1,4 +1,4 @@
-import type { KnownSupplier } from "../../api/types";
+import type { KnownSupplier } from "../../../api/types";
 
 const words: Record<KnownSupplier["trust"], [string, string]> = {
   unproven: ["grey", "没有授权委托书"],

@@ -1,5 +1,5 @@
-import type { Contract, ContractStage } from "../../api/types";
-import { formatYuan } from "../../lib/money";
+import type { Contract, ContractStage } from "../../../api/types";
+import { formatYuan } from "../../../lib/money";
 
 type ItemState = ContractStage["items"][number];
 

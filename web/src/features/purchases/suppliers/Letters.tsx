@@ -1,9 +1,9 @@
 import { Alert, App, Button } from "antd";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
-import type { SupplierLetter } from "../../api/types";
-import { moment } from "../../lib/dates";
-import { useLetters, useRegister } from "./api";
+import { sentenceOf } from "../../../api/errors";
+import type { SupplierLetter } from "../../../api/types";
+import { moment } from "../../../lib/dates";
+import { useLetters, useRegister } from "../../case/api";
 
 /** What suppliers have written about a purchase. A letter becomes a case when it arrives; the button files one that has not. */
 export function Letters({ number, round }: { number: string; round?: number }) {

@@ -1,9 +1,9 @@
 import { Link } from "react-router";
-import { useMe } from "../../app/session";
-import { endMoment, moment } from "../../lib/dates";
-import { formatYuan } from "../../lib/money";
-import { TrustTag } from "../suppliers/TrustTag";
-import { useOffers } from "./api";
+import { useMe } from "../../../app/session";
+import { endMoment, moment } from "../../../lib/dates";
+import { formatYuan } from "../../../lib/money";
+import { TrustTag } from "./TrustTag";
+import { useOffers } from "../../case/api";
 
 /** What suppliers have handed in for a purchase. Until the offers are opened nobody is told even how many there are. */
 export function Offers({ number, round }: { number: string; round?: number }) {

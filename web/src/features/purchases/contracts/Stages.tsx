@@ -1,7 +1,7 @@
 import { Button } from "antd";
-import type { Contract, ContractStage } from "../../api/types";
-import { shortDay } from "../../lib/dates";
-import { formatYuan } from "../../lib/money";
+import type { Contract, ContractStage } from "../../../api/types";
+import { shortDay } from "../../../lib/dates";
+import { formatYuan } from "../../../lib/money";
 import type { Doing } from "./EntryForm";
 import { isOpen, verdictWords } from "./words";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Contract } from "../../api/types";
+import type { Contract } from "../../../api/types";
 import { entryOf, type Values } from "./EntryForm";
 import { emptyLine, linesOf, milestonesOf, sumOf } from "./schedule";
 import { begun, termsOf } from "./terms";

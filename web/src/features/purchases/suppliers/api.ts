@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { api, data, once } from "../../api/client";
-import { keys } from "../../api/keys";
+import { api, data, once } from "../../../api/client";
+import { keys } from "../../../api/keys";
 
 /** Who has registered on the page of suppliers: those first about whom somebody has to decide. */
 export function useSuppliers() {

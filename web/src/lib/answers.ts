@@ -1,4 +1,4 @@
-import type { Task } from "../../api/types";
+import type { Task } from "../api/types";
 
 /** What a dot says. Each has a sign of its own: paper has no colour. */
 export const marks = {

@@ -1,4 +1,4 @@
-import type { ContractMilestone } from "../../api/types";
+import type { ContractMilestone } from "../../../api/types";
 
 /** One line of the schedule as it is typed: an item, with the milestone that it belongs to. */
 export interface Line {

@@ -2,7 +2,7 @@ import type { Board } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceWords, grouped, outcomeWords, ratioWords, squareMetres } from "../../lib/votes";
-import { NoticeText } from "../notices/NoticeText";
+import { NoticeText } from "./NoticeText";
 import { useBoard } from "./api";
 import "./poll.css";
 

@@ -1,10 +1,10 @@
 import { useState } from "react";
-import { keys } from "../../api/keys";
-import type { Contract, ContractEntry } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
-import { useToday } from "../../app/now";
-import { useMe } from "../../app/session";
-import { CreateModal } from "../../components/CreateModal";
+import { keys } from "../../../api/keys";
+import type { Contract, ContractEntry } from "../../../api/types";
+import { useRepeatable } from "../../../api/useRepeatable";
+import { useToday } from "../../../app/now";
+import { useMe } from "../../../app/session";
+import { CreateModal } from "../../../components/CreateModal";
 import { write } from "./api";
 import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short, TerminationFields } from "./fields";
 import { type Ground, isOpen, surplusOf, type Verdict } from "./words";

@@ -1,11 +1,11 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import { Button, Checkbox, Input } from "antd";
-import type { ContractSchedule } from "../../api/types";
-import { DayInput } from "../../components/DayInput";
-import { Field } from "../../components/Field";
-import { BadCells, type Brought, FileImport } from "../../components/FileImport";
-import { MoneyInput } from "../../components/MoneyInput";
-import { formatYuan } from "../../lib/money";
+import type { ContractSchedule } from "../../../api/types";
+import { DayInput } from "../../../components/DayInput";
+import { Field } from "../../../components/Field";
+import { BadCells, type Brought, FileImport } from "../../../components/FileImport";
+import { MoneyInput } from "../../../components/MoneyInput";
+import { formatYuan } from "../../../lib/money";
 import { readSchedule, templateLink } from "./api";
 import { emptyLine, type Line, linesOf, sumOf } from "./schedule";
 

@@ -177,7 +177,7 @@ FUZZTIME ?= 1m
 fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 	@tools/scripts/fuzz $(FUZZTIME)
 
-GUARDS ?= ./server ./server/rest ./internal/access ./internal/cases
+GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./internal/features/*/api) ./test/api
 
 .PHONY: guards
 guards: need-go ## take each check away in turn and name those that no test misses; GUARDS="./store ./store/polls" chooses others

@@ -2,12 +2,12 @@
 //
 //	guards [-only regexp] [-quick] package [more packages]
 //
-// The tests are those of the first package; checks are taken from all of them. A check is an if, or a case of a switch without a tag, that ends in
+// Checks and tests are taken from all the packages. A check is an if, or a case of a switch without a tag, that ends in
 // returning a refusal, and the area to which somebody is bound. They are compiled once, each behind a switch with a number. One run of all
 // tests finds out which test makes which check refuse. Then those tests run again, with that check switched off: one of them must fail.
 //
 // Some checks can go without any answer changing: they pass on a fault, or a later check says the same. They stand with that reason in
-// testdata/guards.txt of the first package, and are left alone.
+// testdata/guards.txt of the first package that has tests, and are left alone.
 package main
 
 import (
@@ -56,25 +56,29 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		return err
 	}
 	defer os.RemoveAll(work)
-	t := trial{work: work, binary: filepath.Join(work, "tests")}
-	checks, err := t.build(ctx, f.Args())
+	checks, suites, err := build(ctx, work, f.Args())
 	if err != nil {
 		return err
 	}
-	if checks, err = unexcused(checks, filepath.Join(t.dir, "testdata", "guards.txt")); err != nil {
+	if len(suites) == 0 {
+		return errors.New("these packages have no tests")
+	}
+	if checks, err = unexcused(checks, filepath.Join(suites[0].dir, "testdata", "guards.txt")); err != nil {
 		return err
 	}
-	tests, err := t.refusals(ctx)
-	if err != nil {
-		return err
+	for _, s := range suites {
+		if s.tests, err = s.refusals(ctx); err != nil {
+			return err
+		}
 	}
 	var chosen []check
 	for _, c := range checks {
-		if wanted.MatchString(c.String()) && (!*quick || len(tests[c.n]) == 0) {
+		refuses := slices.ContainsFunc(suites, func(s *suite) bool { return len(s.tests[c.n]) > 0 })
+		if wanted.MatchString(c.String()) && !(*quick && refuses) {
 			chosen = append(chosen, c)
 		}
 	}
-	unmissed := t.takeAway(ctx, chosen, tests, out)
+	unmissed := takeAway(ctx, chosen, suites, out)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}

@@ -18,66 +18,72 @@ import (
 	"time"
 )
 
-// trial is the test program in which the checks have switches.
-type trial struct {
-	work, binary, dir string
-	sound             sync.Map // by pattern: whether these tests pass with all checks in place
+// suite is the test program of one package, in which the checks of all packages have switches.
+type suite struct {
+	binary, dir string
+	tests       map[int][]string // by check: the tests in which it refuses, the quickest first
+	sound       sync.Map         // by pattern: whether these tests pass with all checks in place
 }
 
-func (t *trial) build(ctx context.Context, packages []string) ([]check, error) {
-	listed, err := exec.CommandContext(ctx, "go", append([]string{"list", "-json=Dir,Name,GoFiles"}, packages...)...).Output()
+// build puts the checks of some packages behind switches, and compiles the tests of each into the folder work.
+func build(ctx context.Context, work string, packages []string) ([]check, []*suite, error) {
+	listed, err := exec.CommandContext(ctx, "go", append([]string{"list", "-json=Dir,Name,GoFiles,TestGoFiles,XTestGoFiles"}, packages...)...).Output()
 	if err != nil {
-		return nil, fmt.Errorf("list the packages: %w", err)
+		return nil, nil, fmt.Errorf("list the packages: %w", err)
 	}
 	var all []check
+	var suites []*suite
 	overlay := map[string]string{}
 	put := func(path string, text []byte) error {
-		overlay[path] = filepath.Join(t.work, strconv.Itoa(len(overlay))+".go")
+		overlay[path] = filepath.Join(work, strconv.Itoa(len(overlay))+".go")
 		return os.WriteFile(overlay[path], text, 0o600)
 	}
 	for dec := json.NewDecoder(bytes.NewReader(listed)); dec.More(); {
 		var p struct {
-			Dir, Name string
-			GoFiles   []string
+			Dir, Name                          string
+			GoFiles, TestGoFiles, XTestGoFiles []string
 		}
 		if err := dec.Decode(&p); err != nil {
-			return nil, err
+			return nil, nil, err
+		}
+		if len(p.TestGoFiles)+len(p.XTestGoFiles) > 0 {
+			suites = append(suites, &suite{dir: p.Dir, binary: filepath.Join(work, "tests"+strconv.Itoa(len(suites)))})
+		}
+		if strings.HasSuffix(p.Name, "test") { // a fixture
+			continue
 		}
 		for _, name := range p.GoFiles {
 			path := filepath.Join(p.Dir, name)
 			text, checks, err := switched(path, len(all)+1)
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			all = append(all, checks...)
 			if err := put(path, text); err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 		}
 		if err := put(filepath.Join(p.Dir, "guards_switches.go"), []byte("package "+p.Name+"\n"+switches)); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	dir, err := exec.CommandContext(ctx, "go", "list", "-f", "{{.Dir}}", packages[0]).Output()
-	if err != nil {
-		return nil, err
-	}
-	t.dir = strings.TrimSpace(string(dir))
 	raw, err := json.Marshal(map[string]any{"Replace": overlay})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	file := filepath.Join(t.work, "overlay.json")
+	file := filepath.Join(work, "overlay.json")
 	if err := os.WriteFile(file, raw, 0o600); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if said, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", file, "-o", t.binary, packages[0]).CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("build the tests: %w\n%s", err, said)
+	for _, s := range suites {
+		if said, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", file, "-o", s.binary, s.dir).CombinedOutput(); err != nil {
+			return nil, nil, fmt.Errorf("build the tests: %w\n%s", err, said)
+		}
 	}
-	return all, nil
+	return all, suites, nil
 }
 
-func (t *trial) command(ctx context.Context, env string, args ...string) *exec.Cmd {
+func (t *suite) command(ctx context.Context, env string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(ctx, t.binary, args...)
 	c.Dir, c.Env = t.dir, append(os.Environ(), env)
 	return c
@@ -90,7 +96,7 @@ var (
 )
 
 // refusals runs all tests, one at a time, and finds out which of them make a check refuse; the quickest first.
-func (t *trial) refusals(ctx context.Context) (map[int][]string, error) {
+func (t *suite) refusals(ctx context.Context) (map[int][]string, error) {
 	said, err := t.command(ctx, "GUARDS_SEEN=1", "-test.v=test2json", "-test.parallel=1").CombinedOutput()
 	if said = bytes.ReplaceAll(said, []byte("\x16"), nil); err != nil {
 		return nil, fmt.Errorf("the tests fail as they are: %w\n%s", err, bytes.Join(failed.FindAll(said, -1), []byte("\n")))
@@ -119,7 +125,7 @@ func (t *trial) refusals(ctx context.Context) (map[int][]string, error) {
 // longest is how long tests may take before they count as failed.
 const longest = 3 * time.Minute
 
-func (t *trial) fails(ctx context.Context, off int, pattern string) bool {
+func (t *suite) fails(ctx context.Context, off int, pattern string) bool {
 	ctx, cancel := context.WithTimeout(ctx, longest)
 	defer cancel()
 	return t.command(ctx, "GUARDS_OFF="+strconv.Itoa(off), "-test.failfast", "-test.run="+pattern).Run() != nil
@@ -127,7 +133,7 @@ func (t *trial) fails(ctx context.Context, off int, pattern string) bool {
 
 // miss tells whether one of some tests fails without a check. A subtest that fails anyway when it runs alone proves nothing: then its
 // whole test is asked.
-func (t *trial) miss(ctx context.Context, n int, tests []string) bool {
+func (t *suite) miss(ctx context.Context, n int, tests []string) bool {
 	var parts, wholes []string
 	for _, name := range tests {
 		top, _, _ := strings.Cut(name, "/")
@@ -141,8 +147,20 @@ func (t *trial) miss(ctx context.Context, n int, tests []string) bool {
 	return part == whole || sound.(func() bool)() || t.fails(ctx, n, whole)
 }
 
+// notices tells whether a test of the suite fails without a check.
+func (t *suite) notices(ctx context.Context, c check) bool {
+	for left, some := t.tests[c.n], 1; len(left) > 0; some *= 4 { // the first is mostly enough
+		some = min(some, len(left))
+		if t.miss(ctx, c.n, left[:some]) {
+			return true
+		}
+		left = left[some:]
+	}
+	return false
+}
+
 // takeAway switches off one check after the other, two at the same time. It names those without which every test passes, and counts them.
-func (t *trial) takeAway(ctx context.Context, checks []check, tests map[int][]string, out io.Writer) (unmissed int) {
+func takeAway(ctx context.Context, checks []check, suites []*suite, out io.Writer) (unmissed int) {
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	turns := make(chan struct{}, 2)
@@ -150,12 +168,8 @@ func (t *trial) takeAway(ctx context.Context, checks []check, tests map[int][]st
 		turns <- struct{}{}
 		all.Go(func() {
 			defer func() { <-turns }()
-			for left, some := tests[c.n], 1; len(left) > 0; some *= 4 { // the first is mostly enough
-				some = min(some, len(left))
-				if t.miss(ctx, c.n, left[:some]) {
-					return
-				}
-				left = left[some:]
+			if slices.ContainsFunc(suites, func(s *suite) bool { return s.notices(ctx, c) }) {
+				return
 			}
 			mu.Lock()
 			defer mu.Unlock()

@@ -1,6 +1,6 @@
 import { Alert } from "antd";
 import { Loaded } from "../../components/Loaded";
-import { DayLine } from "../elections/DayLine";
+import { DayLine } from "../../components/DayLine";
 import "../elections/elections.css";
 import { useDays } from "./api";
 

@@ -5,7 +5,7 @@ import type { ElectionBoard, ElectionTrial } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { dayFormats, shortDay } from "../../lib/dates";
 import { useTrial } from "./api";
-import { DayLine } from "./DayLine";
+import { DayLine } from "../../components/DayLine";
 
 /** The days of an election, and what another election day would make of them. */
 export function Days({ board }: { board: ElectionBoard }) {

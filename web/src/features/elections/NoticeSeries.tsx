@@ -4,7 +4,7 @@ import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { SeriesNotice } from "../../api/types";
 import { shortDay } from "../../lib/dates";
-import "../notices/notice.css";
+import "../../components/notice.css";
 
 /** The numbered set of an election: what hangs, and what is still to come on which day. */
 export function NoticeSeries({ number }: { number: string }) {

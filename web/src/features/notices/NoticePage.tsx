@@ -7,7 +7,7 @@ import { NoticeLinks } from "./NoticeLinks";
 import { NoticeSheet } from "./NoticeSheet";
 import { NoticeState } from "./NoticeState";
 import { VoteResult } from "../polls/VoteResult";
-import "./notice.css";
+import "../../components/notice.css";
 
 /** One notice, as on paper. */
 export function Component() {

@@ -3,7 +3,7 @@ import type { Notice } from "../../api/types";
 import { Qr } from "../../components/Qr";
 import { signPlace, sizeOf } from "./layout";
 import { NoticeBody } from "./NoticeBody";
-import "./notice.css";
+import "../../components/notice.css";
 
 interface Props {
   notice: Pick<Notice, "series" | "no" | "title" | "body"> & { signed: string };

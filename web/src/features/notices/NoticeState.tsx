@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { Notice } from "../../api/types";
 import { useToday } from "../../app/now";
 import { shortDay } from "../../lib/dates";
-import "./notice.css";
+import "../../components/notice.css";
 
 type Shown = Pick<Notice, "objections" | "may_object" | "object_left" | "version" | "replaced_by" | "until">;
 

@@ -6,7 +6,7 @@ import { useUnits } from "../../components/useUnits";
 import { compact, oneOf } from "../../lib/filters";
 import { useNotices } from "./api";
 import { NoticeItem } from "./NoticeItem";
-import "./notice.css";
+import "../../components/notice.css";
 
 /** What was published, and until when one may object. */
 export function Component() {

@@ -1,6 +1,6 @@
-import type { DayMark } from "../../api/types";
-import { shortDay } from "../../lib/dates";
-import { markWords, nextOf } from "./days";
+import type { DayMark } from "../api/types";
+import { shortDay } from "../lib/dates";
+import { markWords, nextOf } from "../features/elections/days";
 
 interface Props {
   line: DayMark[];

@@ -2,10 +2,11 @@ import { EllipsisOutlined } from "@ant-design/icons";
 import { Drawer } from "antd";
 import { useState } from "react";
 import { NavLink, useLocation } from "react-router";
-import { type Entry, isAt } from "./menu";
+import type { MenuEntry } from "./feature";
+import { isAt } from "./menu";
 
 /** The last entry of a phone's bottom bar: a sheet with every page of the menu that the bar has no room for. */
-export function More({ entries }: { entries: Entry[] }) {
+export function More({ entries }: { entries: MenuEntry[] }) {
   const [open, setOpen] = useState(false);
   const { pathname } = useLocation();
   const here = entries.some((e) => isAt(e, pathname));
@@ -30,7 +31,7 @@ export function More({ entries }: { entries: Entry[] }) {
             {entries.map((e) => (
               <li key={e.key}>
                 <NavLink to={e.to} onClick={close} className={({ isActive }) => (isActive ? "entry entry-on" : "entry")}>
-                  <span aria-hidden>{e.icon}</span>
+                  <span aria-hidden><e.Icon /></span>
                   <span>{e.label}</span>
                 </NavLink>
               </li>

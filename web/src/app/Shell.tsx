@@ -1,7 +1,8 @@
 import { type ReactNode, Suspense } from "react";
 import { NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from "react-router";
 import { ClosedPage, Starting } from "./Fallbacks";
-import { bottomOf, type Entry, isClosed, menuOf } from "./menu";
+import type { MenuEntry } from "./feature";
+import { bottomOf, isClosed, menuOf } from "./menu";
 import { More } from "./More";
 import { useMe } from "./session";
 import { TopBar } from "./TopBar";
@@ -34,13 +35,13 @@ export function Shell() {
   );
 }
 
-function MenuList({ entries, children }: { entries: Entry[]; children?: ReactNode }) {
+function MenuList({ entries, children }: { entries: MenuEntry[]; children?: ReactNode }) {
   return (
     <ul className="menu">
       {entries.map((e) => (
         <li key={e.key}>
           <NavLink to={e.to} className={({ isActive }) => (isActive ? "entry entry-on" : "entry")}>
-            <span aria-hidden>{e.icon}</span>
+            <span aria-hidden><e.Icon /></span>
             <span>{e.label}</span>
           </NavLink>
         </li>

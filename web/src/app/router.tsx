@@ -2,6 +2,7 @@ import { lazy, Suspense } from "react";
 import { createBrowserRouter, Navigate } from "react-router";
 import { LoginPage } from "../features/login/LoginPage";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
+import { features } from "./features";
 import { SignedIn } from "./SignedIn";
 
 // Menu, search and bell are fetched once somebody is signed in: the login page must be light.
@@ -18,13 +19,7 @@ export const router = createBrowserRouter([
         element: <SignedIn />,
         children: [
           { path: "/cases/:number/print", lazy: () => import("../features/print/PrintPage") },
-          { path: "/elections/:number/certificates", lazy: () => import("../features/elections/CertificatesPage") },
-          { path: "/elections/:number/sheets", lazy: () => import("../features/elections/SheetsPrintPage") },
-          { path: "/elections/:number/roll/print", lazy: () => import("../features/elections/roll/RollPrintPage") },
-          { path: "/polls/:number/letters", lazy: () => import("../features/polls/print/LettersPage") },
-          { path: "/polls/:number/sheets", lazy: () => import("../features/polls/print/SheetsPage") },
-          { path: "/polls/:number/tally", lazy: () => import("../features/polls/print/TallyPage") },
-          { path: "/polls/:number/visits", lazy: () => import("../features/polls/print/VisitsPage") },
+          ...features.flatMap((f) => f.printRoutes ?? []),
           {
             element: (
               <Suspense fallback={<Starting />}>
@@ -39,21 +34,7 @@ export const router = createBrowserRouter([
               { path: "/launch/:kind", lazy: () => import("../features/launch/FormPage") },
               { path: "/cases", lazy: () => import("../features/cases/CasesPage") },
               { path: "/cases/:number", lazy: () => import("../features/case/CasePage") },
-              { path: "/cases/:number/rounds", lazy: () => import("../features/purchases/suppliers/RoundsPage") },
-              { path: "/suppliers", lazy: () => import("../features/purchases/suppliers/SuppliersPage") },
-              { path: "/polls", lazy: () => import("../features/polls/PollsPage") },
-              { path: "/polls/:number", lazy: () => import("../features/polls/PollPage") },
-              { path: "/elections", lazy: () => import("../features/elections/ElectionsPage") },
-              { path: "/elections/terms", lazy: () => import("../features/elections/TermsPage") },
-              { path: "/elections/:number", lazy: () => import("../features/elections/ElectionPage") },
-              {
-                path: "/elections/:number/ballots/:ballot/voters",
-                lazy: () => import("../features/elections/attendance/TablePage"),
-              },
-              { path: "/elections/:number/roll", lazy: () => import("../features/elections/roll/RollPage") },
-              { path: "/contracts", lazy: () => import("../features/purchases/contracts/ContractsPage") },
-              { path: "/contracts/new", lazy: () => import("../features/purchases/contracts/RegisterPage") },
-              { path: "/contracts/:id", lazy: () => import("../features/purchases/contracts/ContractPage") },
+              ...features.flatMap((f) => f.routes),
               { path: "/lists", lazy: () => import("../features/lists/ListsPage") },
               { path: "/notices", lazy: () => import("../features/notices/NoticesPage") },
               { path: "/notices/:id", lazy: () => import("../features/notices/NoticePage") },

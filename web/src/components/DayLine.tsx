@@ -1,6 +1,7 @@
 import type { DayMark } from "../api/types";
 import { shortDay } from "../lib/dates";
-import { markWords, nextOf } from "../features/elections/days";
+import { markWords, nextOf } from "../lib/dayMarks";
+import "./days.css";
 
 interface Props {
   line: DayMark[];
@@ -8,7 +9,7 @@ interface Props {
   moved?: Map<string, string | undefined>;
 }
 
-/** Every day of an election with where it comes from. */
+/** Lists the planned days of a case with their state and legal basis. */
 export function DayLine({ line, moved }: Props) {
   const next = nextOf(line);
   return (

@@ -2,6 +2,8 @@ import { Alert, App, Button, Drawer, Grid } from "antd";
 import { lazy, Suspense, useEffect, useMemo, useState } from "react";
 import { ApiError, sentenceOf } from "../../api/errors";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
+import { features } from "../../app/features";
+import { Slot } from "../../app/Slot";
 import { Corrections } from "../../components/Corrections";
 import { ActingTag } from "../../components/Tags";
 import { Uploads } from "../../components/Uploads";
@@ -9,7 +11,6 @@ import { stillRefused } from "../../lib/proposals";
 import { AlikeCases } from "../lists/AlikeCases";
 import { ListPreview } from "../lists/ListPreview";
 import { NoticePreviews } from "../notices/NoticePreviews";
-import { VoteBrief } from "../polls/VoteBrief";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { DisputedSelect } from "./DisputedSelect";
@@ -198,9 +199,7 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
           <MatterBrief detail={detail} />
         )}
         {isAnswer && !corrects && <Corrections filing={detail.filing} last />}
-        {detail.procedure.board === "polls" && isAnswer && (
-          <VoteBrief number={detail.case.number} stage={task?.stage} answer={chosen?.answer} />
-        )}
+        {isAnswer && <Slot name="answerBrief" props={{ detail, stage, answer: chosen?.answer }} />}
         {isAnswer && !corrects && <Said detail={detail} />}
         {isAnswer && !corrects && <Papers detail={detail} />}
         <AlikeCases detail={detail} />
@@ -219,7 +218,7 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
         {chosen && (
           <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />
         )}
-        {isAnswer && task && chosen?.answer && detail.procedure.board !== "polls" && (
+        {isAnswer && task && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
           <NoticePreviews
             task={task.id}
             answer={chosen.answer}

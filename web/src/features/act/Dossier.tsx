@@ -4,7 +4,7 @@ import { FileList } from "../../components/Uploads";
 import { hourOf, shortDay } from "../../lib/dates";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
 import { hearings, isMany, markOf, voices } from "../../lib/answers";
-import { useEvents } from "../case/api";
+import { useEvents } from "../../components/useCase";
 
 /** What is asked of the decider, until when, and on which basis. */
 export function Question({ detail, task }: { detail: CaseDetail; task: Task }) {

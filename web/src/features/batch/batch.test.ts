@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { batchLink, countWords, progress, sourceOf } from "./batch";
+import { batchLink } from "../ops/batchLink";
+import { countWords, progress, sourceOf } from "./batch";
 
 const counts = { total: 0, planned: 0, sent: 0, done: 0, skipped: 0, failed: 0 };
 

@@ -74,17 +74,6 @@ export function sourceOf(search: URLSearchParams): Source {
   };
 }
 
-/** The address under which a filtered list becomes a batch. */
-export function batchLink(from: "cases" | "incidents", filter: Record<string, unknown>): string {
-  const search = new URLSearchParams({ from });
-  for (const [name, value] of Object.entries(filter)) {
-    if (typeof value === "string" && value !== "") {
-      search.set(name, value);
-    }
-  }
-  return `/ops/batches/new?${search}`;
-}
-
 /** The kind of incident whose remedies are offered; undefined: those of any case. */
 export function kindOf(source: Source): IncidentKind | undefined {
   return source.incidents?.kind;

@@ -3,6 +3,8 @@ import { Button, Tabs } from "antd";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
+import { features } from "../../app/features";
+import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { Loaded } from "../../components/Loaded";
 import { Sentence } from "../../components/Sentence";
@@ -15,15 +17,13 @@ import { useLooked } from "../act/useLooked";
 import { AlikeCases } from "../lists/AlikeCases";
 import { ActionPanel } from "./ActionPanel";
 import { ArchiveTab } from "./ArchiveTab";
-import { useCase } from "./api";
+import { useCase } from "../../components/useCase";
 import { DaysTab } from "./DaysTab";
 import { DeadlineTab } from "./DeadlineTab";
 import { Family } from "./Family";
 import { InsideTab } from "./InsideTab";
-import { Letters } from "../purchases/suppliers/Letters";
 import { MaterialTab } from "./MaterialTab";
 import { NoticeTab } from "./NoticeTab";
-import { Offers } from "../purchases/suppliers/Offers";
 import { OpinionTab } from "./OpinionTab";
 import { Receipt } from "./Receipt";
 import { StageBar } from "./StageBar";
@@ -67,6 +67,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   const tab = oneOf(search.get("tab"), tabs) ?? "events";
   const wanted = search.get("act") ?? openTaskOf(detail, search.get("amend"));
   const watches = useMe().menu.includes("ops");
+  const links = features.flatMap((f) => f.caseLinks?.(detail) ?? []);
 
   // A link from the desk, or the button of an amendment, opens the drawer of its task at once.
   useEffect(() => {
@@ -103,27 +104,11 @@ function CaseView({ detail }: { detail: CaseDetail }) {
             <VerifyBadge number={c.number} head={detail.head} />
           </p>
         </div>
-        {detail.procedure.board === "polls" && (
-          <Link to={`/polls/${encodeURIComponent(c.number)}`}>
-            <Button type="primary">表决板</Button>
+        {links.map(({ to, label, primary }) => (
+          <Link key={to} to={to}>
+            <Button type={primary ? "primary" : "default"}>{label}</Button>
           </Link>
-        )}
-        {detail.procedure.board === "elections" && (
-          <Link to={`/elections/${encodeURIComponent(c.number)}`}>
-            <Button type="primary">选举进度和计票</Button>
-          </Link>
-        )}
-        {detail.contract && (
-          <Link
-            to={
-              detail.contract.id
-                ? `/contracts/${encodeURIComponent(detail.contract.id)}`
-                : `/contracts/new?case=${encodeURIComponent(c.number)}`
-            }
-          >
-            <Button>{detail.contract.id ? "合同" : "登记合同"}</Button>
-          </Link>
-        )}
+        ))}
         <Link to={`/cases/${encodeURIComponent(c.number)}/print`}>
           <Button icon={<PrinterOutlined aria-hidden />}>{detail.procedure.refuses ? "打印回执" : "打印审批表"}</Button>
         </Link>
@@ -137,8 +122,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
           <Receipt number={c.number} />
           <AlikeCases detail={detail} />
           <Waiting detail={detail} />
-          {detail.procedure.tenders && <Letters number={c.number} />}
-          {detail.procedure.tenders && <Offers number={c.number} />}
+          <Slot name="casePanels" props={{ detail }} />
           <Family of={detail.family} />
           <div className="panel case-tabs">
             <Tabs

@@ -1,14 +1,14 @@
 import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
+import { isFilled, Slot } from "../../app/Slot";
 import { EmptyState } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { NoticeSeries } from "../elections/NoticeSeries";
 import { NoticeState } from "../notices/NoticeState";
 
 /** What the case has published, the newest first. */
 export function NoticeTab({ detail }: { detail: CaseDetail }) {
   const { notices } = detail;
-  const set = detail.procedure.board === "elections" && <NoticeSeries number={detail.case.number} />;
+  const set = isFilled("caseNotices", { detail }) && <Slot name="caseNotices" props={{ detail }} />;
   if (notices.length === 0) {
     return set || <EmptyState title="这件事还没有公告" hint="公布清单变更、退出等公告后，正文会列在这里。" />;
   }

@@ -1,4 +1,4 @@
-import { useEvents } from "./api";
+import { useEvents } from "../../components/useCase";
 import { longMoment } from "../../lib/dates";
 
 /** The receipt of a refusal (拒绝回执), as issued and recorded. */

@@ -5,7 +5,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { FileList } from "../../components/Uploads";
 import { clockTime, dayOf, longDay } from "../../lib/dates";
 import { actorTitle, isSystem } from "../../lib/names";
-import { useEvents } from "./api";
+import { useEvents } from "../../components/useCase";
 import { type Line, linesOf, numbersOf } from "./lines";
 import { type EventGroup, eventIcon, groups } from "./eventKinds";
 

@@ -10,7 +10,7 @@ import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { compact, oneOf } from "../../lib/filters";
-import { batchLink } from "../batch/batch";
+import { batchLink } from "../ops/batchLink";
 import { useOperates } from "../ops/api";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";

@@ -6,7 +6,7 @@ import { Loaded } from "../../components/Loaded";
 import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
 import { answersOf } from "../act/offers";
 import { useLooked } from "../act/useLooked";
-import { useCase } from "../case/api";
+import { useCase } from "../../components/useCase";
 import { beside } from "./walk";
 
 interface Props {

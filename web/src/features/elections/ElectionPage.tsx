@@ -5,7 +5,7 @@ import { Loaded } from "../../components/Loaded";
 import { StateTag } from "../../components/Tags";
 import { shortDay } from "../../lib/dates";
 import { isOpen } from "../../lib/answers";
-import { useCase } from "../case/api";
+import { useCase } from "../../components/useCase";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
 import { Counted } from "./Counted";

@@ -3,7 +3,8 @@ import { Link } from "react-router";
 import { useToday } from "../../app/now";
 import { shortDay } from "../../lib/dates";
 import { useTerms } from "./api";
-import { renewal } from "./terms";
+import { renewalLink } from "./renewal";
+import "../../components/days.css";
 
 /** The communities that have to elect soon and have not begun, with the last day of their committee's term. */
 export function Ending({ filter }: { filter: { unit?: string } }) {
@@ -21,7 +22,7 @@ export function Ending({ filter }: { filter: { unit?: string } }) {
           任期将满，还没有部署换届 <span className="muted num">{soon.length} 个社区</span>
         </h2>
         {mine.length > 0 && (
-          <Link to={renewal(mine)}>
+          <Link to={renewalLink(mine)}>
             <Button type="primary">发起换届工作</Button>
           </Link>
         )}

@@ -3,11 +3,13 @@ import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { SeriesNotice } from "../../api/types";
+import type { CaseProps } from "../../app/feature";
 import { shortDay } from "../../lib/dates";
 import "../../components/notice.css";
 
 /** The numbered set of an election: what hangs, and what is still to come on which day. */
-export function NoticeSeries({ number }: { number: string }) {
+export default function NoticeSeries({ detail }: CaseProps) {
+  const { number } = detail.case;
   const query = useQuery({
     queryKey: [...keys.notices(), "series", number],
     queryFn: () => data(api.GET("/api/v1/elections/{number}/notices", { params: { path: { number } } })),

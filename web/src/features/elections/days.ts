@@ -1,13 +1,4 @@
-import type { Contest, DayMark, ElectionBoard, Seat } from "../../api/types";
-
-export const markWords = {
-  done: "已办",
-  late: "已过期，还没有办",
-  today: "今天",
-  coming: "还没有到",
-  running: "办理中",
-  held: "暂停",
-} satisfies Record<DayMark["state"], string>;
+import type { Contest, ElectionBoard, Seat } from "../../api/types";
 
 /** How far the election day is. */
 export function countdown(left: number): string {
@@ -20,11 +11,6 @@ export function countdown(left: number): string {
 /** A part of a whole as people say it: 50%. Nothing of nothing has no share. */
 export function share(part: number, whole: number): string {
   return whole > 0 ? `${Math.round((part / whole) * 100)}%` : "";
-}
-
-/** What is to be done next: first what is late. */
-export function nextOf(line: DayMark[]): DayMark | undefined {
-  return line.find((d) => d.state === "late") ?? line.find((d) => d.state !== "done" && d.state !== "held");
 }
 
 /** The committee, as the last ballot that was counted left it. */

@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { renewal, sourceOf } from "./terms";
+import { renewalLink } from "./renewal";
+import { sourceOf } from "./terms";
 
 const term = { community: "0201", name: "潮声社区", street: "望潮街道" };
 
 describe("the end of a term", () => {
   it("opens the renewal with its communities", () => {
-    expect(renewal(["0201", "0202"])).toBe("/launch/election-programme?community=0201&community=0202");
+    expect(renewalLink(["0201", "0202"])).toBe("/launch/election-programme?community=0201&community=0202");
   });
   it("says where its day comes from", () => {
     expect(sourceOf(term, 5)).toBe("还没有填写");

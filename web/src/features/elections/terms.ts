@@ -1,11 +1,6 @@
 import type { Term } from "../../api/types";
 import { shortDay } from "../../lib/dates";
 
-/** Where a street opens the renewal of some communities: they are filled in. */
-export function renewal(communities: string[]): string {
-  return `/launch/election-programme?${new URLSearchParams(communities.map((c) => ["community", c]))}`;
-}
-
 /** Where the last day of a term comes from. */
 export function sourceOf(t: Term, years: number): string {
   if (t.entered_by) {

@@ -4,10 +4,10 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { sentenceOf } from "../../api/errors";
 import type { Counts, Message } from "../../api/types";
+import { features } from "../../app/features";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { moment } from "../../lib/dates";
-import { renewal } from "../elections/terms";
 import { useMessages, useRead } from "./api";
 import "./inbox.css";
 
@@ -98,6 +98,15 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
 }
 
 function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void; onClose: () => void }) {
+  const target =
+    features.map((f) => f.messageTarget?.(of)).find(Boolean) ?? (of.case && `/cases/${encodeURIComponent(of.case)}`);
+  const links = features.flatMap((f) => f.messageLinks?.(of) ?? []);
+  const follow = () => {
+    if (of.unread) {
+      onRead();
+    }
+    onClose();
+  };
   return (
     <li className={of.unread ? "message message-unread" : "message"}>
       <p className="row message-head">
@@ -107,38 +116,21 @@ function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void;
         {of.unread && <span className="tag tag-accent">未读</span>}
         <span className="muted num">{moment(of.at)}</span>
       </p>
-      {of.case || of.contract ? (
-        <Link
-          to={of.contract ? `/contracts/${encodeURIComponent(of.contract)}` : `/cases/${encodeURIComponent(of.case)}`}
-          className="message-subject"
-          onClick={() => {
-            if (of.unread) {
-              onRead();
-            }
-            onClose();
-          }}
-        >
+      {target ? (
+        <Link to={target} className="message-subject" onClick={follow}>
           {of.subject}
         </Link>
       ) : (
         <p className="message-subject">{of.subject}</p>
       )}
       <p className="pre">{of.text}</p>
-      {of.communities && (
-        <Link
-          to={renewal(of.communities)}
-          onClick={() => {
-            if (of.unread) {
-              onRead();
-            }
-            onClose();
-          }}
-        >
-          <Button size="small" type="primary">
-            发起换届工作
+      {links.map(({ to, label, primary }) => (
+        <Link key={to} to={to} onClick={follow}>
+          <Button size="small" type={primary ? "primary" : "default"}>
+            {label}
           </Button>
         </Link>
-      )}
+      ))}
       {of.unread && (
         <Button size="small" type="link" className="message-read" onClick={onRead} aria-label={`标为已读：${of.subject}`}>
           标为已读

@@ -8,7 +8,7 @@ import { useUnitName } from "../../components/useUnitName";
 import { dayOf, shortDay } from "../../lib/dates";
 import { copied, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
 import { useSettled } from "../../lib/settled";
-import { useCase } from "../case/api";
+import { useCase } from "../../components/useCase";
 
 interface Props {
   procedure: Procedure;

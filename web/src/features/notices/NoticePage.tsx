@@ -1,12 +1,12 @@
 import { Button } from "antd";
 import { Link, useParams } from "react-router";
+import { Slot } from "../../app/Slot";
 import { Loaded } from "../../components/Loaded";
 import { dayOf, paperDay } from "../../lib/dates";
 import { useNotice } from "./api";
 import { NoticeLinks } from "./NoticeLinks";
 import { NoticeSheet } from "./NoticeSheet";
 import { NoticeState } from "./NoticeState";
-import { VoteResult } from "../polls/VoteResult";
 import "../../components/notice.css";
 
 /** One notice, as on paper. */
@@ -46,7 +46,7 @@ export function Component() {
               day={paperDay(dayOf(notice.from))}
               link={notice.public_link}
             >
-              {!notice.series && <VoteResult notice={notice} />}
+              <Slot name="noticeFigures" props={{ notice }} />
             </NoticeSheet>
           </>
         )}

@@ -6,7 +6,7 @@ import { Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
-import { batchLink } from "../batch/batch";
+import { batchLink } from "./batchLink";
 import { useAffected, useIncident, useOperates } from "./api";
 import { Deeds } from "./Deeds";
 import { IncidentTag } from "./IncidentItem";

@@ -9,7 +9,7 @@ import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
-import { batchLink } from "../batch/batch";
+import { batchLink } from "./batchLink";
 import { type IncidentFilter, useIncidentCounts, useIncidents, useOperates, useRuns, useSweep, useView } from "./api";
 import { IncidentDrawer } from "./IncidentDrawer";
 import { IncidentItem } from "./IncidentItem";

@@ -1,25 +1,19 @@
 import type { Board } from "../../api/types";
+import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceWords, grouped, outcomeWords, ratioWords, squareMetres } from "../../lib/votes";
 import { NoticeText } from "./NoticeText";
 import { useBoard } from "./api";
+import "../../components/notice.css";
 import "./poll.css";
-
-interface Props {
-  number: string;
-  /** Of the task that is decided. */
-  stage?: string;
-  /** The answer that is chosen so far. */
-  answer?: string;
-}
 
 const counted = ["count", "witness", "settle"];
 
 /** What one must have seen before one answers for a vote: what was counted, and the notice that the answer publishes. */
-export function VoteBrief({ number, stage = "", answer }: Props) {
+export default function VoteBrief({ detail, stage = "", answer }: SlotProps["answerBrief"]) {
   return (
-    <Loaded query={useBoard(number)} rows={4}>
+    <Loaded query={useBoard(detail.case.number)} rows={4}>
       {(board) => <Brief board={board} stage={stage} answer={answer} />}
     </Loaded>
   );

@@ -1,18 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
-import type { Notice } from "../../api/types";
+import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { ResultBars } from "./ResultBars";
 
-const results = ["provisional", "result"];
-
-/** The result of the vote that a notice announces: what everybody asks first, with its bars. */
-export function VoteResult({ notice: n }: { notice: Notice }) {
-  return n.public_page && results.includes(n.what ?? "") ? <Result number={n.case} from={n.from} /> : null;
-}
-
-function Result({ number, from }: { number: string; from: string }) {
+/** Shows the result of the vote that a notice announces, as a headline and bars. */
+export default function VoteResult({ notice }: SlotProps["noticeFigures"]) {
+  const { case: number, from } = notice;
   const query = useQuery({
     queryKey: keys.poll(number, "public"),
     queryFn: () => data(api.GET("/api/v1/public/polls/{number}", { params: { path: { number } } })),

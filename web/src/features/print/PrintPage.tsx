@@ -11,7 +11,7 @@ import { linesOf, sectionsOf } from "../../lib/form";
 import { clockStates, units } from "../../lib/names";
 import { AnswerDots } from "../../components/AnswerDots";
 import { hearings, isMany } from "../../lib/answers";
-import { useCase } from "../case/api";
+import { useCase } from "../../components/useCase";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
 import { ReceiptSheet } from "./ReceiptSheet";

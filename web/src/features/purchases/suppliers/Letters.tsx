@@ -3,7 +3,8 @@ import { Link } from "react-router";
 import { sentenceOf } from "../../../api/errors";
 import type { SupplierLetter } from "../../../api/types";
 import { moment } from "../../../lib/dates";
-import { useLetters, useRegister } from "../../case/api";
+import { useLetters, useRegister } from "./api";
+import "./suppliers.css";
 
 /** What suppliers have written about a purchase. A letter becomes a case when it arrives; the button files one that has not. */
 export function Letters({ number, round }: { number: string; round?: number }) {

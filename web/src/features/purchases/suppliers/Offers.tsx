@@ -2,8 +2,9 @@ import { Link } from "react-router";
 import { useMe } from "../../../app/session";
 import { endMoment, moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
+import { useOffers } from "./api";
 import { TrustTag } from "./TrustTag";
-import { useOffers } from "../../case/api";
+import "./suppliers.css";
 
 /** What suppliers have handed in for a purchase. Until the offers are opened nobody is told even how many there are. */
 export function Offers({ number, round }: { number: string; round?: number }) {

@@ -1,9 +1,8 @@
 import { Link, useParams } from "react-router";
 import { Loaded } from "../../../components/Loaded";
-import { useOffers } from "../../case/api";
+import { useOffers } from "./api";
 import { Letters } from "./Letters";
 import { Offers } from "./Offers";
-import "../../case/case.css";
 
 /** Everything that suppliers have handed in and written about a purchase, each time that they were invited, the last one first. */
 export function Component() {

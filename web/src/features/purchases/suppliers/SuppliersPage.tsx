@@ -9,7 +9,7 @@ import { SearchField } from "../../../components/SearchField";
 import { moment } from "../../../lib/dates";
 import { mandateLink, useResetCode, useSuppliers, useVerdict } from "./api";
 import { TrustTag } from "./TrustTag";
-import "../../case/case.css";
+import "./suppliers.css";
 
 /** Who bids for the purchases of this installation, and whether he acts for the organisation whose name he gives. */
 export function Component() {

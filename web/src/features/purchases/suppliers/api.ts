@@ -33,3 +33,34 @@ export function useResetCode(id: string) {
     mutationFn: () => data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: { id } } })),
   });
 }
+
+/** What suppliers have handed in, once it is opened. */
+export function useOffers(number: string, round = 0) {
+  return useQuery({
+    queryKey: keys.case(number, `offers:${round}`),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/offers", { params: { path: { number }, query: { round } } })),
+  });
+}
+
+/** What suppliers have written about a purchase. */
+export function useLetters(number: string) {
+  return useQuery({
+    queryKey: keys.case(number, "letters"),
+    queryFn: () => data(api.GET("/api/v1/cases/{number}/letters", { params: { path: { number } } })),
+  });
+}
+
+/** Makes a case of a letter. */
+export function useRegister(number: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (letter: string) =>
+      data(
+        api.POST("/api/v1/cases/{number}/letters/{letter}", {
+          params: { path: { number, letter }, header: once() },
+          body: {},
+        }),
+      ),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.case(number) }),
+  });
+}

@@ -1,0 +1,62 @@
+import type { ComponentType, LazyExoticComponent } from "react";
+import type { RouteObject } from "react-router";
+import type { CaseDetail, Me, Message, Notice } from "../api/types";
+
+/**
+ * What a feature adds to the console; its index.ts exports one. The login page loads every index, so an index imports its pages and
+ * components lazily.
+ */
+export interface Feature {
+  /** Pages inside the frame with the menu. */
+  routes: RouteObject[];
+  /** Pages for printing, without the frame. */
+  printRoutes?: RouteObject[];
+  menu: MenuEntry[];
+  /** Buttons in the header of a case's page. */
+  caseLinks?: (detail: CaseDetail) => FeatureLink[];
+  /** Whether the feature previews the notices of this case in `answerBrief`, so that the general preview is left out. */
+  previewsNotices?: (detail: CaseDetail) => boolean;
+  /** The page that the subject of an inbox message opens, in place of its case. */
+  messageTarget?: (message: Message) => string | undefined;
+  /** Buttons below an inbox message. */
+  messageLinks?: (message: Message) => FeatureLink[];
+  slots?: { [Name in keyof SlotProps]?: SlotContent<SlotProps[Name]> };
+}
+
+/** An entry of the main menu. It is shown when the server lists its key for the user. */
+export interface MenuEntry {
+  key: Me["menu"][number];
+  to: string;
+  label: string;
+  Icon: ComponentType;
+}
+
+/** A link that is drawn as a button. */
+export interface FeatureLink {
+  to: string;
+  label: string;
+  primary?: boolean;
+}
+
+/** The props of a component that is shown for one case. */
+export interface CaseProps {
+  detail: CaseDetail;
+}
+
+/** The places in core pages that a feature can fill, each with the props that it passes. */
+export interface SlotProps {
+  /** On the page of a case, above the tabs. */
+  casePanels: CaseProps;
+  /** At the top of a case's tab 公告. */
+  caseNotices: CaseProps;
+  /** In the drawer where a task is answered: the stage of the task and the answer chosen so far. */
+  answerBrief: CaseProps & { stage?: string; answer?: string };
+  /** On the page of a notice, above its text. */
+  noticeFigures: { notice: Notice };
+}
+
+/** A component for a slot. It is fetched and shown only when `when` holds. */
+export interface SlotContent<Props> {
+  when: (props: Props) => boolean;
+  Component: LazyExoticComponent<ComponentType<Props>>;
+}

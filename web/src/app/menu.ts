@@ -1,0 +1,61 @@
+import {
+  AimOutlined,
+  AlertOutlined,
+  AppstoreAddOutlined,
+  BarChartOutlined,
+  CalendarOutlined,
+  CarryOutOutlined,
+  FolderOpenOutlined,
+  NotificationOutlined,
+  OrderedListOutlined,
+  SettingOutlined,
+  TableOutlined,
+  UnorderedListOutlined,
+} from "@ant-design/icons";
+import type { Me } from "../api/types";
+import type { MenuEntry } from "./feature";
+import { features } from "./features";
+
+// Entries the server may name and that have no page yet are not shown.
+const entries: MenuEntry[] = [
+  { key: "desk", to: "/desk", label: "工作台", Icon: CarryOutOutlined },
+  { key: "launch", to: "/launch", label: "发起", Icon: AppstoreAddOutlined },
+  { key: "cases", to: "/cases", label: "办件", Icon: FolderOpenOutlined },
+  ...features.flatMap((f) => f.menu),
+  { key: "lists", to: "/lists", label: "清单", Icon: UnorderedListOutlined },
+  { key: "notices", to: "/notices", label: "公告", Icon: NotificationOutlined },
+  { key: "deadlines", to: "/deadlines", label: "期限看板", Icon: CalendarOutlined },
+  { key: "registers", to: "/registers", label: "台账", Icon: TableOutlined },
+  { key: "ops", to: "/ops", label: "运行监控", Icon: AlertOutlined },
+  { key: "stats", to: "/reports", label: "效能报表", Icon: BarChartOutlined },
+  { key: "indicators", to: "/indicators", label: "指标", Icon: AimOutlined },
+  { key: "definitions", to: "/definitions", label: "事项设计", Icon: OrderedListOutlined },
+  { key: "admin", to: "/admin", label: "管理", Icon: SettingOutlined },
+];
+
+export function menuOf(me: Me): MenuEntry[] {
+  return entries.filter((e) => me.menu.includes(e.key));
+}
+
+/** Whether a page belongs to an entry. */
+export function isAt(entry: MenuEntry, pathname: string): boolean {
+  return pathname === entry.to || pathname.startsWith(`${entry.to}/`);
+}
+
+/** Whether a page belongs to an entry that only some roles have, and this one has not: everything on it would be refused. */
+export function isClosed(me: Me, pathname: string): boolean {
+  const closed = (e: MenuEntry) => ["ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
+  return entries.some((e) => closed(e) && isAt(e, pathname));
+}
+
+/**
+ * The four entries of the bottom bar of a phone, the others are behind 更多; the page that only this role has, the last one, is always
+ * among them. A fifth one takes the place that 更多 would.
+ */
+export function bottomOf(menu: MenuEntry[]): MenuEntry[] {
+  if (menu.length <= 5) {
+    return menu;
+  }
+  const own = menu.filter((e) => e.key === "admin" || e.key === "ops").at(-1);
+  return own ? [...menu.filter((e) => e !== own).slice(0, 3), own] : menu.slice(0, 4);
+}

@@ -1,0 +1,38 @@
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { useEffect, useMemo } from "react";
+import { api, data, freeData } from "../api/client";
+import { keys } from "../api/keys";
+import type { CaseDetail } from "../api/types";
+
+/** Loads a case with its tasks, deadlines and actions. */
+export function useCase(number: string) {
+  return useQuery({
+    queryKey: keys.case(number),
+    queryFn: () => freeData<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+  });
+}
+
+const limit = 200;
+
+/** The whole record of a case: it is read to the end, page by page. */
+export function useEvents(number: string) {
+  const query = useInfiniteQuery({
+    queryKey: keys.case(number, "events"),
+    initialPageParam: 0,
+    queryFn: ({ pageParam }) =>
+      data(
+        api.GET("/api/v1/cases/{number}/events", {
+          params: { path: { number }, query: { after_seq: pageParam, limit } },
+        }),
+      ),
+    getNextPageParam: (last) => (last.length < limit ? undefined : last.at(-1)?.seq),
+  });
+  const { hasNextPage, isFetchingNextPage, fetchNextPage, isError } = query;
+  useEffect(() => {
+    if (hasNextPage && !isFetchingNextPage && !isError) {
+      void fetchNextPage();
+    }
+  }, [hasNextPage, isFetchingNextPage, fetchNextPage, isError]);
+  const events = useMemo(() => query.data?.pages.flat(), [query.data]);
+  return { ...query, data: events };
+}

@@ -1,0 +1,33 @@
+import { TeamOutlined } from "@ant-design/icons";
+import { lazy } from "react";
+import type { CaseDetail } from "../../api/types";
+import type { Feature } from "../../app/feature";
+import { renewalLink } from "./renewal";
+
+const hasElection = (detail: CaseDetail) => detail.procedure.board === "elections";
+
+/** Elections of residents' committees: terms, the electoral roll, attendance, count sheets and certificates. */
+export const elections: Feature = {
+  routes: [
+    { path: "/elections", lazy: () => import("./ElectionsPage") },
+    { path: "/elections/terms", lazy: () => import("./TermsPage") },
+    { path: "/elections/:number", lazy: () => import("./ElectionPage") },
+    { path: "/elections/:number/ballots/:ballot/voters", lazy: () => import("./attendance/TablePage") },
+    { path: "/elections/:number/roll", lazy: () => import("./roll/RollPage") },
+  ],
+  printRoutes: [
+    { path: "/elections/:number/certificates", lazy: () => import("./CertificatesPage") },
+    { path: "/elections/:number/sheets", lazy: () => import("./SheetsPrintPage") },
+    { path: "/elections/:number/roll/print", lazy: () => import("./roll/RollPrintPage") },
+  ],
+  menu: [{ key: "elections", to: "/elections", label: "换届", Icon: TeamOutlined }],
+  caseLinks: (detail) =>
+    hasElection(detail)
+      ? [{ to: `/elections/${encodeURIComponent(detail.case.number)}`, label: "选举进度和计票", primary: true }]
+      : [],
+  messageLinks: ({ communities }) =>
+    communities ? [{ to: renewalLink(communities), label: "发起换届工作", primary: true }] : [],
+  slots: {
+    caseNotices: { when: ({ detail }) => hasElection(detail), Component: lazy(() => import("./NoticeSeries")) },
+  },
+};

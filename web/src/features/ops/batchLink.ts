@@ -1,0 +1,10 @@
+/** The address under which a filtered list becomes a batch. */
+export function batchLink(from: "cases" | "incidents", filter: Record<string, unknown>): string {
+  const search = new URLSearchParams({ from });
+  for (const [name, value] of Object.entries(filter)) {
+    if (typeof value === "string" && value !== "") {
+      search.set(name, value);
+    }
+  }
+  return `/ops/batches/new?${search}`;
+}

@@ -1,0 +1,31 @@
+import { AuditOutlined } from "@ant-design/icons";
+import { lazy } from "react";
+import type { CaseDetail } from "../../api/types";
+import type { Feature } from "../../app/feature";
+
+const hasPoll = (detail: CaseDetail) => detail.procedure.board === "polls";
+
+/** Votes of residents and owners: the roll, ballots, the count and their printouts. */
+export const polls: Feature = {
+  routes: [
+    { path: "/polls", lazy: () => import("./PollsPage") },
+    { path: "/polls/:number", lazy: () => import("./PollPage") },
+  ],
+  printRoutes: [
+    { path: "/polls/:number/letters", lazy: () => import("./print/LettersPage") },
+    { path: "/polls/:number/sheets", lazy: () => import("./print/SheetsPage") },
+    { path: "/polls/:number/tally", lazy: () => import("./print/TallyPage") },
+    { path: "/polls/:number/visits", lazy: () => import("./print/VisitsPage") },
+  ],
+  menu: [{ key: "votes", to: "/polls", label: "表决", Icon: AuditOutlined }],
+  caseLinks: (detail) =>
+    hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板", primary: true }] : [],
+  previewsNotices: hasPoll,
+  slots: {
+    answerBrief: { when: ({ detail }) => hasPoll(detail), Component: lazy(() => import("./VoteBrief")) },
+    noticeFigures: {
+      when: ({ notice: n }) => Boolean(n.public_page) && !n.series && (n.what === "provisional" || n.what === "result"),
+      Component: lazy(() => import("./VoteResult")),
+    },
+  },
+};

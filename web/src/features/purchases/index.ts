@@ -1,0 +1,32 @@
+import { FileDoneOutlined } from "@ant-design/icons";
+import { lazy } from "react";
+import type { Feature } from "../../app/feature";
+
+const contractLink = (id: string) => `/contracts/${encodeURIComponent(id)}`;
+
+/** Purchases of services: suppliers, their offers and letters, and contracts. */
+export const purchases: Feature = {
+  routes: [
+    { path: "/cases/:number/rounds", lazy: () => import("./suppliers/RoundsPage") },
+    { path: "/suppliers", lazy: () => import("./suppliers/SuppliersPage") },
+    { path: "/contracts", lazy: () => import("./contracts/ContractsPage") },
+    { path: "/contracts/new", lazy: () => import("./contracts/RegisterPage") },
+    { path: "/contracts/:id", lazy: () => import("./contracts/ContractPage") },
+  ],
+  menu: [{ key: "contracts", to: "/contracts", label: "合同", Icon: FileDoneOutlined }],
+  caseLinks: ({ contract, case: c }) => {
+    if (!contract) {
+      return [];
+    }
+    return contract.id
+      ? [{ to: contractLink(contract.id), label: "合同" }]
+      : [{ to: `/contracts/new?case=${encodeURIComponent(c.number)}`, label: "登记合同" }];
+  },
+  messageTarget: ({ contract }) => (contract ? contractLink(contract) : undefined),
+  slots: {
+    casePanels: {
+      when: ({ detail }) => Boolean(detail.procedure.tenders),
+      Component: lazy(() => import("./suppliers/CasePanels")),
+    },
+  },
+};

@@ -1,0 +1,16 @@
+import type { DayMark } from "../api/types";
+
+/** The label of each state of a planned day. */
+export const markWords = {
+  done: "已办",
+  late: "已过期，还没有办",
+  today: "今天",
+  coming: "还没有到",
+  running: "办理中",
+  held: "暂停",
+} satisfies Record<DayMark["state"], string>;
+
+/** What is to be done next: first what is late. */
+export function nextOf(line: DayMark[]): DayMark | undefined {
+  return line.find((d) => d.state === "late") ?? line.find((d) => d.state !== "done" && d.state !== "held");
+}

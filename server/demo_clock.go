@@ -85,14 +85,14 @@ type ClockView struct {
 	Next    *NextEvent `json:"next,omitempty"`
 }
 
-// NextEvent is what comes next.
+// NextEvent is the next scheduled event of any case.
 type NextEvent struct {
 	At    time.Time `json:"at"`
 	Case  string    `json:"case,omitempty"`
 	Title string    `json:"title,omitempty"`
 }
 
-// JumpInput moves the demonstration's time.
+// JumpInput is a request to advance the demo clock.
 type JumpInput struct {
 	To string `json:"to" minLength:"1" maxLength:"40" doc:"next, or an RFC 3339 time"`
 }

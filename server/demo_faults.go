@@ -6,15 +6,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Faults breaks a demonstration on purpose, so that it can be mended. It is nil in production.
+// Faults injects faults into the demo, so that remedies can be tried. It is nil in production.
 type Faults interface {
-	// Faults are those that are there now.
+	// Faults returns the active faults.
 	Faults() []Fault
-	// SetFault makes a fault, or takes it away. What is taken away twice is no error.
+	// SetFault injects or clears a fault. Clearing is idempotent.
 	SetFault(ctx context.Context, f Fault, on bool) error
 }
 
-// Fault is something that is broken on purpose.
+// Fault is an injected fault.
 type Fault struct {
 	Fault string `json:"fault"`
 	Title string `json:"title"`
@@ -38,7 +38,7 @@ func (s *Server) setFault(ctx context.Context, in *faultInput) (*rest.Reply[[]Fa
 	return s.listFaults(ctx, nil)
 }
 
-// FaultSwitch makes or takes away a fault.
+// FaultSwitch is a request to inject or clear a fault.
 type FaultSwitch struct {
 	On   bool   `json:"on"`
 	Case string `json:"case,omitempty" maxLength:"40" doc:"number; empty: of the whole program"`

@@ -13,7 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// guard stands before every handler: session, policy, key and body, in this order.
+// guard is the middleware before every handler. It checks the session, the policy, the idempotency key and the
+// body, in this order.
 func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		g := humagin.Unwrap(hc)
@@ -22,18 +23,18 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(g.Request, who))
 		if err != nil {
 			p := rest.Explain(ctx, s.Logger, err)
-			s.noteRefusal(ctx, r, p.Status)
+			s.auditRefusal(ctx, r, p.Status)
 			p.Write(g.Writer)
 			return
 		}
 		defer rest.DropUpload(g)
 		next(huma.WithContext(hc, rest.WithCall(ctx, c)))
-		s.noteRefusal(ctx, r, hc.Status())
+		s.auditRefusal(ctx, r, hc.Status())
 	}
 }
 
-// noteRefusal puts on record that somebody asked for what he may not do. The answer stays the same when that fails.
-func (s *Server) noteRefusal(ctx context.Context, r rest.Route, status int) {
+// auditRefusal writes a denied request to the audit log. A failure to write does not change the response.
+func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	if status != http.StatusForbidden || access.From(ctx) == nil {
 		return
 	}

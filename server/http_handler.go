@@ -15,9 +15,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-const pingWithin = 2 * time.Second
+const pingTimeout = 2 * time.Second
 
-// chain puts together what every request passes through, from the outside in.
+// chain builds the middleware chain, outermost first.
 func (s *Server) chain() http.Handler {
 	s.gin.NoRoute(s.noRoute)
 	s.gin.NoMethod(func(g *gin.Context) {
@@ -63,8 +63,8 @@ func (s *Server) page(r *http.Request) (handler http.Handler) {
 	return handler
 }
 
-// withLimit bounds every request in time but the stream, whose session's ordinary use does not count as use either. An export is as
-// long as the line of whoever takes it is slow.
+// withLimit applies a timeout to every request except the live stream, which also does not count as session
+// activity. Exports and uploads get a longer one, because they last as long as the client's connection needs.
 func withLimit(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == rest.Prefix+streamRoute {
@@ -87,7 +87,7 @@ func withLimit(next http.Handler) http.Handler {
 	})
 }
 
-// outer sets the headers, catches panics, and has the request noted.
+// outer sets the response headers, recovers from panics and logs the request.
 func (s *Server) outer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
@@ -118,7 +118,7 @@ func (s *Server) panicked(ctx context.Context, c *counting, v any) {
 	}
 }
 
-// secure sets what a browser must know before anything else.
+// secure sets the security headers.
 func secure(h http.Header, tls bool) {
 	h.Set("Content-Security-Policy", "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "+
 		"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
@@ -133,7 +133,7 @@ func secure(h http.Header, tls bool) {
 	}
 }
 
-// counting remembers status and length of an answer.
+// counting is a ResponseWriter that records the status and length of the response.
 type counting struct {
 	http.ResponseWriter
 	status int
@@ -177,7 +177,7 @@ func (s *Server) healthz(w http.ResponseWriter) { health(w, http.StatusOK, "ok")
 
 // readyz says whether requests can be served: the database answers.
 func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), pingWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), pingTimeout)
 	defer cancel()
 	if err := s.Reader.Ping(ctx); err != nil {
 		s.Logger.WarnContext(ctx, "not ready", "error", err)
@@ -194,7 +194,7 @@ func health(w http.ResponseWriter, status int, text string) {
 	_ = json.NewEncoder(w).Encode(Health{Status: text}) // the prober may have gone away
 }
 
-// Health is the state of the process.
+// Health is the response of the health probes.
 type Health struct {
 	Status string `json:"status"`
 }

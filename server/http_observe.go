@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Answered is what is measured of a request.
+// Answered holds the metrics of a completed request.
 type Answered struct {
 	Method, Route string // Route is a pattern: /cases/{number}
 	Status        int
@@ -39,7 +39,7 @@ func (s *Server) broad(path string) string {
 	return "console"
 }
 
-// observe notes a request, and begins its trace where there are traces. A trace that the caller claims to go on is not believed:
+// observe starts the request's observation and, if tracing is on, its span. An incoming trace context is not trusted:
 // anybody may call.
 func (s *Server) observe(r *http.Request) (context.Context, *rest.Observation, trace.Span) {
 	ctx, k := rest.Observe(r.Context(), s.broad(r.URL.Path))
@@ -53,7 +53,7 @@ func (s *Server) observe(r *http.Request) (context.Context, *rest.Observation, t
 	return ctx, k, span
 }
 
-// observed writes one line a request, measures it and ends its trace.
+// observed writes the access log line, records the metrics and ends the span.
 func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *rest.Observation, span trace.Span, took time.Duration) {
 	log := s.Logger
 	if k.Case != "" {

@@ -27,7 +27,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Options is what a Server needs. Everything is required unless it says otherwise.
+// Options holds the dependencies of a Server. All are required unless marked optional.
 type Options struct {
 	Modules []module.Module
 	Access  *access.Directory
@@ -44,7 +44,7 @@ type Options struct {
 	DemoClock  DemoClock
 	DemoFaults Faults
 
-	// PollEvery and Heartbeat pace the live stream; zero: the defaults.
+	// PollEvery and Heartbeat are the live stream's intervals. Zero means the default.
 	PollEvery, Heartbeat time.Duration
 
 	Proxies      rest.Proxies // optional
@@ -58,31 +58,32 @@ type Options struct {
 // Reader is the part of the store that this package reads.
 type Reader interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
-	// Changes is the feed of recorded events after an id, in the order of ids.
+	// Changes returns the recorded events after an id, in id order.
 	Changes(ctx context.Context, afterID int64, limit int) ([]record.Change, error)
-	// NextDue is the earliest future moment at which an open task or wait wants attention.
+	// NextDue returns the earliest future time at which an open task or wait is due for attention.
 	NextDue(ctx context.Context) (at time.Time, ok bool, err error)
 	Ping(ctx context.Context) error
-	// Visible tells which of the cases a scope sees.
+	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
-	// LastChange is the id of the newest change, 0 when there is none.
+	// LastChange returns the id of the newest change, or 0.
 	LastChange(ctx context.Context) (int64, error)
 }
 
 // Inbox tells the live stream who has new messages.
 type Inbox interface {
-	// MessagesAfter names the users who got in-app messages after a number, and the newest number.
+	// MessagesAfter returns the users with in-app messages after a sequence number, and the newest number.
 	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
 	LastMessage(ctx context.Context) (int64, error)
 }
 
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
-	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	// WriteAudit appends an entry for an event that changes no data, such as a sign-in or a denied request. The actor
+	// comes from the context.
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }
 
-// missing names what New cannot do without.
+// missing returns an error that names the required options that are not set.
 func (o Options) missing() error {
 	var errs []error
 	for name, absent := range map[string]bool{
@@ -150,7 +151,7 @@ func build(o Options, schemas huma.Registry) (*Server, error) {
 // Close ends the live streams. Call it before http.Server.Shutdown, which waits for them.
 func (s *Server) Close() { s.hub.close() }
 
-// Handler is the whole site: API, health checks and console.
+// Handler returns the handler of the whole site: API, health probes and console.
 func (s *Server) Handler() http.Handler { return s.handler }
 
 // Routes returns every route of the API.

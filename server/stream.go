@@ -27,12 +27,12 @@ type streamInput struct {
 }
 
 const (
-	heartbeat   = 15 * time.Second
-	writeWithin = 10 * time.Second
-	maxReplayed = 1000
+	heartbeat    = 15 * time.Second
+	writeTimeout = 10 * time.Second
+	maxReplayed  = 1000
 )
 
-// StreamChange is one live event: what was recorded in a case.
+// StreamChange is the server-sent event for new events of a case.
 type StreamChange struct {
 	ID    int64                 `json:"id"`
 	Case  string                `json:"case"`
@@ -40,14 +40,15 @@ type StreamChange struct {
 	Types []procedure.EventType `json:"types"`
 }
 
-// StreamClock is another live event: the demonstration's time has jumped. A demonstration is one process, so that its hub
-// reaches everybody.
+// StreamClock is the server-sent event for a jump of the demo clock. The demo is one process, so its hub reaches
+// every client.
 type StreamClock struct {
 	Now   time.Time `json:"now"`
 	Speed int64     `json:"speed"`
 }
 
-// StreamIncidents is another live event, for those who watch over what does not move (运行监控): the list is not what it was.
+// StreamIncidents is the server-sent event for a change of the incident list (运行监控), sent to those who may read
+// it.
 type StreamIncidents struct {
 	ID int64 `json:"id"`
 }
@@ -165,7 +166,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 
 // pass sends what the session may see, and new counts after it.
 func (l *live) pass(ctx context.Context, changes []record.Change) error {
-	changes, incidents := apart(changes)
+	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && slices.Contains(access.Watchers, l.who.Active.Role) {
 		l.last = max(l.last, incidents)
 		if err := l.out.event(l.last, "incidents", StreamIncidents{ID: incidents}); err != nil {
@@ -207,9 +208,9 @@ func (l *live) counts(ctx context.Context) error {
 	return l.out.event(0, "counts", counts)
 }
 
-// apart takes the changes of the list of incidents, which belong to no case, from the others, and gives the id of the last; 0 when
-// there is none.
-func apart(changes []record.Change) (rest []record.Change, incidents int64) {
+// splitIncidents removes the incident list's changes, which belong to no case, and returns the id of the last of
+// them, or 0.
+func splitIncidents(changes []record.Change) (rest []record.Change, incidents int64) {
 	for _, c := range changes {
 		if c.Type == ops.ChangeType {
 			incidents = max(incidents, c.ID)
@@ -243,7 +244,7 @@ func (k sink) event(id int64, name string, data any) error {
 
 func (k sink) flush(b []byte) error {
 	// A writer that cannot set a deadline, as in a test, is not slow either.
-	if err := k.c.SetWriteDeadline(k.now().Add(writeWithin)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+	if err := k.c.SetWriteDeadline(k.now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return err
 	}
 	if _, err := k.w.Write(b); err != nil {

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// OfficersOf are the posts of the three that stand for an area; without a day all that ever did.
+// OfficersOf returns the posts of the three separated roles (administrator, operator, auditor) that cover an area on
+// a day. With an empty day it returns all that ever did.
 func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]record.Post, error) {
 	posts, err := dir.Reader.Officers(ctx, day, procedure.Separated()...)
 	if err != nil {
@@ -20,8 +21,8 @@ func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]recor
 	return slices.DeleteFunc(posts, func(p record.Post) bool { return !strings.HasPrefix(area, record.AreaOf(units[p.Unit])) }), err
 }
 
-// DutiesSeparated tells whether the three posts have been given in an area, to whom and when ever. Whoever ends the others' posts does not get back to
-// deciding alone.
+// DutiesSeparated reports whether each of the three separated roles has ever been assigned in an area. Past posts
+// count, so that an administrator cannot decide alone again by ending the others' posts.
 func (dir *Directory) DutiesSeparated(ctx context.Context, area string) (bool, error) {
 	ever, err := dir.OfficersOf(ctx, area, "")
 	for _, role := range procedure.Separated() {
@@ -32,7 +33,8 @@ func (dir *Directory) DutiesSeparated(ctx context.Context, area string) (bool, e
 	return true, err
 }
 
-// RequireCityAdmin refuses a district's administrator what all districts share, once the city has an administrator.
+// RequireCityAdmin refuses a district administrator's change to settings that all districts share, if the city has an
+// administrator.
 func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	if From(ctx).District == "" {
 		return nil
@@ -53,8 +55,8 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	return nil
 }
 
-// GovernedUnit finds a unit of the area of the session's administrator. Any other does not exist for him. It is read anew: another server,
-// or a command, may have made it just now.
+// GovernedUnit returns a unit in the area of the session's administrator, and unit.not_found for any other. It
+// bypasses the cache: another server or a command may have just created the unit.
 func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Unit, error) {
 	u, err := dir.Reader.Unit(ctx, code)
 	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
@@ -66,7 +68,7 @@ func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Uni
 	return u, nil
 }
 
-// RequireInUse refuses something new for a unit that is out of use.
+// RequireInUse returns unit.disabled for a disabled unit, which takes no new cases, tasks or posts.
 func RequireInUse(u record.Unit) error {
 	if u.Disabled {
 		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用，不再接收新的办件、待办和任职。", u.Name)
@@ -74,15 +76,15 @@ func RequireInUse(u record.Unit) error {
 	return nil
 }
 
-// BelowAny tells whether a path lies at or under one of some.
+// BelowAny reports whether a unit path is at or under any of the given paths.
 func BelowAny(path string, of []string) bool {
 	return slices.ContainsFunc(of, func(p string) bool { return p != "" && strings.HasPrefix(path, p) })
 }
 
-// InArea tells whether a unit lies in an area.
+// InArea reports whether a unit is in the subtree with the path area.
 func InArea(u record.Unit, area string) bool { return u.Path != "" && strings.HasPrefix(u.Path, area) }
 
-// DistrictOf is the district a unit belongs to; a district belongs to itself.
+// DistrictOf returns the code of a unit's district. A district belongs to itself; an unknown unit to none.
 func DistrictOf(code string, units map[string]record.Unit) string {
 	u, ok := units[code]
 	switch {
@@ -94,5 +96,5 @@ func DistrictOf(code string, units map[string]record.Unit) string {
 	return u.District
 }
 
-// Everything is the scope of what is public.
+// Everything is the unrestricted scope, used to read public data.
 var Everything = record.Scope{{Everything: true}}

@@ -8,23 +8,25 @@ import (
 	"gongzhi/server/rest"
 )
 
-// errSignedOut is what a request without a living session gets.
+// errSignedOut is the response to a request without a valid session.
 var errSignedOut = rest.NewProblem(http.StatusUnauthorized, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
 
 type principalKey struct{}
 
-// NewContext makes the person known in whose name something is done.
+// NewContext returns a context that carries the principal.
 func NewContext(ctx context.Context, who *Principal) context.Context {
 	return context.WithValue(ctx, principalKey{}, who)
 }
 
-// From is the session's person; the guard has put it there on every route that is not public.
+// From returns the context's principal, or nil. The server's guard sets it on every route that is
+// not public.
 func From(ctx context.Context) *Principal {
 	who, _ := ctx.Value(principalKey{}).(*Principal)
 	return who
 }
 
-// AuditActor is who makes a request, as the record of deeds names him; who is nil without a session.
+// AuditActor returns the caller of a request as the audit log records it. who is nil without a
+// session.
 func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
 	if who != nil {

@@ -1,4 +1,4 @@
-// Package access says who makes a request and what that person may see and do: the principal with posts and delegations, the areas of
+// Package access implements authorization: the principal of a request with its posts and delegations, the areas of
 // administrators, and the policies of routes.
 package access
 
@@ -25,9 +25,9 @@ type Directory struct {
 type Reader interface {
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
 	DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error)
-	// Officers gives the posts of some roles that people with open accounts hold on a day.
+	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
-	// PostsOf gives the posts that are in force on a day.
+	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	Units(ctx context.Context) ([]record.Unit, error)

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
+// PostByID returns the post with the given id, and whether there is one.
 func PostByID(posts []record.Post, id string) (record.Post, bool) {
 	i := slices.IndexFunc(posts, func(p record.Post) bool { return p.ID == id })
 	if i < 0 {
@@ -20,7 +21,7 @@ func PostByID(posts []record.Post, id string) (record.Post, bool) {
 	return posts[i], true
 }
 
-// Account is what the store knows about a user, as of a short while ago.
+// Account is a user with posts and delegations, at most CacheAge old.
 type Account struct {
 	User        record.User
 	Fingerprint string // of the password: a new password ends the other sessions
@@ -29,7 +30,7 @@ type Account struct {
 	readAt      time.Time
 }
 
-// CacheAge is how long an account may be remembered: a disabled account or an ended post is dead after at most this.
+// CacheAge is how long accounts and units are cached: disabling an account or ending a post takes effect within it.
 const CacheAge = 2 * time.Second
 
 // cache remembers accounts and units for CacheAge.
@@ -40,7 +41,7 @@ type cache struct {
 	unitsAt  time.Time
 }
 
-// Forget empties the cache, after a change of accounts, posts or units.
+// Forget invalidates the cache. Call it after changing accounts, posts or units.
 func (dir *Directory) Forget() {
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
@@ -98,12 +99,13 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 	return a, nil
 }
 
+// Fingerprint returns a short digest of a password hash. Sessions store it, so that a new password invalidates them.
 func Fingerprint(passwordHash string) string {
 	sum := sha256.Sum256([]byte(passwordHash))
 	return hex.EncodeToString(sum[:8])
 }
 
-// Units gives every unit.
+// Units returns all units by code. The map is cached and must not be modified.
 func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error) {
 	now := dir.Clock.Engine()
 	dir.cache.mu.Lock()
@@ -126,7 +128,8 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	return units, nil
 }
 
-// WithHotlineScope lets the hotline see all that residents file in its district, also what lower levels settle.
+// WithHotlineScope extends a hotline principal's scope to all cases that residents file in its district, including
+// those settled at lower levels. It returns p.
 func (dir *Directory) WithHotlineScope(p *Principal) *Principal {
 	if p.Active.Role != procedure.Hotline {
 		return p

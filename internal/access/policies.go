@@ -8,7 +8,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Admit tells whether a session may call the route; who is nil without a session.
+// Admit returns an error unless the route's policy allows the principal. who is
+// nil without a session.
 func Admit(p rest.Policy, who *Principal) error {
 	if p.Who == rest.Public {
 		return nil
@@ -25,13 +26,13 @@ func Admit(p rest.Policy, who *Principal) error {
 	return nil
 }
 
-// What somebody has to do before anything else.
+// Setup steps that a user must complete before using any other route.
 const (
 	FirstPassword = "password"
 	FirstFactor   = "factor"
 )
 
-// errSetupFirst is what a session hears that has something else to do first.
+// errSetupFirst is the response to a session with a pending setup step.
 func errSetupFirst(first string) error {
 	if first == FirstFactor {
 		return rest.NewProblem(http.StatusForbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Principal is who makes a request: a person, the post that person acts in, and for whom else.
+// Principal is the caller of a request: a user, the active post, and the delegations that the user holds.
 type Principal struct {
 	User       record.User
 	Posts      []record.Post // in force today
@@ -15,8 +15,8 @@ type Principal struct {
 	Represents []Delegated
 	Scope      record.Scope
 	District   string // unit code of the district of the active post
-	Area       string // path of the units for which an administrator or auditor in the active post stands: see record.AreaOf
-	First      string // what the person has to do before anything else: firstPassword, firstFactor
+	Area       string // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
+	First      string // what the person has to do before anything else: FirstPassword, FirstFactor
 	Disabled   bool   // the unit of the active post is out of use: nothing new is started there
 }
 
@@ -36,7 +36,7 @@ func holder(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
 
-// Actor is the person in the active post.
+// Actor returns the user as an actor in the active post.
 func (p *Principal) Actor() procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: p.Active.Unit, Role: p.Active.Role}
 }
@@ -46,7 +46,8 @@ func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
 }
 
-// ActorFor finds in which post, and for whom, the person may act on a holder's task. One's own active post comes first.
+// ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. The active post
+// takes precedence over delegations.
 func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
 	if a := p.Actor(); h.Competent(a) {
 		return a, true
@@ -64,8 +65,9 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	return procedure.Actor{}, false
 }
 
-// NewPrincipal puts an account into one of its posts. A delegation for all procedures widens what the person sees as a post of
-// one's own does; one for some procedures, or to somebody who works in a community, is a grant of its own.
+// NewPrincipal returns the principal of an account in one of its posts. A delegation of all procedures widens the
+// scope as the user's own post does; a delegation of some procedures, or to a user who works in a community, becomes
+// a separate grant.
 func NewPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	p := &Principal{User: a.User, Posts: a.Posts, Active: active, Represents: a.represents, District: DistrictOf(active.Unit, units),
 		Area:     record.AreaOf(units[active.Unit]),
@@ -98,7 +100,7 @@ func NewPrincipal(a Account, active record.Post, units map[string]record.Unit) *
 	return p
 }
 
-// Widen adds to a grant what a post sees: its tasks, and the cases of its subtree.
+// Widen returns g extended by what a post may read: its tasks and the cases of its subtree.
 func Widen(g record.Grant, post record.Post, user, name string, units map[string]record.Unit) record.Grant {
 	named := procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name}
 	g.Holders = append(g.Holders, holder(post), named)

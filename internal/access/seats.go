@@ -8,9 +8,10 @@ import (
 	"gongzhi/procedure"
 )
 
+// Buyers are the roles that register contracts.
 var Buyers = []procedure.Role{procedure.StreetOffice}
 
-// Buyer is as whom somebody registers a contract.
+// Buyer returns the actor as which the principal registers a contract, if it has a seat in one of Buyers.
 func Buyer(who *Principal) (procedure.Actor, bool) {
 	for _, seat := range who.Seats("") {
 		if slices.Contains(Buyers, seat.Post.Role) {
@@ -20,7 +21,8 @@ func Buyer(who *Principal) (procedure.Actor, bool) {
 	return procedure.Actor{}, false
 }
 
-// Seats are the posts in which somebody acts: the own one, and those of whoever has delegated that kind of procedure; none: everything.
+// Seats returns the posts in which the principal can act: the active post, then those of users who delegated this
+// kind of procedure. For the empty kind, only delegations of all procedures count.
 func (who *Principal) Seats(kind procedure.Kind) []Seat {
 	seats := []Seat{{Post: who.Active, Actor: who.Actor()}}
 	for _, r := range who.Represents {
@@ -34,13 +36,13 @@ func (who *Principal) Seats(kind procedure.Kind) []Seat {
 	return seats
 }
 
-// Enterers are the posts that may enter ballots of a procedure's votes: those that organise them, and their witnesses.
+// Enterers returns the roles that may enter ballots in a procedure's votes: its organisers and witnesses.
 func Enterers(p procedure.Procedure) []procedure.Role {
 	return slices.Concat(p.Witnesses, p.Organisers)
 }
 
-// Acting finds the first seat of one of the roles that serves the unit of a vote. Holding a task of the case is no such seat: a task can
-// be handed to anybody, the roll and the codes cannot.
+// Acting returns the actor of the first seat that has one of the roles and serves the unit of a vote. Holding a task
+// of the case is not enough: a task can be transferred to anybody, access to the roll and the codes cannot.
 func Acting(seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit) (procedure.Actor, bool) {
 	i := slices.IndexFunc(seats, func(s Seat) bool { return Serves(s.Post, roles, unit, units) })
 	if i < 0 {
@@ -49,7 +51,8 @@ func Acting(seats []Seat, roles []procedure.Role, unit string, units map[string]
 	return seats[i].Actor, true
 }
 
-// Serves tells whether a post of one of the roles serves the votes of a unit: a post of the unit, or the street above it.
+// Serves reports whether a post has one of the roles and serves a unit's votes: it belongs to the unit, or to the
+// street office above it.
 func Serves(post record.Post, roles []procedure.Role, unit string, units map[string]record.Unit) bool {
 	if !slices.Contains(roles, post.Role) {
 		return false
@@ -64,7 +67,8 @@ type Seat struct {
 	Actor procedure.Actor
 }
 
-// Follows tells whether a role has to do with the votes or elections of a board: it starts them, enters ballots, or sees the whole district.
+// Follows reports whether a role takes part in the votes or elections of a board: it starts them, enters ballots, or
+// sees the whole district.
 func (dir *Directory) Follows(role procedure.Role, board string) bool {
 	return slices.Contains(DistrictRoles, role) || slices.ContainsFunc(dir.Catalog(), func(p procedure.Procedure) bool {
 		return p.Board == board && (p.Starts(role) || slices.Contains(Enterers(p), role))

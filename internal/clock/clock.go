@@ -1,4 +1,5 @@
-// Package clock gives services the two times of the platform. They differ in a demonstration and in the simulator, where cases run faster.
+// Package clock gives services the platform's two times, engine time and case time. They differ in the demo and in
+// the simulator, where case time runs faster.
 package clock
 
 import (

@@ -2,7 +2,7 @@ package module
 
 import "context"
 
-// Level is how well something of the machine is.
+// Level is the health status of a component.
 type Level string
 
 // The levels.
@@ -12,15 +12,15 @@ const (
 	LevelDown     Level = "down"
 )
 
-// Condition is how something of the machine is, in a sentence.
+// Condition is a health status with a sentence that explains it.
 type Condition struct {
 	Level Level  `json:"level" enum:"normal,degraded,down"`
 	Text  string `json:"text"`
 }
 
-// Check is a line of the health page.
+// Check is a health check shown on the health page.
 type Check struct {
-	What string // names it where it has no answer
+	What string // names the check in the message shown when it fails
 	Run  func(context.Context) ([]Condition, error)
 }
 

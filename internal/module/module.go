@@ -1,4 +1,5 @@
-// Package module is the seam between the core and its features. The server, the worker and the case service know a feature only as a Module.
+// Package module defines the interface between the core and its features. The server, the worker and the case service
+// know a feature only as a Module.
 package module
 
 import (
@@ -19,7 +20,7 @@ type Module struct {
 	Cases *cases.Extension
 	// Menu returns the console's menu entries that a role gets.
 	Menu func(procedure.Role) []string
-	// Checks are lines of the health page.
+	// Checks are the module's health checks.
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
@@ -27,7 +28,7 @@ type Module struct {
 	Run func(context.Context) error
 }
 
-// Entry is a menu of one entry, or of none.
+// Entry returns a menu with the named entry if shown is true, else nil.
 func Entry(name string, shown bool) []string {
 	if !shown {
 		return nil
@@ -35,7 +36,7 @@ func Entry(name string, shown bool) []string {
 	return []string{name}
 }
 
-// Extensions returns those of all modules.
+// Extensions returns the case service extensions of all modules.
 func Extensions(modules []Module) (all []cases.Extension) {
 	for _, m := range modules {
 		if m.Cases != nil {
@@ -45,7 +46,7 @@ func Extensions(modules []Module) (all []cases.Extension) {
 	return all
 }
 
-// Checks returns those of all modules.
+// Checks returns the health checks of all modules.
 func Checks(modules []Module) (all []Check) {
 	for _, m := range modules {
 		all = append(all, m.Checks...)

@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// CaseDays is every day of a case that is planned from one.
+// CaseDays is the timeline of a case that is planned from a key date.
 type CaseDays struct {
 	Line     []cases.DayMark     `json:"line"`
 	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`

@@ -57,7 +57,7 @@ func (s *Service) Module() module.Module {
 type Reader interface {
 	Attachment(ctx context.Context, id string) (record.Attachment, error)
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
@@ -67,21 +67,22 @@ type Reader interface {
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Drafts(ctx context.Context, user string) ([]record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	// List gives one version with its items; the empty version is the newest.
+	// List returns one version with its items; the empty version is the newest.
 	List(ctx context.Context, district, version string) (record.ListVersion, error)
-	// Lists gives the versions without their items, newest first; the empty district means all.
+	// Lists returns the versions without their items, newest first; the empty district means all.
 	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
 	Notice(ctx context.Context, id string) (record.Notice, error)
 	Notices(ctx context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error)
 	Standings(ctx context.Context, scope record.Scope, kind procedure.Kind) ([]record.Standing, error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
-	// Visible tells which of the cases a scope sees.
+	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 }
 
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
-	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	// WriteAudit appends an entry for an event that changes no data, such as a sign-in or a denied request. The actor
+	// comes from the context.
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }

@@ -21,7 +21,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ExportInput says how a case leaves.
+// ExportInput holds the redaction options of a case export.
 type ExportInput struct {
 	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, mobile telephones and identity numbers, and take out the papers"`
 	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
@@ -32,7 +32,7 @@ type exportInput struct {
 	Body ExportInput
 }
 
-// ArchiveKey is the public key by which the archives of a case are checked.
+// ArchiveKey is the public key that verifies a case's archives.
 type ArchiveKey struct {
 	Key string `json:"key"`
 }
@@ -92,7 +92,7 @@ func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive
 	if err != nil {
 		return nil, err
 	}
-	if err := s.paperFiles(ctx, kase, checked, files); err != nil {
+	if err := s.attachmentFiles(ctx, kase, checked, files); err != nil {
 		return nil, err
 	}
 	secret, err := s.ArchiveKeys(ctx, number)
@@ -150,8 +150,8 @@ func (s *Service) recordFiles(ctx context.Context, checked record.Verification) 
 // oneLine keeps what somebody wrote from passing for a line of ours.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// paperFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
-func (s *Service) paperFiles(ctx context.Context, kase record.Case, checked record.Verification, files map[string][]byte) error {
+// attachmentFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
+func (s *Service) attachmentFiles(ctx context.Context, kase record.Case, checked record.Verification, files map[string][]byte) error {
 	parts, err := s.Cases.Archive(ctx, kase.Number)
 	if err != nil {
 		return err
@@ -189,7 +189,7 @@ func (s *Service) paperFiles(ctx context.Context, kase record.Case, checked reco
 	return nil
 }
 
-// ArchiveKeys are the keys with which the archives of a case are signed.
+// ArchiveKeys provides the keys that sign and verify a case's archives.
 type ArchiveKeys interface {
 	Signer(name string) (note.Signer, error)
 	Verifier(name string) (string, error)

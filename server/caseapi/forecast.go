@@ -10,20 +10,21 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Forecaster plays a case ahead (试算). A filing without a number is one that would be filed now.
+// Forecaster simulates the rest of a case (试算). A filing without a number stands for a case
+// filed now.
 type Forecaster interface {
 	Forecast(ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (procedure.Forecast, error)
 }
 
-// forecastWithin is how long a forecast may take.
-const forecastWithin = 20 * time.Second
+// forecastTimeout is how long a forecast may take.
+const forecastTimeout = 20 * time.Second
 
-// Assumptions are the days on which bodies are taken to answer.
+// Assumptions are the days on which a forecast assumes that each body answers.
 type Assumptions struct {
 	Assumed []procedure.Assumption `json:"assumed,omitempty" maxItems:"100"`
 }
 
-// FormAssumptions are those about an application that is not filed yet.
+// FormAssumptions are the Assumptions for an application that is not filed yet, with its form.
 type FormAssumptions struct {
 	Assumptions
 	Form json.RawMessage `json:"form"`
@@ -76,7 +77,7 @@ func (s *Service) forecast(ctx context.Context, filing procedure.Filing, form js
 	if slices.ContainsFunc(a.Assumed, func(one procedure.Assumption) bool { return one.Day.String() < s.Clock.Today() }) {
 		return nil, rest.Invalid("forecast.past", "假设的日期不能早于今天。")
 	}
-	ctx, cancel := context.WithTimeout(ctx, forecastWithin)
+	ctx, cancel := context.WithTimeout(ctx, forecastTimeout)
 	defer cancel()
 	f, err := s.Forecaster.Forecast(ctx, filing, form, a.Assumed)
 	if err != nil && ctx.Err() != nil {

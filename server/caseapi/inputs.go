@@ -21,13 +21,13 @@ type DistrictPath struct {
 	District string `path:"district" maxLength:"32"`
 }
 
-// CheckInput is a form to be judged.
+// CheckInput is a form to validate.
 type CheckInput struct {
 	Form  json.RawMessage `json:"form"`
 	Draft string          `json:"draft,omitempty" maxLength:"80"`
 }
 
-// NewDraft is a draft to be kept.
+// NewDraft is a request to create a draft.
 type NewDraft struct {
 	Kind  procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
 	Title string          `json:"title" maxLength:"200"`
@@ -35,7 +35,8 @@ type NewDraft struct {
 	Files []string        `json:"files" maxItems:"50" required:"false"`
 }
 
-// DraftSave is a further save of a draft; Version is the one it was read with.
+// DraftSave is a request to update a draft. Version is the version that was
+// read (optimistic locking).
 type DraftSave struct {
 	Version int64           `json:"version" minimum:"1"`
 	Title   string          `json:"title" maxLength:"200"`
@@ -67,6 +68,7 @@ type eventsInput struct {
 	Limit    int   `query:"limit" minimum:"1" maximum:"500" default:"200"`
 }
 
+// ClockPath names one clock of a case.
 type ClockPath struct {
 	rest.CasePath
 	Clock string `path:"clock" maxLength:"80"`

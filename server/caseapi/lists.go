@@ -48,7 +48,7 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.Reader.List(ctx, in.District, "")
-	if absent(err) || err == nil && !list.Brought() {
+	if isNotFound(err) || err == nil && !list.Brought() {
 		return nil, errNoList
 	}
 	if err != nil {
@@ -107,8 +107,8 @@ func search(items []procedure.ListItem, query string) []procedure.ListHit {
 	return hits
 }
 
-// absent tells whether a read found nothing.
-func absent(err error) bool {
+// isNotFound tells whether a read found nothing.
+func isNotFound(err error) bool {
 	var refusal *procedure.Error
 	return errors.As(err, &refusal) && refusal.Kind == procedure.NotFound
 }

@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ListKeeper stores the lists that an office brings.
+// ListKeeper stores imported lists of duties.
 type ListKeeper interface {
 	// BringList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
 	BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
@@ -24,7 +24,7 @@ type ListKeeper interface {
 // maxFaults is how many faults a report lists.
 const maxFaults = 500
 
-// ListReport is what a file would make of the list in force. Nothing is stored.
+// ListReport is the result of a dry run of a list import: how the file would change the list in force.
 type ListReport struct {
 	Base    string            `json:"base" doc:"the version compared with; empty for none"`
 	Items   int               `json:"items"`
@@ -33,7 +33,7 @@ type ListReport struct {
 	Bad     []lists.ListFault `json:"bad" doc:"what must be mended first"`
 	Unused  []string          `json:"unused" doc:"headings of which nothing is taken"`
 	Notes   []string          `json:"notes"`
-	// Questions are what only a person can tell. Nothing is imported while one is open.
+	// Questions are ambiguities that the user must resolve before the import.
 	Questions []table.Question `json:"questions"`
 }
 
@@ -76,7 +76,7 @@ func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream
 // current is the list in force; one without a version when there is none.
 func (s *Service) current(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
-	if absent(err) {
+	if isNotFound(err) {
 		return record.ListVersion{District: district}, nil
 	}
 	return list, err

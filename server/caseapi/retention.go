@@ -10,14 +10,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// RetentionView says how long the people on the roll of a case are kept (保存期限).
+// RetentionView shows the retention periods (保存期限) of the personal data on
+// a case's roll.
 type RetentionView struct {
 	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll"`
 	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
 	MayHold bool           `json:"may_hold"`
 }
 
-// RetainedPart is what is erased of a roll at one time.
+// RetainedPart is a group of a roll's fields that are erased together.
 type RetainedPart struct {
 	Part     personal.Part `json:"part" enum:"phones,names"`
 	Title    string        `json:"title"`
@@ -25,7 +26,8 @@ type RetainedPart struct {
 	Erased   bool          `json:"erased"`
 }
 
-// HoldInput holds a roll beyond its periods, or lets it go.
+// HoldInput places or releases a legal hold, which keeps a roll beyond its
+// retention periods.
 type HoldInput struct {
 	Held bool   `json:"held"`
 	Why  string `json:"why" maxLength:"500"`

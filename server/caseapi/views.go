@@ -27,7 +27,7 @@ type ListAnswer struct {
 	Hits  []procedure.ListHit `json:"hits"`
 }
 
-// CommandView is where a command is.
+// CommandView is the status of a command.
 type CommandView struct {
 	ID     string              `json:"id"`
 	State  record.CommandState `json:"state" enum:"pending,done,refused"`
@@ -45,7 +45,7 @@ type ListDiff struct {
 	Changes  []ItemChange `json:"changes"`
 }
 
-// ItemChange is an item that two versions of a list do not have alike.
+// ItemChange is an item that differs between two versions of a list.
 type ItemChange = procedure.ItemChange
 
 // DraftView is a draft with its files described.
@@ -54,7 +54,7 @@ type DraftView struct {
 	Attachments []record.Attachment `json:"attachments"`
 }
 
-// RoleView is a kind of post, with its name.
+// RoleView is a role with its display name.
 type RoleView struct {
 	Role procedure.Role `json:"role"`
 	Name string         `json:"name"`

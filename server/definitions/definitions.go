@@ -15,13 +15,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Definitions keeps the procedures that districts write as data (事项定义).
+// Definitions stores the procedures that districts define as data (事项定义).
 type Definitions interface {
 	Definitions(ctx context.Context, district string) ([]record.Definition, error)
 	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
-	// SaveDefinition refuses with definition.stale when the revision is not the one that is stored.
+	// SaveDefinition returns definition.stale if the revision differs from the stored one.
 	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
-	// Published is one version; nil: there is none.
+	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 }
 
@@ -38,7 +38,7 @@ type DefinitionRow struct {
 	Retired  bool           `json:"retired,omitempty"`
 }
 
-// TemplateRow is a procedure of the library.
+// TemplateRow is a built-in template of a procedure.
 type TemplateRow struct {
 	Template string   `json:"template"`
 	Name     string   `json:"name"`
@@ -46,7 +46,7 @@ type TemplateRow struct {
 	Stages   []string `json:"stages"`
 }
 
-// DefinitionList is what a district has, and what it can copy.
+// DefinitionList is a district's definitions and the templates that it can copy.
 type DefinitionList struct {
 	Items     []DefinitionRow `json:"items"`
 	Templates []TemplateRow   `json:"templates"`
@@ -54,14 +54,14 @@ type DefinitionList struct {
 	MayEdit   bool            `json:"may_edit"`
 }
 
-// PostLevel is a kind of post, with the units that have it.
+// PostLevel is a role with the level of the units that have it.
 type PostLevel struct {
 	Role  procedure.Role  `json:"role"`
 	Name  string          `json:"name"`
 	Level procedure.Level `json:"level"`
 }
 
-// DefinitionView is one with its versions.
+// DefinitionView is a definition with its versions.
 type DefinitionView struct {
 	DefinitionRow
 	Revision   int64           `json:"revision" doc:"to be sent with every change"`
@@ -73,19 +73,19 @@ type DefinitionView struct {
 	Second     bool            `json:"second" doc:"publishing needs a second person here"`
 }
 
-// VersionView is one with what it has changed.
+// VersionView is a published version with its changes.
 type VersionView struct {
 	record.DefinitionVersion
 	Changes []flow.Difference `json:"changes"`
 }
 
-// NewDefinition says from what one is made: a template, or the text of a file.
+// NewDefinition is a request to create a definition from a template or from the text of a file.
 type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
 	File     string `json:"file,omitempty" maxLength:"100000" text:"lines"`
 }
 
-// DefinitionDraft is what an administrator has written: a definition, or the text of a file.
+// DefinitionDraft is a request to save a draft, given as a definition or as the text of a file.
 type DefinitionDraft struct {
 	Revision   int64            `json:"revision"`
 	Definition *flow.Definition `json:"definition,omitempty"`

@@ -41,6 +41,6 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	// Officers gives the posts of some roles that people with open accounts hold on a day.
+	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
 }

@@ -16,12 +16,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Rehearser plays a way through a definition in a district, from a moment on (预演).
+// Rehearser simulates one path through a definition in a district, starting at a given time (预演).
 type Rehearser interface {
 	Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error)
 }
 
-// ProofRequest is a definition that is being written, and the way through it that is to be played.
+// ProofRequest is a draft definition to validate, and the path through it to simulate.
 type ProofRequest struct {
 	Definition flow.Definition `json:"definition"`
 	Way        int             `json:"way,omitempty" minimum:"0" doc:"its place among the ways; one beyond them is the first"`
@@ -33,7 +33,7 @@ type proofInput struct {
 	Body ProofRequest
 }
 
-// DefinitionProof is what has been found of a definition.
+// DefinitionProof is the result of validating and simulating a definition.
 type DefinitionProof struct {
 	Flaws    []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
 	Warnings []flow.Flaw           `json:"warnings" doc:"what is probably not meant; they do not keep it from being published"`
@@ -44,7 +44,7 @@ type DefinitionProof struct {
 	Diary    []procedure.DiaryLine `json:"diary" doc:"of that way"`
 }
 
-// Revision names the state of a definition that somebody has looked at.
+// Revision is the revision of a definition that the client read (optimistic locking).
 type Revision struct {
 	Revision int64 `json:"revision"`
 }
@@ -54,7 +54,7 @@ type revisionInput struct {
 	Body Revision
 }
 
-// DefinitionReview is what the second person says of a draft.
+// DefinitionReview is the second person's approval or rejection of a draft.
 type DefinitionReview struct {
 	Revision int64  `json:"revision"`
 	Agree    bool   `json:"agree"`
@@ -66,7 +66,7 @@ type reviewInput struct {
 	Body DefinitionReview
 }
 
-// Retirement ends the filing of a procedure, or allows it again.
+// Retirement is a request to close a procedure to new filings, or to reopen it.
 type Retirement struct {
 	Revision int64 `json:"revision"`
 	Retired  bool  `json:"retired"`

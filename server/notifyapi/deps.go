@@ -38,43 +38,44 @@ func (s *Service) Module() module.Module {
 	}
 }
 
-// Notifying is what the routes of messages stand on.
+// Notifying holds the message store and the configured delivery channels.
 type Notifying struct {
 	Messages Messages
-	// Channels are those that are set up in this program, outside of the platform.
+	// Channels are the external channels that are configured.
 	Channels []notify.Channel
-	// Webhook refuses an address that webhooks may not go to. Nil: webhooks are not set up.
+	// Webhook validates the URL of a webhook. It is nil if webhooks are not configured.
 	Webhook func(address string) error
-	// Robot sends one message to a robot now, and returns why it did not take it. Nil: webhooks are not set up.
+	// Robot sends one message to a chat robot synchronously. It is nil if webhooks are not configured.
 	Robot func(ctx context.Context, p notify.Parcel) error
-	// Post sends one letter by mail or text message now. Nil: neither is set up.
+	// Post sends one email or SMS synchronously. It is nil if neither is configured.
 	Post func(ctx context.Context, way notify.Channel, p notify.Parcel) error
 }
 
-// Messages keeps messages (通知): what each person was told, and how a person wants to be told.
+// Messages stores messages (通知) and each user's notification preferences.
 type Messages interface {
 	// Messages lists a user's in-app messages, newest first.
 	Messages(ctx context.Context, user string, unread bool, after string, limit int) (record.Page[notify.Delivery], error)
 	UnreadMessages(ctx context.Context, user string) (int, error)
-	// ReadMessage and ReadMessages refuse with message.not_found what the user has not got.
+	// ReadMessage and ReadMessages mark messages as read. They return message.not_found for one that is not the
+	// user's.
 	ReadMessage(ctx context.Context, user, id string, at time.Time) error
 	ReadMessages(ctx context.Context, user, through string, at time.Time) error
-	// MessagesAfter names the users who got in-app messages after a number, and the newest number.
+	// MessagesAfter returns the users with in-app messages after a sequence number, and the newest number.
 	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
 	LastMessage(ctx context.Context) (int64, error)
 
 	NotifyChoice(ctx context.Context, user string) (notify.Choice, error)
 	SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error
-	// RobotRefusal is why the robot at an address refused the last message; empty: it did not.
+	// RobotRefusal returns why the robot at an address rejected the last message, or "" if it did not.
 	RobotRefusal(ctx context.Context, address string) (string, error)
-	// NotifyTemplates are the templates that were changed, or put back: these have no words.
+	// NotifyTemplates returns the edited templates. One that was reset to the default has no text.
 	NotifyTemplates(ctx context.Context) ([]notify.Edit, error)
 	SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error
 
-	// CaseDeliveries is asked after the case has been found visible.
+	// CaseDeliveries lists the deliveries of a case. The caller checks that the case is visible.
 	CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
 	RetryDelivery(ctx context.Context, number, id string, now time.Time) error
 	NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error)
-	// Tell puts messages into the outbox; one whose source and holder are there already is passed over.
+	// Tell adds messages to the outbox. It is idempotent by source and holder.
 	Tell(ctx context.Context, list []notify.Message) error
 }

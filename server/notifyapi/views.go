@@ -9,7 +9,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// MessageView is one message in the platform.
+// MessageView is an in-app message.
 type MessageView struct {
 	ID        string      `json:"id"`
 	Kind      notify.Kind `json:"kind"`
@@ -19,14 +19,14 @@ type MessageView struct {
 	Subject   string      `json:"subject"`
 	Text      string      `json:"text" doc:"plain text"`
 	At        time.Time   `json:"at"`
-	// Communities have to elect soon: the message offers to begin.
+	// Communities are those with an election due soon; the message has an action to start it.
 	Communities []string   `json:"communities,omitempty" doc:"codes of the communities whose terms end, of a reminder before that"`
 	Contract    string     `json:"contract,omitempty" doc:"id of the contract on services that it is about"`
 	Unread      bool       `json:"unread"`
 	ReadAt      *time.Time `json:"read_at,omitempty"`
 }
 
-// DeliveryView is who was told what of a case, over which channel, and what became of it.
+// DeliveryView is one delivery of a message about a case: its recipient, channel and status.
 type DeliveryView struct {
 	ID           string         `json:"id"`
 	Kind         notify.Kind    `json:"kind"`
@@ -48,7 +48,7 @@ type DeliveryView struct {
 	ReadAt       *time.Time     `json:"read_at,omitempty" doc:"in-app only"`
 }
 
-// ChannelView is a channel outside of the platform.
+// ChannelView is an external delivery channel.
 type ChannelView struct {
 	Channel notify.Channel `json:"channel" enum:"mail,webhook,sms"`
 	Title   string         `json:"title"`
@@ -56,7 +56,7 @@ type ChannelView struct {
 	Why     string         `json:"why,omitempty" doc:"邮件渠道未配置"`
 }
 
-// ChoiceView is how one wants to be told. In-app is always on.
+// ChoiceView is a user's notification preferences. In-app messages are always on.
 type ChoiceView struct {
 	Available []ChannelView    `json:"available"`
 	Channels  []notify.Channel `json:"channels" enum:"mail,webhook,sms"`
@@ -73,7 +73,7 @@ type ChoiceView struct {
 	Digest    bool             `json:"digest" doc:"early reminders in one message at 08:30"`
 }
 
-// ChoiceInput is a new choice; everything is replaced, but a secret that is left out stays.
+// ChoiceInput replaces a user's notification preferences. An omitted secret is kept.
 type ChoiceInput struct {
 	Channels []notify.Channel `json:"channels" maxItems:"3" enum:"mail,webhook,sms"`
 	Address  string           `json:"address,omitempty" maxLength:"254"`
@@ -87,13 +87,13 @@ type ChoiceInput struct {
 	Digest   bool             `json:"digest"`
 }
 
-// RobotTrial is what became of a message with which one tries one's own webhook.
+// RobotTrial is the result of a test message to the user's webhook.
 type RobotTrial struct {
 	Sent   bool   `json:"sent" doc:"the webhook took it"`
 	Reason string `json:"reason,omitempty" doc:"why it did not, with the vendor's own words"`
 }
 
-// TemplateView is the words of a kind of message.
+// TemplateView is the template of a kind of message.
 type TemplateView struct {
 	Kind    notify.Kind   `json:"kind"`
 	Title   string        `json:"title"`
@@ -106,31 +106,30 @@ type TemplateView struct {
 	Default TemplateWords `json:"default"`
 }
 
-// TemplateWords are the words that the program brings.
+// TemplateWords is the built-in text of a template.
 type TemplateWords struct {
 	Subject string `json:"subject"`
 	Text    string `json:"text"`
 }
 
-// TemplateList is all templates, and what they may name.
+// TemplateList is all templates and the fields that they may use.
 type TemplateList struct {
 	Items  []TemplateView     `json:"items"`
 	Fields []notify.FieldName `json:"fields"`
 }
 
-// TemplateInput is new words. Those that the program brings forget the change.
+// TemplateInput is a new text for a template. Saving the built-in text resets it.
 type TemplateInput struct {
 	Subject string `json:"subject" minLength:"1" maxLength:"4000"`
 	Text    string `json:"text" minLength:"1" maxLength:"4000" text:"lines"`
 }
 
-// TemplatePreview is a template filled in with samples: the usual one, one with as little as there can be, and one with markup in
-// names.
+// TemplatePreview is a template rendered with sample data: typical, minimal, and with markup in names.
 type TemplatePreview struct {
 	Samples []TemplateSample `json:"samples"`
 }
 
-// TemplateSample is one of them, as each channel shows it.
+// TemplateSample is one sample, rendered for each channel.
 type TemplateSample struct {
 	Subject  string `json:"subject"`
 	Text     string `json:"text"`
@@ -139,7 +138,7 @@ type TemplateSample struct {
 	SMS      string `json:"sms"`
 }
 
-// NotifyHealth is how sending goes.
+// NotifyHealth is the status of the channels and the delivery backlog.
 type NotifyHealth struct {
 	Channels []ChannelView `json:"channels"`
 	notify.Backlog

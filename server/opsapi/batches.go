@@ -18,7 +18,7 @@ import (
 // createBatch chooses the cases once and for all, and finds out what would happen to each. Nothing is done yet.
 func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
 	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
-	details, err := s.fit(ctx, in.Body, order)
+	details, err := s.validateBatch(ctx, in.Body, order)
 	if err != nil {
 		return nil, err
 	}
@@ -52,15 +52,15 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	return rest.Answer(batchView(who, b)), nil
 }
 
-// fit refuses an order that can be carried out on no case whatever, and says what exactly it asks for.
-func (s *Service) fit(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
+// validateBatch refuses an order that cannot apply to any case, and returns a description of what it asks for.
+func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
 	action, _ := order.Remedy.Action()
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
 		return "", rest.Invalid("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
-	case in.Incidents != nil && !slices.Contains(batched(in.Incidents.Kind), order.Remedy):
+	case in.Incidents != nil && !slices.Contains(batchable(in.Incidents.Kind), order.Remedy):
 		return "", rest.Invalid("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
-	case in.Cases != nil && !slices.Contains(batched(""), order.Remedy):
+	case in.Cases != nil && !slices.Contains(batchable(""), order.Remedy):
 		return "", rest.Invalid("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
 	}
 	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: remediesNeed[order.Remedy]}}
@@ -84,9 +84,9 @@ func (s *Service) fit(ctx context.Context, in BatchOrder, order RemedyOrder) (st
 	return strings.Join(parts, "；"), nil
 }
 
-// batched are the remedies that many cases may get at once: those of a kind of incident, or without one those of any case. To where a
-// case goes back, and what is displayed again, is another matter for each.
-func batched(kind ops.Kind) []ops.Remedy {
+// batchable returns the remedies allowed in a batch: those of a kind of incident or, for the empty kind, those of any
+// case. Returning a case and displaying a notice again need input per case, so they are excluded.
+func batchable(kind ops.Kind) []ops.Remedy {
 	all := []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue, ops.Terminate}
 	if kind == "" {
 		return all
@@ -97,7 +97,7 @@ func batched(kind ops.Kind) []ops.Remedy {
 
 func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyOffer], error) {
 	offers := []RemedyOffer{}
-	for _, remedy := range batched(in.Kind) {
+	for _, remedy := range batchable(in.Kind) {
 		offers = append(offers, RemedyOffer{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second(), Allowed: true, Needs: remediesNeed[remedy]})
 	}
 	return rest.Answer(offers), nil

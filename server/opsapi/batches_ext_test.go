@@ -393,7 +393,7 @@ func TestBatch_EngineAway(t *testing.T) {
 	require.Equal(t, 2, w.Rows("batches"))
 }
 
-// What many cases may get at once is offered, and nothing else is taken.
+// Only the remedies listed for batches are accepted.
 func TestBatch_Remedies(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

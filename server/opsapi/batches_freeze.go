@@ -60,7 +60,7 @@ func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 
 func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) error {
 	var err error
-	if f.words, err = s.sayCases(ctx, in); err != nil {
+	if f.words, err = s.describeCases(ctx, in); err != nil {
 		return err
 	}
 	open, n := true, 0
@@ -109,7 +109,7 @@ func (s *Service) freezeCase(ctx context.Context, kase record.Case, stage string
 
 func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *frozen) error {
 	var err error
-	if f.words, err = s.sayIncidents(ctx, in); err != nil {
+	if f.words, err = s.describeIncidents(ctx, in); err != nil {
 		return err
 	}
 	area, err := s.area(ctx)
@@ -173,15 +173,15 @@ func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen)
 	return nil
 }
 
-// sayCases is a filter of cases in words.
-func (s *Service) sayCases(ctx context.Context, in BatchCases) (string, error) {
+// describeCases is a filter of cases in words.
+func (s *Service) describeCases(ctx context.Context, in BatchCases) (string, error) {
 	kind, _ := s.Cases.Procedure(in.Kind)
 	parts := []string{"未办结的办件", kind.Name, map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
 		map[string]string{"yellow": "黄牌", "red": "红牌"}[in.Card]}
 	if in.Stage != "" {
 		parts = append(parts, "在「"+s.stageTitle(in.Kind, in.Stage)+"」")
 	}
-	return s.sayRest(ctx, parts, in.Unit, in.Text)
+	return s.describeRest(ctx, parts, in.Unit, in.Text)
 }
 
 // stageTitle is the title of a stage, of a kind or of whichever has one of that name.
@@ -194,8 +194,8 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 	return name
 }
 
-// sayIncidents is a filter of incidents in words.
-func (s *Service) sayIncidents(ctx context.Context, in BatchIncidents) (string, error) {
+// describeIncidents is a filter of incidents in words.
+func (s *Service) describeIncidents(ctx context.Context, in BatchIncidents) (string, error) {
 	parts := []string{"卡住的事：" + in.Kind.Title(), map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State]}
 	if in.ID != "" {
 		parts = append(parts, "其中一件事的办件")
@@ -206,10 +206,10 @@ func (s *Service) sayIncidents(ctx context.Context, in BatchIncidents) (string, 
 	if in.Assignee != "" {
 		parts = append(parts, "有指派人")
 	}
-	return s.sayRest(ctx, parts, in.Unit, in.Text)
+	return s.describeRest(ctx, parts, in.Unit, in.Text)
 }
 
-func (s *Service) sayRest(ctx context.Context, parts []string, unit, text string) (string, error) {
+func (s *Service) describeRest(ctx context.Context, parts []string, unit, text string) (string, error) {
 	if unit != "" {
 		units, err := s.Access.Units(ctx)
 		if err != nil {

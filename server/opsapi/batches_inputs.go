@@ -7,7 +7,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// BatchCases chooses open cases.
+// BatchCases is a filter that selects open cases for a batch.
 type BatchCases struct {
 	Kind  procedure.Kind      `json:"kind,omitempty" maxLength:"64"`
 	State procedure.CaseState `json:"state,omitempty" enum:"running,executing"`
@@ -17,7 +17,7 @@ type BatchCases struct {
 	Text  string              `json:"text,omitempty" maxLength:"100"`
 }
 
-// BatchIncidents chooses the cases that stand still for incidents that are not over.
+// BatchIncidents is a filter that selects the cases blocked by unresolved incidents.
 type BatchIncidents struct {
 	Kind     ops.Kind  `json:"kind"`
 	ID       string    `json:"id,omitempty" maxLength:"80" doc:"of this one incident only"`
@@ -28,7 +28,8 @@ type BatchIncidents struct {
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 
-// BatchOrder is one remedy for many cases, which are chosen by exactly one of cases and incidents.
+// BatchOrder is a request to apply one remedy to many cases. Exactly one of Cases and Incidents
+// selects them.
 type BatchOrder struct {
 	Cases     *BatchCases     `json:"cases,omitempty"`
 	Incidents *BatchIncidents `json:"incidents,omitempty"`
@@ -38,13 +39,14 @@ type BatchOrder struct {
 	Days      int             `json:"days,omitempty" minimum:"1" maximum:"366"`
 }
 
-// BatchDecision is an act on a batch. Version is the one the batch was read with.
+// BatchDecision is a request to run, stop or resume a batch. Version is the version that was read
+// (optimistic locking).
 type BatchDecision struct {
 	Version int64  `json:"version" minimum:"1"`
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`
 }
 
-// BatchOpinion is what a second person says to a batch.
+// BatchOpinion is the second person's approval of a batch.
 type BatchOpinion struct {
 	Version int64  `json:"version" minimum:"1"`
 	Reason  string `json:"reason" minLength:"1" maxLength:"500" text:"lines"`

@@ -31,8 +31,9 @@ func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedu
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }
 
-// beside says what a remedy that works beside the case, in the machine or on its messages, would do, or why there is nothing to remedy.
-func (s *Service) beside(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
+// planRepair describes what a remedy on the engine or on a case's messages would do, or returns why there is nothing
+// to repair.
+func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
 		return plan, nil
@@ -41,14 +42,14 @@ func (s *Service) beside(ctx context.Context, remedy ops.Remedy, number string) 
 		return "", err
 	}
 	if remedy != ops.Redeliver {
-		return plan, s.idle(ctx, remedy, number)
+		return plan, s.requireRepairable(ctx, remedy, number)
 	}
 	failed, err := s.undelivered(ctx, number)
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
-// idle refuses a remedy of the machine where the machine has nothing to remedy.
-func (s *Service) idle(ctx context.Context, remedy ops.Remedy, number string) error {
+// requireRepairable refuses an engine remedy for a case that does not need it.
+func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, number string) error {
 	in, known, err := s.Machine.Inside(ctx, number)
 	switch {
 	case err != nil:
@@ -61,15 +62,15 @@ func (s *Service) idle(ctx context.Context, remedy ops.Remedy, number string) er
 	return nil
 }
 
-// atOnce is how many cases are rehearsed at the same time: somebody waits for the answer.
-const atOnce = 4
+// dryRunConcurrency is how many cases a dry run checks in parallel, because the caller waits for the response.
+const dryRunConcurrency = 4
 
 // rehearseAll finds out what would happen to each case.
 func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
 	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
 	now := s.Clock.Now()
 	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(atOnce)
+	g.SetLimit(dryRunConcurrency)
 	for i, a := range affected {
 		items[i] = ops.BatchItem{N: int64(i + 1), Number: a.Number, Title: a.Title, Task: a.Task, At: now}
 		g.Go(func() (err error) {
@@ -106,7 +107,7 @@ func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.Bat
 		a, err = s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
 		item.Place, item.Plan = a.Place, plan(a, order)
 	} else {
-		item.Plan, err = s.beside(ctx, order.Remedy, item.Number)
+		item.Plan, err = s.planRepair(ctx, order.Remedy, item.Number)
 	}
 	if why := rest.Refusal(err); why != "" {
 		item.State, item.Plan, item.Place = ops.ItemSkipped, why, ""
@@ -130,11 +131,12 @@ func plan(a cases.Prepared, order RemedyOrder) string {
 	return text + "。"
 }
 
-// askAgain is how long a batch waits before it goes on after a case that did not answer.
-const askAgain = 15 * time.Second
+// itemRetryDelay is how long a batch waits after a case that did not respond.
+const itemRetryDelay = 15 * time.Second
 
-// RunItems does what a batch says to its next cases, at most n of them. beat is called before each; where it is false somebody else
-// goes on. more: there is something left to do, after a while where one is given.
+// RunItems applies a batch's remedy to its next cases, at most n. It calls the heartbeat function beat before each
+// and returns when that is false, because another worker takes over. more reports that items remain; after is the
+// delay before the next call.
 func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error) {
 	for range n {
 		if !beat() {
@@ -151,7 +153,7 @@ func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bo
 		if !found {
 			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchEnd, Text: "每一件都有了结果。"})
 		}
-		acting, why, err := s.inTheNameOf(ctx, b, item)
+		acting, why, err := s.runnerContext(ctx, b, item)
 		if err != nil {
 			return false, 0, err
 		}
@@ -167,7 +169,7 @@ func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bo
 			return false, 0, err
 		}
 		if state == ops.ItemSent {
-			return true, askAgain, nil
+			return true, itemRetryDelay, nil
 		}
 	}
 	return true, 0, nil
@@ -183,9 +185,9 @@ func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error
 	return err
 }
 
-// inTheNameOf makes the context in which whoever runs a batch does the next item, as that person is today; why says that the person
-// may not do it any more.
-func (s *Service) inTheNameOf(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
+// runnerContext returns the context for the next item, with the current rights of the user who runs the batch. why is
+// set if that user is no longer allowed to.
+func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
 	gone := "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。"
 	account, err := s.Access.Account(ctx, b.Runner)
 	if rest.Refusal(err) != "" {
@@ -205,7 +207,7 @@ func (s *Service) inTheNameOf(ctx context.Context, b ops.Batch, item ops.BatchIt
 	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), access.NewPrincipal(account, post, units)), "", nil
 }
 
-// itemKey is the key under which a case is done: however often it is tried, it is done once.
+// itemKey returns the idempotency key of a batch item.
 func itemKey(batch string, item ops.BatchItem) string {
 	return rest.SubKey(batch, item.Number+"\n"+item.Task)
 }
@@ -244,10 +246,10 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 }
 
 func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.BatchItem) error {
-	if _, err := s.beside(ctx, order.Remedy, item.Number); err != nil {
+	if _, err := s.planRepair(ctx, order.Remedy, item.Number); err != nil {
 		return err
 	}
-	return s.inMachine(ctx, order, item.Number)
+	return s.repairInEngine(ctx, order, item.Number)
 }
 
 // itemCommand is the command of an item: the one that is stored already, whatever the case has come to since, or a new one that has been

@@ -47,14 +47,14 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	checkup     checkup
-	sweepWithin time.Duration // how long a request waits for a sweep; the sweep itself goes on
-	partWithin  time.Duration // how long a part of the machine may take to answer
+	healthCache      healthCache
+	sweepTimeout     time.Duration // how long a request waits for a sweep; the sweep itself goes on
+	componentTimeout time.Duration // how long a part of the machine may take to answer
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, sweepWithin: sweepWithin, partWithin: partWithin}
+	return &Service{Deps: d, sweepTimeout: sweepTimeout, componentTimeout: componentTimeout}
 }
 
 // Module returns what the service adds to the program.
@@ -71,34 +71,34 @@ type Reader interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	Post(ctx context.Context, id string) (record.Post, error)
-	// PostsOf gives the posts that are in force on a day.
+	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 }
 
-// Deliveries lists and repeats the messages of a case.
+// Deliveries lists and retries the messages of a case.
 type Deliveries interface {
 	CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
 	RetryDelivery(ctx context.Context, number, id string, now time.Time) error
 }
 
-// Incidents is the list of what does not move. area is the path of the units that the reader watches over; the cases of an incident
-// are read within the scope of the session.
+// Incidents stores incidents. area is the path of the subtree that the reader monitors; an incident's cases are read
+// within the session's scope.
 type Incidents interface {
 	Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error)
 	Incident(ctx context.Context, area, id string) (ops.Incident, error)
 	IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error)
 	IncidentCases(ctx context.Context, scope record.Scope, id, after string, limit int) (record.Page[ops.Affected], error)
-	// FirstCases are up to n cases of each of several incidents, by their ids.
+	// FirstCases returns up to n cases of each incident, by incident id.
 	FirstCases(ctx context.Context, scope record.Scope, ids []string, n int) (map[string][]ops.Affected, error)
 	IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error)
-	// Runs are the last runs of the detectors.
+	// Runs returns the last run of each detector.
 	Runs(ctx context.Context) ([]ops.Run, error)
-	// ActOnIncident refuses with incident.stale when somebody else was first.
+	// ActOnIncident returns incident.stale if the incident changed since it was read.
 	ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error)
 }
 
-// Views keeps filters under names. The one who saves gives the id.
+// Views stores named filters. The client chooses the id.
 type Views interface {
 	Views(ctx context.Context, user, page string) ([]ops.View, error)
 	View(ctx context.Context, id string) (ops.View, error)
@@ -106,22 +106,23 @@ type Views interface {
 	DeleteView(ctx context.Context, user, id string) error
 }
 
-// Sweeper has the detectors look now. It returns when they have looked, or ctx ends; they go on looking then. The same id again
-// waits for the same sweep.
+// Sweeper runs the detectors on demand. Sweep returns when they finish or ctx ends; in that case they keep running. A
+// call with the same id waits for the same sweep.
 type Sweeper interface {
 	Sweep(ctx context.Context, id string) error
 }
 
-// Proposals keeps the remedies that wait for a second person.
+// Proposals stores remedies that await a second person's approval.
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
 	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
 	Proposal(ctx context.Context, area, id string) (ops.Proposal, error)
-	// DecideProposal refuses with remedy.same_person whoever proposed it, and with remedy.decided the one who comes second.
+	// DecideProposal returns remedy.same_person to the proposer, and remedy.decided if the proposal is already
+	// decided.
 	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name string, at time.Time) (ops.Proposal, error)
 }
 
-// Machine sets going again what stands still in the engine.
+// Machine inspects and repairs stuck cases in the workflow engine.
 type Machine interface {
 	Inside(ctx context.Context, number string) (in record.Inside, known bool, err error)
 	Retry(ctx context.Context, number string, by record.Hand) error
@@ -130,21 +131,21 @@ type Machine interface {
 	Reconcile(ctx context.Context, number string, by record.Hand) error
 }
 
-// Batches keeps frozen sets of cases with what is to be done to each. area is as in Incidents; the empty one is everything.
+// Batches stores batches: fixed sets of cases with a remedy. area is as in Incidents; empty means all.
 type Batches interface {
 	SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error
 	Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error)
 	Batch(ctx context.Context, area, id string) (ops.Batch, error)
 	BatchItems(ctx context.Context, id string, state ops.ItemState, after string, limit int) (record.Page[ops.BatchItem], error)
-	// ActOnBatch refuses with batch.stale when somebody else was first.
+	// ActOnBatch returns batch.stale if the batch changed since it was read.
 	ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (ops.Batch, error)
-	// NextItem is the one whose turn it is: found is false when each has its result.
+	// NextItem returns the next item without a result. found is false if there is none.
 	NextItem(ctx context.Context, id string) (item ops.BatchItem, found bool, err error)
-	// SettleItem notes a result. The first result stands.
+	// SettleItem records an item's result. The first result wins.
 	SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error
 }
 
-// BatchStarter has somebody carry out a batch that runs. It may be told twice.
+// BatchStarter starts the execution of a running batch. StartBatch is idempotent.
 type BatchStarter interface {
 	StartBatch(ctx context.Context, id string) error
 }

@@ -10,7 +10,7 @@ import (
 // What the external tests of this package need of its internals.
 
 const (
-	CheckupKeeps = checkupKeeps
+	CheckupKeeps = healthCacheAge
 	MaxBatched   = maxBatched
 	MaxFiltered  = maxFiltered
 	MaxRemedied  = maxRemedied
@@ -18,7 +18,7 @@ const (
 )
 
 var (
-	Batched          = batched
+	Batched          = batchable
 	ErrDelivered     = errDelivered
 	MachineIncidents = machineIncidents
 	Weigh            = weigh
@@ -33,13 +33,13 @@ func (s *Service) Chosen(ctx context.Context, i ops.Incident, numbers []string) 
 	return s.chosen(ctx, i, numbers)
 }
 func (s *Service) Beside(ctx context.Context, r ops.Remedy, number string) (string, error) {
-	return s.beside(ctx, r, number)
+	return s.planRepair(ctx, r, number)
 }
 func (s *Service) Redeliver(ctx context.Context, number string) error {
 	return s.redeliver(ctx, number)
 }
 func (s *Service) Examined(ctx context.Context) HealthView { return s.examined(ctx) }
-func (s *Service) SetPartWithin(d time.Duration)           { s.partWithin = d }
-func (s *Service) SetSweepWithin(d time.Duration)          { s.sweepWithin = d }
+func (s *Service) SetPartWithin(d time.Duration)           { s.componentTimeout = d }
+func (s *Service) SetSweepWithin(d time.Duration)          { s.sweepTimeout = d }
 
 func (f *Frozen) Cases() []ops.Affected { return f.cases }

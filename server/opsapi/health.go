@@ -13,20 +13,20 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Vitals are how the machine is. Each part is asked for on its own, and may fail on its own.
+// Vitals queries the health of the system's components. Each query is separate and may fail alone.
 type Vitals interface {
-	// Queues are the task queues of the product.
+	// Queues returns the product's task queues.
 	Queues() []Queue
-	// Lanes are the kinds of work of a queue: that of workflows, that of activities.
+	// Lanes returns the statistics of a queue by task type: workflow and activity.
 	Lanes(ctx context.Context, queue string) ([]Lane, error)
 	Database(ctx context.Context) (DatabaseFigures, error)
 	Engine(ctx context.Context) (EngineFigures, error)
 }
 
-// Queue is a task queue: what it carries, and what stands still while nobody takes its work.
+// Queue describes a task queue: what it carries, and what stops while no worker polls it.
 type Queue struct{ Name, Title, Stops string }
 
-// Lane is one kind of work of a queue.
+// Lane holds the statistics of one task type of a queue.
 type Lane struct {
 	Kind    string   // workflow, activity
 	Pollers []Poller // the last one first
@@ -36,14 +36,14 @@ type Lane struct {
 	Taken   float64       // a second
 }
 
-// Poller is a worker that asked for work. Identity is process@host@, as workers name themselves.
+// Poller is a worker that polled a queue. Identity has the form process@host@.
 type Poller struct {
 	Identity string
 	Seen     time.Time
 	Build    string
 }
 
-// HealthView is how the machine is. Spans are in seconds of machine time: the time of a demonstration may run faster.
+// HealthView is the health page. Durations are in seconds of real time, not of the demo's faster case time.
 type HealthView struct {
 	Now      time.Time    `json:"now" doc:"machine time at which this was asked"`
 	Version  string       `json:"version,omitempty" doc:"of the server that answers"`
@@ -51,12 +51,12 @@ type HealthView struct {
 	Queues   []QueueView  `json:"queues"`
 	Database DatabaseView `json:"database"`
 	Engine   EngineView   `json:"engine"`
-	// Troubles are what is wrong with them; the verdict weighs also what the detectors found.
+	// Troubles are the problems of these components. Verdict also includes the detectors' findings.
 	Troubles []Trouble     `json:"troubles"`
 	Verdict  HealthVerdict `json:"verdict"`
 }
 
-// QueueView is a task queue; where Error is said, nothing else is known of it.
+// QueueView is the health of a task queue. If Error is set, it has no statistics.
 type QueueView struct {
 	Name  string     `json:"name"`
 	Title string     `json:"title" doc:"办件"`
@@ -65,7 +65,7 @@ type QueueView struct {
 	Error string     `json:"error,omitempty"`
 }
 
-// LaneView is one kind of work of a queue. The detector of work that nobody takes judges by the same limits.
+// LaneView is the health of one task type of a queue. The detector of unpolled queues uses the same thresholds.
 type LaneView struct {
 	Kind    string       `json:"kind" enum:"workflow,activity"`
 	Title   string       `json:"title" doc:"流程 or 动作"`
@@ -78,7 +78,7 @@ type LaneView struct {
 	Taken   float64      `json:"taken" doc:"a second, over the last half minute"`
 }
 
-// WorkerView is a program that takes work.
+// WorkerView is a worker process that polls a queue.
 type WorkerView struct {
 	Process string `json:"process" doc:"number of the process; empty: the worker names itself otherwise"`
 	Host    string `json:"host"`
@@ -86,13 +86,13 @@ type WorkerView struct {
 	Build   string `json:"build,omitempty"`
 }
 
-// DatabaseView is the database; where Error is said, there are no figures.
+// DatabaseView is the health of the database. If Error is set, Figures is nil.
 type DatabaseView struct {
 	Figures *DatabaseFigures `json:"figures,omitempty"`
 	Error   string           `json:"error,omitempty"`
 }
 
-// DatabaseFigures are what the database says of itself, and how far what people see is behind.
+// DatabaseFigures are the database's statistics, with the lag of pending commands and of the outbox.
 type DatabaseFigures struct {
 	Kind       string `json:"kind" enum:"sqlite,postgres"`
 	Version    string `json:"version"`
@@ -109,13 +109,13 @@ type DatabaseFigures struct {
 	OpenCases  int64  `json:"open_cases"`
 }
 
-// EngineView is the engine; where Error is said, there are no figures.
+// EngineView is the health of the workflow engine. If Error is set, Figures is nil.
 type EngineView struct {
 	Figures *EngineFigures `json:"figures,omitempty"`
 	Error   string         `json:"error,omitempty"`
 }
 
-// EngineFigures are what the engine says of itself.
+// EngineFigures are the workflow engine's version, latency and settings.
 type EngineFigures struct {
 	Version   string `json:"version"`
 	TookMS    int64  `json:"took_ms" doc:"for the shortest question there is"`
@@ -124,14 +124,14 @@ type EngineFigures struct {
 }
 
 const (
-	// partWithin is how long a part of the machine may take to answer.
-	partWithin = 2 * time.Second
-	// checkupKeeps is how long an answer is good: several people look, and the engine is asked once.
-	checkupKeeps = 3 * time.Second
+	// componentTimeout limits the health query of one component.
+	componentTimeout = 2 * time.Second
+	// healthCacheAge is how long a health result is cached, so that several viewers cause one query of the engine.
+	healthCacheAge = 3 * time.Second
 )
 
-// checkup keeps the last answer. Whoever asks while it is being made waits for it.
-type checkup struct {
+// healthCache holds the last result. Callers wait while it is being refreshed.
+type healthCache struct {
 	mu   sync.Mutex
 	last HealthView
 }
@@ -145,13 +145,13 @@ func (s *Service) opsHealth(ctx context.Context, _ *rest.None) (*rest.Reply[Heal
 
 // examined is how the parts are, as of now or a moment ago.
 func (s *Service) examined(ctx context.Context) HealthView {
-	s.checkup.mu.Lock()
-	defer s.checkup.mu.Unlock()
+	s.healthCache.mu.Lock()
+	defer s.healthCache.mu.Unlock()
 	now := s.Clock.Engine()
-	if age := now.Sub(s.checkup.last.Now); age < 0 || age >= checkupKeeps {
-		s.checkup.last = s.examine(context.WithoutCancel(ctx), now) // others wait for it too
+	if age := now.Sub(s.healthCache.last.Now); age < 0 || age >= healthCacheAge {
+		s.healthCache.last = s.examine(context.WithoutCancel(ctx), now) // others wait for it too
 	}
-	return s.checkup.last
+	return s.healthCache.last
 }
 
 // examine asks all parts at once.
@@ -182,7 +182,7 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 
 // part asks for one part within its own limit. Where it has no answer it says so in a sentence; the cause is for the log.
 func part[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
-	bounded, cancel := context.WithTimeout(ctx, s.partWithin)
+	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
 	v, err := ask(bounded)
 	if err == nil {
@@ -194,7 +194,7 @@ func part[T any](ctx context.Context, s *Service, what string, ask func(context.
 	case errors.As(err, &said):
 		return nil, procedure.FullStop(said.Message)
 	case bounded.Err() != nil:
-		return nil, fmt.Sprintf("%s在 %d 秒内没有回答。", what, int(partWithin.Seconds()))
+		return nil, fmt.Sprintf("%s在 %d 秒内没有回答。", what, int(componentTimeout.Seconds()))
 	}
 	return nil, what + "答不上来，原因已写入日志。"
 }

@@ -146,11 +146,11 @@ func (s *Service) runs(ctx context.Context) (RunsView, error) {
 	return v, nil
 }
 
-// sweepWithin is how long people wait for a sweep.
-const sweepWithin = 10 * time.Second
+// sweepTimeout is how long people wait for a sweep.
+const sweepTimeout = 10 * time.Second
 
 func (s *Service) sweepNow(ctx context.Context, _ *rest.None) (*rest.Reply[Swept], error) {
-	waiting, cancel := context.WithTimeout(ctx, s.sweepWithin)
+	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
 	err := s.Sweeper.Sweep(waiting, rest.CallOf(ctx).Key)
 	switch {

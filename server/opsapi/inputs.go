@@ -24,26 +24,27 @@ type incidentInput struct {
 	rest.Paging // of its cases
 }
 
-// IncidentNote is an act on an incident that may say something. Version is the one the incident was read with.
+// IncidentNote is an action on an incident with an optional comment. Version is the version that was read
+// (optimistic locking).
 type IncidentNote struct {
 	Version int64  `json:"version" minimum:"1"`
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`
 }
 
-// IncidentReason is an act on an incident that must say something.
+// IncidentReason is an action on an incident with a required comment.
 type IncidentReason struct {
 	Version int64  `json:"version" minimum:"1"`
 	Text    string `json:"text" minLength:"1" maxLength:"500" text:"lines"`
 }
 
-// IncidentAssignment gives an incident to somebody who watches over the same area.
+// IncidentAssignment assigns an incident to a user who monitors the same area.
 type IncidentAssignment struct {
 	Version int64  `json:"version" minimum:"1"`
 	User    string `json:"user" minLength:"1" maxLength:"64"`
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`
 }
 
-// RemedyOrder is an order to set going again what stands still.
+// RemedyOrder is a request to apply a remedy to the cases of an incident.
 type RemedyOrder struct {
 	Remedy   ops.Remedy           `json:"remedy"`
 	Version  int64                `json:"version" minimum:"1"`
@@ -68,7 +69,7 @@ type proposalsInput struct {
 	Limit int               `query:"limit" minimum:"1" maximum:"200" default:"200"`
 }
 
-// SecondOpinion is what a second person says to a proposal.
+// SecondOpinion is the second person's reason for approving or declining a proposal.
 type SecondOpinion struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
 }
@@ -97,12 +98,12 @@ type viewsInput struct {
 	Page string `query:"page" maxLength:"40" doc:"views of this page only"`
 }
 
-// ViewPath names a saved view. Whoever saves one gives it its id.
+// ViewPath names a saved view. The client chooses the id.
 type ViewPath struct {
 	ID string `path:"id" minLength:"16" maxLength:"64" pattern:"^[A-Za-z0-9_-]+$"`
 }
 
-// ViewInput is a filter of a page under a name.
+// ViewInput is a request to save a page's filter under a name.
 type ViewInput struct {
 	Page  string `json:"page" minLength:"1" maxLength:"40" pattern:"^[a-z-]+$" doc:"such as ops"`
 	Name  string `json:"name" minLength:"1" maxLength:"40"`

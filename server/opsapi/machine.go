@@ -12,8 +12,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// inMachine does what an order says to a case in the engine.
-func (s *Service) inMachine(ctx context.Context, order RemedyOrder, number string) error {
+// repairInEngine applies an order to a case's workflow in the engine.
+func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number string) error {
 	by := record.Hand{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
 	switch order.Remedy {
 	case ops.Retry:

@@ -126,7 +126,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 		return nil, err
 	}
 	if p.State == ops.Pending { // otherwise it is said who was first
-		if err := s.possible(access.NewContext(ctx, proposer), order, p.Cases); err != nil {
+		if err := s.requireApplicable(access.NewContext(ctx, proposer), order, p.Cases); err != nil {
 			return nil, err
 		}
 	}
@@ -138,13 +138,13 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 		return nil, err
 	}
 	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Name + "复核）"
-	r, err := s.carryOut(access.NewContext(ctx, proposer), area, i, order, p.Cases)
+	r, err := s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases)
 	return rest.Answer(r), err
 }
 
-// possible refuses an order that no case allows: nobody is asked to look at it, and it is not on record as decided and yet not done. What
-// the engine must mend it looks at itself, when it does.
-func (s *Service) possible(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
+// requireApplicable refuses an order that none of the cases allows, so that nobody is asked to approve it and it is
+// not recorded as approved but not applied. Engine remedies are checked when they run.
+func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
 	if _, onCase := order.Remedy.Action(); !onCase {
 		return nil
 	}
@@ -204,5 +204,5 @@ func (s *Service) decideProposal(ctx context.Context, area string, in *proposalI
 		text = "不同意" + p.Label
 	}
 	// Whoever comments on the incident at this moment must not keep from being done what was confirmed.
-	return i, p, s.noteOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: text + "：" + in.Body.Reason})
+	return i, p, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: text + "：" + in.Body.Reason})
 }

@@ -20,7 +20,7 @@ import (
 // maxRemedied is how many cases one remedy may touch; more is the business of a batch.
 const maxRemedied = 50
 
-// remedyOffers are the remedies of an incident, with why one may not be used now.
+// remedyOffers returns the remedies of an incident, each with the reason if it is not allowed now.
 func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyOffer, error) {
 	offers := []RemedyOffer{}
 	var m *cases.Loaded
@@ -117,7 +117,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 		return nil, err
 	}
 	if order.Remedy.Second() {
-		if err := s.possible(ctx, order, cases); err != nil {
+		if err := s.requireApplicable(ctx, order, cases); err != nil {
 			return nil, err
 		}
 		if err := s.Auth.RequireProof(ctx); err != nil {
@@ -134,7 +134,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 		return nil, err
 	}
 	if !order.Remedy.Second() {
-		r, err := s.carryOut(ctx, area, i, order, cases)
+		r, err := s.applyRemedy(ctx, area, i, order, cases)
 		return rest.Answer(r), err
 	}
 	offers, err := s.remedyOffers(ctx, i, cases)

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// carryOut does what an order says to each case, has the detectors look, and tells what came of it.
-func (s *Service) carryOut(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
+// applyRemedy applies an order to each case, runs the detectors and returns the outcome.
+func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
 	for n, a := range cases {
@@ -32,7 +32,7 @@ func (s *Service) carryOut(ctx context.Context, area string, i ops.Incident, ord
 	// Before the detectors look: what they find then is told apart from what happened by itself.
 	outcome := ops.Act{What: ops.RemedyResult, Cured: done > 0,
 		Text: fmt.Sprintf("%s：%d 件办成，%d 件未成。", order.Remedy.Label(), done, len(cases)-done)}
-	if err := s.noteOutcome(ctx, area, i.ID, outcome); err != nil {
+	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err
 	}
 	v, err := s.judge(ctx, area, ops.Look{Remedy: order.Remedy, Done: done, Before: i}, cases)
@@ -44,12 +44,12 @@ func (s *Service) carryOut(ctx context.Context, area string, i ops.Incident, ord
 	if v.Outcome == ops.Mended { // the detectors have written so themselves
 		return r, nil
 	}
-	return r, s.noteOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
+	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
 // judge has the detectors look, and says what that shows. What was done is done: a sweep that fails is told, and no error.
 func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
-	waiting, cancel := context.WithTimeout(ctx, s.sweepWithin)
+	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
 	err := s.Sweeper.Sweep(waiting, rest.SubKey(rest.CallOf(ctx).Key, "sweep"))
 	l.Swept = err == nil
@@ -67,15 +67,16 @@ func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []op
 		l.Run = runs[n]
 	}
 	if l.After.State == ops.Resolved || l.After.Missing != nil {
-		if l.Other, err = s.otherwise(ctx, area, l.Before, cases); err != nil {
+		if l.Other, err = s.otherBlocker(ctx, area, l.Before, cases); err != nil {
 			return ops.Verdict{}, err
 		}
 	}
 	return l.Judge(), nil
 }
 
-// otherwise finds another incident of the kind that holds up one of some tasks, or one of some cases that have none, all the same.
-func (s *Service) otherwise(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
+// otherBlocker finds another incident of the same kind that still blocks one of the tasks, or one of the cases that
+// have none.
+func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
 	for _, a := range cases {
 		page, err := s.Incidents.Incidents(ctx, area, ops.Filter{Kind: i.Kind, Case: a.Number})
 		if err != nil {
@@ -108,8 +109,8 @@ func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (b
 	return true, nil
 }
 
-// noteOutcome writes into the history of an incident, whoever else writes there.
-func (s *Service) noteOutcome(ctx context.Context, area, id string, a ops.Act) error {
+// recordOutcome writes into the history of an incident, whoever else writes there.
+func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
 	a.By, a.ByName, a.At = who.User.ID, who.User.Name, s.Clock.Now()
 	var refusal *procedure.Error
@@ -134,7 +135,7 @@ func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	ctx = rest.WithCall(ctx, c)
 	action, onCase := order.Remedy.Action()
 	if !onCase {
-		return s.inMachine(ctx, order, a.Number)
+		return s.repairInEngine(ctx, order, a.Number)
 	}
 	onTask, onWhole, err := order.asAction(action, a)
 	switch {

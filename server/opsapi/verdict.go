@@ -13,13 +13,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// Trouble is what is wrong with a part of the machine.
+// Trouble is a problem of one component.
 type Trouble struct {
 	Part string `json:"part" enum:"queues,database,engine"`
 	module.Condition
 }
 
-// HealthVerdict is whether the machine is well enough to rely on what the screens show.
+// HealthVerdict is the overall health status: whether what the screens show can be relied on.
 type HealthVerdict struct {
 	Level module.Level `json:"level" enum:"normal,degraded,down"`
 	Word  string       `json:"word" doc:"正常, 降级 or 故障"`

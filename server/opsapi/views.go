@@ -9,7 +9,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// IncidentView is an incident as the list shows it. Its cases are the first few that the session sees; count is how many it holds up.
+// IncidentView is a row of the incident list. Cases are the first few that the session may see; Count is how many the
+// incident blocks.
 type IncidentView struct {
 	ops.Incident
 	KindTitle string         `json:"kind_title"`
@@ -26,7 +27,7 @@ type IncidentRights struct {
 	Resolve     bool `json:"resolve"`
 }
 
-// IncidentPage is an incident with all that became of it.
+// IncidentPage is an incident with its remedies, history and cases.
 type IncidentPage struct {
 	Incident IncidentView              `json:"incident"`
 	Remedies []RemedyOffer             `json:"remedies"`
@@ -34,7 +35,7 @@ type IncidentPage struct {
 	Cases    record.Page[ops.Affected] `json:"cases"`   // a page of those that the session sees
 }
 
-// RemedyOffer is a remedy of an incident: all are shown, also one that may not be used, with the reason.
+// RemedyOffer is a remedy as an action of an incident. One that is not allowed is listed too, with the reason.
 type RemedyOffer struct {
 	Remedy  ops.Remedy  `json:"remedy"`
 	Label   string      `json:"label"`
@@ -55,15 +56,15 @@ type RemedyResult struct {
 	Text    string         `json:"text"`
 }
 
-// ProposalView is a remedy that waits for a second person, and whether the session may be that person.
+// ProposalView is a remedy that awaits approval, and whether the session may decide it.
 type ProposalView struct {
 	ops.Proposal
 	MayDecide bool   `json:"may_decide"`
 	WhyNot    string `json:"why_not,omitempty" doc:"to whoever might, were it not his own"`
 }
 
-// InsideView is what the engine knows of a case. URL is where Temporal's own console shows it, for operators of an installation that
-// has one.
+// InsideView is the state of a case's workflow in the engine. URL links to it in the Temporal Web UI, for operators
+// of an installation that has one.
 type InsideView struct {
 	record.Inside
 	URL string `json:"url,omitempty"`
@@ -88,16 +89,17 @@ type RunView struct {
 	LastOK *time.Time `json:"last_ok,omitempty"`
 }
 
-// RunsView is when the detectors looked the last time.
+// RunsView lists the last run of each detector.
 type RunsView struct {
 	Now  time.Time `json:"now"`
 	Runs []RunView `json:"runs"`
-	// Lag is for how many seconds of case time the list may be behind: since the oldest last good run. -1: one never went well.
+	// Lag is how stale the incident list may be, in seconds of case time: the age of the oldest last successful run.
+	// It is -1 if a detector has never succeeded.
 	Lag   int64            `json:"lag"`
 	Fresh module.Condition `json:"fresh" doc:"how old the list may be"`
 }
 
-// Swept is the end of a sweep on demand.
+// Swept is the result of an on-demand run of the detectors.
 type Swept struct {
 	Done bool `json:"done" doc:"false: it goes on; the list changes when it is done"`
 }

@@ -30,7 +30,7 @@ type boardTasksInput struct {
 	Holder string `query:"holder" maxLength:"32" doc:"in the court of this unit itself"`
 }
 
-// DueBoardView is the board. A task is in one cell only.
+// DueBoardView is the deadline board. Each task is in exactly one cell.
 type DueBoardView struct {
 	Now   time.Time `json:"now"`
 	Today string    `json:"today"`

@@ -1,4 +1,5 @@
-// Package reporting has the routes that sum cases up: the deadline board, the performance report, registers and indicators.
+// Package reporting has the routes that aggregate cases: the deadline board, the performance report, registers and
+// indicators.
 package reporting
 
 import (
@@ -42,12 +43,12 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)
 	// SpellCases counts the cases in which something was answered, by procedure.
 	SpellCases(ctx context.Context, scope record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error)
-	// SpellSums counts working days by the calendar given.
+	// SpellSums aggregates the durations of tasks and waits, in working days of the given calendar.
 	SpellSums(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]record.SpellSum, error)
 }

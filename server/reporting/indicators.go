@@ -14,7 +14,7 @@ import (
 
 // 指标: the sheet of a district, reckoned for one unit at a time. No route sets units side by side, and none names a person.
 
-// Indicators keeps the sheets of districts, and counts their sources in the units that a scope oversees.
+// Indicators stores the districts' indicator sheets and counts their sources in the units that a scope oversees.
 type Indicators interface {
 	IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error)
 	SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error
@@ -22,7 +22,7 @@ type Indicators interface {
 	IndicatorItems(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question, l indicators.Listing) (record.Page[indicators.Item], error)
 }
 
-// IndicatorChoice says about whom and when the sheet is reckoned.
+// IndicatorChoice selects the unit and the period for which indicators are computed.
 type IndicatorChoice struct {
 	Unit string `query:"unit" maxLength:"32" doc:"with those below it; without: one's district if one oversees it, or else one's own unit"`
 	From string `query:"from" maxLength:"7" doc:"first month, 2026-01; without both: this year"`
@@ -36,7 +36,7 @@ type indicatorItemsInput struct {
 	Counts    string `query:"counts" enum:"yes,no" doc:"those that count, or the others; without: all that were looked at"`
 }
 
-// IndicatorsView is the sheet of a district as it comes out for a unit and a period.
+// IndicatorsView is a district's indicator sheet, computed for a unit and a period.
 type IndicatorsView struct {
 	Unit        string         `json:"unit"`
 	Name        string         `json:"name"`
@@ -51,14 +51,14 @@ type IndicatorsView struct {
 	Systems     []ScoredSystem `json:"systems"`
 }
 
-// ScoredSystem is one system (体系) of it.
+// ScoredSystem is one indicator system (体系) with its scores.
 type ScoredSystem struct {
 	Title      string            `json:"title"`
 	Sum        indicators.Sum    `json:"sum"`
 	Indicators []ScoredIndicator `json:"indicators"`
 }
 
-// ScoredIndicator is one indicator with what it comes to.
+// ScoredIndicator is an indicator with its score.
 type ScoredIndicator struct {
 	indicators.Indicator
 	From   string           `json:"from" doc:"the source in words"`
@@ -88,7 +88,7 @@ func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice, uni
 	return q, sheet, err
 }
 
-func (s *Service) reckonIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
+func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -128,7 +128,7 @@ func (s *Service) reckonIndicators(ctx context.Context, in *IndicatorChoice) (*r
 	return rest.Answer(v), nil
 }
 
-// unpublished tells whether a source stands on a procedure that is not there.
+// unpublished tells whether a source depends on a procedure that is not published.
 func unpublished(source indicators.Source, catalog []procedure.Procedure) bool {
 	_, known := source.Procedure(catalog)
 	return !known && !source.Way.OfRegister()

@@ -20,13 +20,13 @@ import (
 // Registers reads what cases have written into the registers of a district.
 type Registers interface {
 	Registers(ctx context.Context, district string) ([]record.Register, error)
-	// RegisterRows names those cases of the rows that the scope sees.
+	// RegisterRows returns a page of rows, and marks which of their cases are within the scope.
 	RegisterRows(ctx context.Context, scope record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error)
 	WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error)
 	RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error)
 }
 
-// DistrictChoice names a district, for those who stand above several.
+// DistrictChoice selects a district, for users who oversee several.
 type DistrictChoice struct {
 	District string `query:"district" maxLength:"32" doc:"without: one's own, or the first of one's city"`
 }
@@ -58,7 +58,7 @@ type registerNamesInput struct {
 	Text     string `query:"text" maxLength:"100" doc:"a part of the name"`
 }
 
-// RegisterRowView is a row as people read it.
+// RegisterRowView is a register row formatted for display.
 type RegisterRowView struct {
 	ID       string              `json:"id"`
 	Name     string              `json:"name"`
@@ -69,7 +69,7 @@ type RegisterRowView struct {
 	Entries  []RegisterEntryView `json:"entries" doc:"the cases that wrote it, the last in front"`
 }
 
-// RegisterEntryView is what one case did to a row.
+// RegisterEntryView is the change that one case made to a row.
 type RegisterEntryView struct {
 	Case    string               `json:"case"`
 	Visible bool                 `json:"visible" doc:"the session may open the case"`

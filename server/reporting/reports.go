@@ -23,7 +23,7 @@ type reportInput struct {
 	Unit string         `query:"unit" maxLength:"32" doc:"this unit and those below it"`
 }
 
-// Figures are the figures of the tasks that were answered in a period, in working days.
+// Figures are the statistics of the tasks answered in a period. Durations are in working days.
 type Figures struct {
 	Count           int `json:"count"`
 	Median          int `json:"median"`
@@ -161,12 +161,12 @@ func sum(counts map[procedure.Kind]int) int {
 	return n
 }
 
-// leastMonths is how many months a report shows at least: one alone has no course.
-const leastMonths = 6
+// minMonths is how many months a report shows at least: one alone has no course.
+const minMonths = 6
 
 // monthFigures are the figures month by month, to the end of the period.
 func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]MonthFigures, error) {
-	month := calendar.Date{Year: f.To.Year, Month: f.To.Month, Day: 1}.AddMonths(1 - leastMonths)
+	month := calendar.Date{Year: f.To.Year, Month: f.To.Month, Day: 1}.AddMonths(1 - minMonths)
 	if first := (calendar.Date{Year: f.From.Year, Month: f.From.Month, Day: 1}); first.Before(month) {
 		month = first
 	}

@@ -19,7 +19,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/registers/rows", "registerRows", access.Sees, "一本台账的各条", rest.Bind(s.registerRows)),
 		rest.Get("/registers/names", "registerNames", access.SignedIn, "填表时提示台账里的名称", rest.Bind(s.registerNames)),
 		rest.Get("/registers.xlsx", "registerXLSX", access.Sees, "下载一本台账", rest.Bind(s.registerXLSX)),
-		rest.Get("/indicators", "indicators", access.Sees, "一个单位的指标", rest.Bind(s.reckonIndicators)),
+		rest.Get("/indicators", "indicators", access.Sees, "一个单位的指标", rest.Bind(s.computeIndicators)),
 		rest.Get("/indicators/items", "indicatorItems", access.Sees, "一项指标的来源", rest.Bind(s.indicatorItems)),
 		rest.Get("/indicators/sheets/{district}", "indicatorSheet", access.Administers, "一个区的指标设置", rest.Bind(s.indicatorSheet)),
 		rest.Put("/indicators/sheets/{district}", "saveIndicatorSheet", access.Administers, "修改指标", rest.Once(s.saveIndicatorSheet)),

@@ -30,7 +30,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Reader is what the modules of the core read.
+// Reader combines the Reader interfaces of the core's modules.
 type Reader interface {
 	access.Reader
 	admin.Reader
@@ -42,7 +42,7 @@ type Reader interface {
 	server.Reader
 }
 
-// Config is what a test may change before its world is assembled.
+// Config holds the settings that a test may change before its World is built.
 type Config struct {
 	Features []func(*World) Feature
 
@@ -72,7 +72,8 @@ type Config struct {
 // Feature is the handlers of a feature.
 type Feature interface{ Module() module.Module }
 
-// App is the program of a world. A test may replace a dependency of a service between two requests.
+// App holds the services of a World. A test may replace a dependency of a service between two
+// requests.
 type App struct {
 	Reader    Reader
 	Clock     clock.Clock
@@ -89,7 +90,7 @@ type App struct {
 	features []Feature
 }
 
-// FeatureOf returns the handlers of a feature that the world has.
+// FeatureOf returns the World's feature of type T, and fails the test if there is none.
 func FeatureOf[T Feature](w *World) T {
 	w.T.Helper()
 	i := slices.IndexFunc(w.App.features, func(f Feature) bool { _, ok := f.(T); return ok })

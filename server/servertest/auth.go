@@ -19,17 +19,20 @@ import (
 	"gongzhi/server/auth"
 )
 
+// After advances engine time.
 func (w *World) After(d time.Duration) {
 	defer w.Lock()()
 	w.Now = w.Now.Add(d)
 }
 
+// Login sends a sign-in request.
 func Login(c *Client, login, password string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	return c.Keyed("", http.MethodPost, "/session", map[string]string{"login": login, "password": password})
 }
 
-// obliging vouches for «subject,session,login», and welcomes those whose login begins with "new". A real one is in web/e2e/sso.spec.mjs.
+// obliging is a fake identity provider. It accepts tokens of the form "subject,session,login", and lets logins that
+// begin with "new" register. web/e2e/sso.spec.mjs has a real one.
 type obliging struct{}
 
 func (obliging) Begin(a sso.Attempt) (string, error) { return a.Back, nil }
@@ -48,7 +51,7 @@ func (obliging) Left(_ context.Context, token string) (sso.Identity, error) {
 	return sso.Identity{Issuer: "city", Subject: p[0], Session: p[1], Login: p[2], Name: "示例-新", Welcome: strings.HasPrefix(p[2], "new"), Token: token}, nil
 }
 
-// Code is what somebody's telephone shows now, by RFC 6238.
+// Code returns the current TOTP code (RFC 6238) of a secret.
 func (w *World) Code(secret string) string {
 	key, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(secret)
 	require.NoError(w.T, err)
@@ -59,7 +62,7 @@ func (w *World) Code(secret string) string {
 	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[sum[len(sum)-1]&15:])&(1<<31-1)%1e6)
 }
 
-// WithFactor sets a second factor up.
+// WithFactor enrols the client's user in TOTP, and returns the secret and the recovery codes.
 func (w *World) WithFactor(c *Client) (secret string, recoveries []string) {
 	w.T.Helper()
 	offer := Read[auth.FactorOffer](w.T, c.Do(http.MethodPost, "/me/factor", nil))

@@ -11,6 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
+// Get sends a GET request for any path of the site, without a session.
 func (w *World) Get(path string) *httptest.ResponseRecorder {
 	w.T.Helper()
 	r := httptest.NewRequestWithContext(w.T.Context(), http.MethodGet, path, nil)
@@ -20,7 +21,8 @@ func (w *World) Get(path string) *httptest.ResponseRecorder {
 	return rec
 }
 
-// RefusedWithin is refusedWith, with the code at the problem or at one of its fields.
+// RefusedWithin is like RefusedWith, but also accepts the code on one of the
+// problem's fields.
 func RefusedWithin(t *testing.T, r interface {
 	Result() *http.Response
 }, status int, code string) rest.Problem {

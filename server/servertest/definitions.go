@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// Rehearsing stands for the workflow, whose rehearsals are tested with it.
+// Rehearsing is a fake definitions.Rehearser. Real simulations are tested with
+// the workflows.
 type Rehearsing struct{ Refuses error }
 
 func (r *Rehearsing) Rehearse(_ context.Context, _ string, _ *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error) {
@@ -37,6 +38,8 @@ func (w *World) Defines(kind procedure.Kind, d *flow.Definition, published bool)
 	require.NoError(w.T, w.SaveDefinition(w.T.Context(), stored, version, record.AuditEntry{}))
 }
 
+// SimplePath is the API path of the sample definition.
 const SimplePath = "/definitions/xw-simple"
 
+// Object is a JSON object.
 type Object = map[string]any

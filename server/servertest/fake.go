@@ -14,8 +14,8 @@ import (
 	"gongzhi/store"
 )
 
-// Fake is the real store, with cases, an engine and a blob store in memory in front of it. What is said here about cases does what the
-// interfaces say, and nothing more.
+// Fake is the real store with in-memory cases, engine and blob store in front of it. Its methods implement the
+// services' interfaces and nothing more.
 type Fake struct {
 	*store.Store
 	mu         sync.Mutex
@@ -36,7 +36,7 @@ type Fake struct {
 	Asked      record.NoticeFilter // last
 	changes    []record.Change
 	Sent       []record.Command
-	// OnSend answers for the fake's engine; nil means: done.
+	// OnSend, if set, is the fake engine's response to a command. By default every command succeeds.
 	OnSend   func(c record.Command) (procedure.Receipt, error)
 	Broken   error  // what every case read fails with
 	Starting error  // what StartCase refuses with
@@ -56,6 +56,7 @@ func gone(what string) error {
 	return procedure.Errorf(procedure.NotFound, what+".not_found", "没有找到。")
 }
 
+// Lock locks the fake and returns the function that unlocks it.
 func (f *Fake) Lock() func() { f.mu.Lock(); return f.mu.Unlock }
 
 func (f *Fake) sees(scope record.Scope, number string) bool {

@@ -85,7 +85,7 @@ func (f *Fake) Send(_ context.Context, c record.Command) (procedure.Receipt, err
 	return procedure.Receipt{Command: c.ID, Case: c.Case, Seq: 7}, nil
 }
 
-// Path is where a unit stands in the tree.
+// Path returns the path of a unit in the tree.
 func (f *Fake) Path(unit string) string {
 	u, err := f.Unit(context.Background(), unit)
 	if err != nil {
@@ -132,7 +132,8 @@ func (f *Fake) Open(_ context.Context, key string) (io.ReadCloser, error) {
 
 func (f *Fake) SaveCalendarYear(context.Context, calendar.YearTable) error { return nil }
 
-// Intake is a judge that blocks titles containing 扫码率, as the sample list's negative item does.
+// Intake is a fake intake that blocks titles containing 扫码率, as the sample list's negative
+// item does.
 type Intake struct{}
 
 func (Intake) Check(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {

@@ -35,7 +35,7 @@ func (w *World) notifying() notifyapi.Notifying {
 	}}
 }
 
-// Chooses sets over which channel somebody wants to be told.
+// Chooses sets a user's notification channel.
 func (w *World) Chooses(login string, ch notify.Channel) {
 	w.T.Helper()
 	c := notify.Usual()
@@ -49,7 +49,8 @@ func (w *World) Chooses(login string, ch notify.Channel) {
 	require.NoError(w.T, w.SaveNotifyChoice(w.T.Context(), login, c))
 }
 
-// Urged tells somebody of a case. It arrives in the platform; over every other channel it fails, for none is set up.
+// Urged sends a user a reminder about a case. In-app delivery succeeds; other channels fail, because none is
+// configured.
 func (w *World) Urged(login, number, source string) {
 	w.T.Helper()
 	require.NoError(w.T, w.Tell(w.T.Context(), []notify.Message{{
@@ -59,13 +60,14 @@ func (w *World) Urged(login, number, source string) {
 	require.NoError(w.T, err)
 }
 
-// The two deliveries of stockMessages.
+// The ids of the two deliveries that StockMessages creates.
 var (
 	InPlatform = notify.ID("urged", "member", notify.InApp)
 	OverRobot  = notify.ID("urged", "member", notify.Webhook)
 )
 
-// StockMessages gives the member a message in the case that everybody in the samples sees, and one that the robot has refused.
+// StockMessages gives the user "member" an in-app message about the sample case, and a delivery that the robot
+// rejected.
 func (w *World) StockMessages() {
 	w.T.Helper()
 	w.Chooses("member", notify.Webhook)

@@ -19,7 +19,7 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// StockBatches puts a batch of each state into the world.
+// StockBatches stores sample batches: two drafts, one running and one stopped.
 func (w *World) StockBatches() {
 	for id, state := range map[string]ops.BatchState{"b1": ops.BatchDraft, "b2": ops.BatchDraft, "b3": ops.BatchRunning, "b4": ops.BatchStopped} {
 		require.NoError(w.T, w.SaveBatch(w.T.Context(), ops.Batch{ID: id, Area: "/YT/XW/", Remedy: ops.Urge, Label: "催办", State: state, Version: 1, At: w.Now,
@@ -28,6 +28,7 @@ func (w *World) StockBatches() {
 	}
 }
 
+// Make creates a batch through the API.
 func (w *World) Make(c *Client, body string) opsapi.BatchView {
 	w.T.Helper()
 	r := c.Do(http.MethodPost, "/batches", body)
@@ -35,6 +36,7 @@ func (w *World) Make(c *Client, body string) opsapi.BatchView {
 	return Read[opsapi.BatchView](w.T, r)
 }
 
+// Decide sends an action, such as "run", on a batch and returns the batch.
 func (w *World) Decide(c *Client, b opsapi.BatchView, what string) opsapi.BatchView {
 	w.T.Helper()
 	r := c.Do(http.MethodPost, "/batches/"+b.ID+"/"+what, fmt.Sprintf(`{"version":%d}`, b.Version))
@@ -98,8 +100,10 @@ func (f *fakeVitals) Engine(ctx context.Context) (opsapi.EngineFigures, error) {
 	return f.OnEngine(ctx)
 }
 
+// ViewID is the id of the saved view that StockOps creates.
 const ViewID = "view-0123456789abcdef"
 
+// StockOps stores a sample incident, proposal, batches and saved view.
 func (w *World) StockOps() {
 	w.Incident = w.Stuck(ops.Overdue, "XW-CZ", "XW-ZR-2026-014")
 	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{ID: "r1", Incident: w.Incident, Remedy: ops.Hold, By: "clerk", Post: "p-clerk", At: w.Now,
@@ -109,7 +113,7 @@ func (w *World) StockOps() {
 	require.NoError(w.T, err)
 }
 
-// fakeMachine is what stands beside the program: the engine's tools, the detectors, and whoever carries out batches.
+// fakeMachine fakes the engine's repair operations, the detectors and the batch runner.
 type fakeMachine struct {
 	mu       sync.Mutex
 	Pending  []record.Unfinished // activities of a case
@@ -169,7 +173,7 @@ func (m *fakeMachine) StartBatch(_ context.Context, id string) error {
 	return m.Away
 }
 
-// Stuck puts an incident on the list, and gives its id. What it holds up is a case, or a task of one: XW-ZR-2026-014.7.
+// Stuck opens an incident and returns its id. holds are the blocked cases or tasks, such as XW-ZR-2026-014.7.
 func (w *World) Stuck(kind ops.Kind, unit string, holds ...string) string {
 	w.T.Helper()
 	f := ops.Finding{Unit: unit, Court: "区财政局", Sentence: procedure.Sentence{Text: "卡住了。"}}
@@ -184,7 +188,7 @@ func (w *World) Stuck(kind ops.Kind, unit string, holds ...string) string {
 	return w.Finds(kind, f)
 }
 
-// Finds lets a detector find something that has stood still until now.
+// Finds opens an incident from a detector's finding, and returns its id.
 func (w *World) Finds(kind ops.Kind, f ops.Finding) string {
 	w.T.Helper()
 	f.Cause, f.Since = NewKey(), w.Now
@@ -205,7 +209,7 @@ func (w *World) fold(run ops.Run, change func(known []ops.Incident) []ops.Change
 	return w.Fold(w.T.Context(), run.Kind, w.Now, run, change)
 }
 
-// Alter makes an incident another one, as a run of its detector does.
+// Alter modifies an incident as a run of its detector would.
 func (w *World) Alter(id string, change func(i *ops.Incident)) error {
 	i, err := w.Store.Incident(w.T.Context(), "/", id)
 	if err != nil {
@@ -219,7 +223,7 @@ func (w *World) Alter(id string, change func(i *ops.Incident)) error {
 	})
 }
 
-// Mend lets the next sweep see no cause any more.
+// Mend makes the next sweep resolve the incident.
 func (w *World) Mend(id string) {
 	w.Machine.Sweeping = func(context.Context) error {
 		return w.Alter(id, func(i *ops.Incident) { i.State = ops.Resolved })

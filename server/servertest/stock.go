@@ -28,7 +28,7 @@ import (
 	"gongzhi/server/residents"
 )
 
-// Kept is all that is stored, but for what is noted of every request.
+// Kept returns a dump of the stored data, without the tables that every request writes.
 func (w *World) Kept() string {
 	w.T.Helper()
 	pools, err := w.Pools()
@@ -60,7 +60,7 @@ func (w *World) Kept() string {
 	return all
 }
 
-// Confirms has somebody confirm what waits, and gives what he is told.
+// Confirms approves the only pending proposal as a user, and returns the result's text.
 func (w *World) Confirms(login string) string {
 	w.T.Helper()
 	c := w.As(login)
@@ -72,9 +72,10 @@ func (w *World) Confirms(login string) string {
 	return Read[opsapi.RemedyResult](w.T, r).Text
 }
 
+// StaffFile is a staff import of one community with two posts.
 const StaffFile = "单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n银杏社区,0104,社区,XW-01,示例-林杏,lin,社区主任\n银杏社区,,,,示例-郑八,director,社区党组织书记\n"
 
-// Brings sends a table with the fields of its form, as pairs.
+// Brings uploads a CSV file. fields are further form fields, as name and value pairs.
 func (c *Client) Brings(path, file string, fields ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	values := map[string]string{}
@@ -85,6 +86,7 @@ func (c *Client) Brings(path, file string, fields ...string) *httptest.ResponseR
 	return c.Do(http.MethodPost, path, form, "Content-Type", kind)
 }
 
+// Answer answers the sample task under an idempotency key, and returns the status and body.
 func (w *World) Answer(c *Client, key string, body map[string]any) (int, string) {
 	w.T.Helper()
 	body["action"] = "answer"
@@ -92,7 +94,7 @@ func (w *World) Answer(c *Client, key string, body map[string]any) (int, string)
 	return r.Code, r.Body.String()
 }
 
-// Correcting is a world in which the clerk has been asked to correct his application.
+// Correcting returns a World in which the clerk has been asked to correct an application.
 func Correcting(t *testing.T) *World {
 	w := New(t)
 	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
@@ -126,7 +128,7 @@ func (foreseeing) Forecast(_ context.Context, f procedure.Filing, _ json.RawMess
 	return out, nil
 }
 
-// PackWith is the request about the pack of votes with other figures.
+// PackWith returns a request body with the votes' rule pack, with the given figures overridden.
 func PackWith(figures map[string]int64) string {
 	pack, _ := rules.Load(consent.PackID)
 	pack.Base = ""
@@ -135,7 +137,7 @@ func PackWith(figures map[string]int64) string {
 	return string(body)
 }
 
-// Notices only keeps the filter: what a filter means is for the store's tests to say.
+// Notices records the filter without applying it; the store's tests cover filtering.
 func (f *Fake) Notices(_ context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error) {
 	defer f.Lock()()
 	f.Asked = filter
@@ -156,18 +158,22 @@ func draft(id, user string) record.Draft {
 	return record.Draft{ID: id, User: user, Kind: "admission", Form: []byte(`{}`)}
 }
 
+// Attachment returns a sample attachment uploaded by a user.
 func Attachment(id, by string) record.Attachment {
 	return record.Attachment{ID: id, Name: "清单 \"一\".txt", Type: "text/plain", Size: 6, SHA256: "sha", By: by}
 }
 
+// Command returns a completed sample command of a user.
 func Command(id, user string) record.Command {
 	return record.Command{Command: procedure.Command{ID: id, Case: "XW-ZR-2026-014", Actor: procedure.Actor{User: user}}, State: record.CommandDone, Seq: 3}
 }
 
+// Delegation returns a sample delegation that is in force.
 func Delegation(id, from, to string) record.Delegation {
 	return record.Delegation{ID: id, From: from, FromName: "示例-李四", To: to, Begin: "2026-09-01", End: "2026-09-30"}
 }
 
+// Deadlines returns the running deadline of the sample case.
 func Deadlines(t *testing.T) []record.Deadline {
 	t.Helper()
 	d, err := calendar.Official().Deadline(time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone), calendar.Within(calendar.Workdays(15)), nil)
@@ -176,6 +182,7 @@ func Deadlines(t *testing.T) []record.Deadline {
 	return []record.Deadline{{Case: "XW-ZR-2026-014", Clock: "approval", Title: "审批时限", State: "running", Deadline: d}}
 }
 
+// MultipartFile returns a multipart body with one file.
 func MultipartFile(t *testing.T, name string, content []byte) (body []byte, contentType string) {
 	t.Helper()
 	var b bytes.Buffer
@@ -188,7 +195,7 @@ func MultipartFile(t *testing.T, name string, content []byte) (body []byte, cont
 	return b.Bytes(), m.FormDataContentType()
 }
 
-// AsPrincipal is the context of a request by somebody.
+// AsPrincipal returns a request context with a user's principal.
 func AsPrincipal(t *testing.T, w *World, login string) context.Context {
 	t.Helper()
 	w.App.Access.Forget()
@@ -200,10 +207,12 @@ func AsPrincipal(t *testing.T, w *World, login string) context.Context {
 }
 
 const (
+	// LampForm is a resident's report of a broken lamp, and LampKey its idempotency key.
 	LampForm = `{"topic":"路灯、楼道灯不亮","what":"不亮","community":"0101","place":"3-1 楼"}`
 	LampKey  = "key-of-the-resident-1"
 )
 
+// Reports files a resident's report through the public API.
 func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.ResponseRecorder {
 	c.T.Helper()
 	var b bytes.Buffer
@@ -220,9 +229,11 @@ func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.R
 	return c.Keyed(key, http.MethodPost, "/public/cases", b.Bytes(), "Content-Type", m.FormDataContentType())
 }
 
+// TakesReports publishes the procedure for residents' reports.
 func (w *World) TakesReports() { w.Defines("xw-report", flow.Template("report"), true) }
 
-// CalledBack is a report that waits for the call back, after the grid has handed it up and the community has solved it.
+// CalledBack sets up a resident's report that the grid escalated and the community solved, and that awaits the
+// callback.
 func (w *World) CalledBack() {
 	w.TakesReports()
 	number := Read[residents.PublicReceipt](w.T, w.Client().Reports(LampKey, "xw-report", LampForm)).Number
@@ -241,6 +252,7 @@ func (w *World) CalledBack() {
 	}
 }
 
+// Calendar2026 returns the calendar's table for 2026 as JSON.
 func (w *World) Calendar2026() string {
 	cal, err := w.Calendar(w.T.Context(), "")
 	require.NoError(w.T, err)
@@ -255,7 +267,7 @@ func (w *World) Calendar2026() string {
 	return ""
 }
 
-// Stock puts the things into the world that the samples name.
+// Stock stores the objects that the sample requests refer to.
 func (w *World) Stock() {
 	_, err := w.SaveDraft(w.T.Context(), draft("d1", "clerk"))
 	require.NoError(w.T, err)
@@ -268,7 +280,7 @@ func (w *World) Stock() {
 	w.StockMessages()
 }
 
-// APIActions are the actions that the API accepts on a task, or on a case.
+// APIActions returns the actions that the API schema of a task's or a case's action accepts.
 func APIActions(w *World, schema string) (actions []procedure.Action) {
 	for _, a := range w.App.Server.OpenAPI().Components.Schemas.Map()[schema].Properties["action"].Enum {
 		actions = append(actions, procedure.Action(a.(string)))

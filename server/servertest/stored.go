@@ -46,14 +46,16 @@ func RollForm(t *testing.T, name string, content []byte, fields map[string]strin
 	return b.Bytes(), m.FormDataContentType()
 }
 
+// Roll uploads a roll file with form fields.
 func (c *Client) Roll(path, name string, content []byte, fields map[string]string) *httptest.ResponseRecorder {
 	form, kind := RollForm(c.T, name, content, fields)
 	return c.Do(http.MethodPost, path, form, "Content-Type", kind)
 }
 
+// PollNumber is the case number of the sample vote.
 const PollNumber = "XW-BJ-2026-001"
 
-// Stored is a world whose cases are read from the real store. The engine is made up.
+// Stored is a World whose cases are read from the real store. The engine is fake.
 type Stored struct {
 	*World
 	Store  *store.Store
@@ -72,7 +74,7 @@ func fileVote(ctx context.Context, s *store.Store) error {
 	return err
 }
 
-// Monday is the time of cases in the world, 21 September 2026.
+// Monday is the World's case time, 21 September 2026.
 var Monday = time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
 
 // filed is the filing of the vote.
@@ -106,7 +108,7 @@ func (r onStore) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.now())
 }
 
-// NewStored is a world in which the case of a vote is filed.
+// NewStored returns a Stored in which the case of a vote is filed.
 func NewStored(t *testing.T, change ...func(*Config)) *Stored {
 	t.Helper()
 	v := &Stored{events: 1}
@@ -125,20 +127,20 @@ func NewStored(t *testing.T, change ...func(*Config)) *Stored {
 	return v
 }
 
-// Uploads adds a file of a person.
+// Uploads adds an attachment uploaded by a user.
 func (v *Stored) Uploads(id, kind, by string) {
 	v.T.Helper()
 	v.Uploaded(record.Attachment{ID: id, Name: "票.jpg", Type: kind, Size: 6, SHA256: "sha", By: by, At: Monday})
 	v.Blobs["sha"] = []byte("内容")
 }
 
-// Later lets time pass for the cases and for the database; sessions go on.
+// Later advances case time, also for the database. Sessions do not age.
 func (v *Stored) Later(d time.Duration) {
 	defer v.Lock()()
 	v.Clock.At = v.Clock.At.Add(d)
 }
 
-// Happens adds an event to the record of the case, and gives its number.
+// Happens appends an event to the vote's case.
 func (v *Stored) Happens(kind procedure.EventType, payload any) {
 	v.T.Helper()
 	v.events++
@@ -148,7 +150,7 @@ func (v *Stored) Happens(kind procedure.EventType, payload any) {
 	require.NoError(v.T, err)
 }
 
-// Awaits opens a task of a stage for the director, and gives its id.
+// Awaits opens a task of a stage for the director, and returns its id.
 func (v *Stored) Awaits(stage procedure.Stage) string {
 	v.T.Helper()
 	id := fmt.Sprintf("%s.%d", PollNumber, v.events+1)

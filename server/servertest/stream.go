@@ -22,10 +22,12 @@ type Listener struct {
 	lines chan string // closed at the end of the stream
 }
 
+// Message is a server-sent event.
 type Message struct {
 	Id, Event, Data string
 }
 
+// Listen starts a test server and opens the live stream as a user.
 func (w *World) Listen(login, lastID string) *Listener {
 	w.T.Helper()
 	web := httptest.NewServer(w.App.Server.Handler())
@@ -34,6 +36,8 @@ func (w *World) Listen(login, lastID string) *Listener {
 	return w.ListenAt(web, w.As(login).Cookie, lastID)
 }
 
+// ListenAt opens the live stream on a test server. lastID, if set, is sent as
+// Last-Event-ID.
 func (w *World) ListenAt(web *httptest.Server, cookie, lastID string) *Listener {
 	w.T.Helper()
 	r, err := http.NewRequestWithContext(w.T.Context(), http.MethodGet, web.URL+rest.Prefix+"/stream", nil)
@@ -70,7 +74,7 @@ func (l *Listener) line(up <-chan time.Time) (string, bool) {
 	}
 }
 
-// First gives the first line of a stream.
+// First returns the first line of a stream.
 func (l *Listener) First() string {
 	l.t.Helper()
 	line, open := l.line(time.After(Patience))
@@ -78,7 +82,7 @@ func (l *Listener) First() string {
 	return line
 }
 
-// Next gives the next event, comments left out.
+// Next returns the next event, skipping comments.
 func (l *Listener) Next() Message {
 	l.t.Helper()
 	var m Message
@@ -111,6 +115,7 @@ func (l *Listener) Ended() {
 	}
 }
 
+// Change appends an entry to the change feed.
 func (w *World) Change(id int64, number string, seq int64, kind procedure.EventType) {
 	defer w.Lock()()
 	w.changes = append(w.changes, record.Change{ID: id, Case: number, Seq: seq, Type: kind})

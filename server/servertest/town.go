@@ -59,12 +59,12 @@ var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) er
 	return fileVote(ctx, s)
 }}
 
-// Post is the post that somebody has had since the new year.
+// Post returns a post that a user has held since the start of the year.
 func Post(login, unit string, role procedure.Role) record.Post {
 	return record.Post{ID: "p-" + login, User: login, Unit: unit, Role: role, RoleName: role.Title(), From: "2026-01-01"}
 }
 
-// Hires adds somebody with the password that all have.
+// Hires creates an account with a post and the shared Password.
 func (w *World) Hires(login, name, unit string, role procedure.Role) {
 	w.T.Helper()
 	_, hash, err := w.UserByLogin(w.T.Context(), "clerk")
@@ -72,25 +72,26 @@ func (w *World) Hires(login, name, unit string, role procedure.Role) {
 	require.NoError(w.T, w.CreateAccount(w.T.Context(), record.User{ID: login, Name: name}, hash, Post(login, unit, role)))
 }
 
-// Shuts closes an account.
+// Shuts disables an account.
 func (w *World) Shuts(login string) {
 	w.T.Helper()
 	yes := true
 	require.NoError(w.T, w.ChangeUser(w.T.Context(), login, record.UserChange{Disabled: &yes}))
 }
 
-// Leaves ends somebody's post with yesterday.
+// Leaves ends a user's post as of yesterday.
 func (w *World) Leaves(login string) {
 	w.T.Helper()
 	require.NoError(w.T, w.EndPost(w.T.Context(), "p-"+login, "2026-09-20"))
 }
 
+// Delegates stores a delegation.
 func (w *World) Delegates(d record.Delegation) {
 	w.T.Helper()
 	require.NoError(w.T, w.SaveDelegation(w.T.Context(), d))
 }
 
-// Uploaded adds a file. One that names a case has come into its record.
+// Uploaded stores an attachment, and links it to its case if it names one.
 func (w *World) Uploaded(a record.Attachment) {
 	w.T.Helper()
 	require.NoError(w.T, w.SaveAttachment(w.T.Context(), a))
@@ -99,6 +100,7 @@ func (w *World) Uploaded(a record.Attachment) {
 	}
 }
 
+// File returns a stored attachment.
 func (w *World) File(id string) record.Attachment {
 	w.T.Helper()
 	a, err := w.Attachment(w.T.Context(), id)
@@ -106,7 +108,7 @@ func (w *World) File(id string) record.Attachment {
 	return a
 }
 
-// Exec does to the database what no method of the store does.
+// Exec runs an SQL statement, for changes that the store has no method for.
 func (w *World) Exec(statement string, args ...any) {
 	w.T.Helper()
 	pools, err := w.Pools()
@@ -115,9 +117,10 @@ func (w *World) Exec(statement string, args ...any) {
 	require.NoError(w.T, err)
 }
 
-// Rows is how many rows a table has.
+// Rows returns the number of rows in a table.
 func (w *World) Rows(table string) int { return w.Number("SELECT count(*) FROM " + table) }
 
+// Number returns the integer that an SQL query selects.
 func (w *World) Number(query string) int { return Ask[int](w, query) }
 
 // Ask reads one value from the database.

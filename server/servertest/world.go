@@ -28,6 +28,7 @@ import (
 	"gongzhi/store"
 )
 
+// Password is the password of every account.
 const Password = "Yunting-2026-xw"
 
 // cheap keeps tests from spending their time and memory on hashes.
@@ -50,7 +51,7 @@ type World struct {
 	doneID   string
 }
 
-// New returns a world of the test's own. It has no features but those that a change adds to Config.Features.
+// New returns a World for one test. It has only the features that a change adds to Config.Features.
 func New(t *testing.T, change ...func(*Config)) *World {
 	t.Helper()
 	f := newFake()
@@ -116,11 +117,12 @@ type Client struct {
 	Addr   string
 }
 
+// Client returns a client without a session.
 func (w *World) Client() *Client {
 	return &Client{T: w.T, H: w.App.Server.Handler(), Head: http.Header{}, Addr: "127.0.0.1:5000"}
 }
 
-// As signs somebody in.
+// As returns a client that is signed in as a user.
 func (w *World) As(login string) *Client {
 	w.T.Helper()
 	c := w.Client()
@@ -131,14 +133,16 @@ func (w *World) As(login string) *Client {
 
 var keys atomic.Int64
 
+// NewKey returns a unique idempotency key.
 func NewKey() string { return fmt.Sprintf("key-%016d", keys.Add(1)) }
 
-// Do sends a request with a fresh key. The body is JSON, raw text, or nothing.
+// Do sends a request with a new idempotency key. The body is JSON, raw text, or nothing.
 func (c *Client) Do(method, path string, body any, heads ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	return c.Keyed(NewKey(), method, path, body, heads...)
 }
 
+// Keyed is like Do with a given idempotency key.
 func (c *Client) Keyed(key, method, path string, body any, heads ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	var reader io.Reader
@@ -176,7 +180,7 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 	return rec
 }
 
-// Read decodes an answer.
+// Read decodes a JSON response.
 func Read[T any](t *testing.T, r *httptest.ResponseRecorder) T {
 	t.Helper()
 	var v T
@@ -184,7 +188,7 @@ func Read[T any](t *testing.T, r *httptest.ResponseRecorder) T {
 	return v
 }
 
-// RefusedWith proves that an answer is a problem in Chinese with a status and a code.
+// RefusedWith asserts that a response is a problem in Chinese with the given status and code.
 func RefusedWith(t *testing.T, r *httptest.ResponseRecorder, status int, code string) rest.Problem {
 	t.Helper()
 	require.Equal(t, status, r.Code, r.Body.String())
@@ -197,8 +201,10 @@ func RefusedWith(t *testing.T, r *httptest.ResponseRecorder, status int, code st
 	return p
 }
 
+// Chinese reports whether s contains a Chinese character.
 func Chinese(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool { return r >= 0x4e00 && r <= 0x9fff })
 }
 
+// TaskPath returns the API path of a task.
 func (w *World) TaskPath(id string) string { return "/tasks/" + id }

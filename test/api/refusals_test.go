@@ -70,7 +70,7 @@ func TestAnOpinionThatCannotBeStored(t *testing.T) {
 	require.Empty(t, w.Sent)
 }
 
-// endless always has more deeds.
+// endless is an audit log that always has another page.
 type endless struct{ admin.AuditLog }
 
 func (endless) AuditEntries(context.Context, record.AuditFilter) (record.Page[record.AuditEntry], error) {

@@ -43,7 +43,7 @@ func TestIncidents_Area(t *testing.T) {
 	require.Equal(t, 200, c.Do(http.MethodPost, "/incidents/"+mine+"/assign", `{"version":1,"user":"operator"}`).Code)
 	require.Len(t, servertest.Read[record.Page[opsapi.IncidentView]](t, c.Do(http.MethodGet, assigned, nil)).Items, 1)
 
-	// Who only reads is offered nothing.
+	// A read-only role gets no actions.
 	page = servertest.Read[record.Page[opsapi.IncidentView]](t, w.As("auditor").Do(http.MethodGet, "/incidents", nil))
 	require.Equal(t, opsapi.IncidentRights{}, page.Items[0].May)
 }

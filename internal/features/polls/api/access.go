@@ -89,8 +89,8 @@ var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期�
 // knows tells whether the person may know who is on the roll.
 func (m loadedPoll) knows() bool { return m.enter || slices.Contains(readers, m.who.Role) }
 
-// MaySeePapers refuses the files that came in with ballots to whoever may not see them. The photo of a ballot shows how a person voted:
-// while the results are hidden it stays with who took it.
+// MaySeePapers returns an error unless the session may read the files attached to a vote's ballots. A photo of a
+// ballot shows the choice, so while results are hidden only its uploader reads it.
 func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
 	m, err := h.persons(ctx, number)
 	if err == nil && hidden(m.poll) {

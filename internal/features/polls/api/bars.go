@@ -6,15 +6,15 @@ import (
 	"gongzhi/rules"
 )
 
-// ResultBar draws one measure of a result as the organiser's board does: who voted how, over the length of the whole roll, and a
-// line at what each test asked for. Lengths and places are shares of the bar: 56.25%.
+// ResultBar is the stacked bar chart of one measure of a result, as on the organiser's board: the choices as shares
+// of the whole roll, and a line at each test's threshold. Lengths and positions are percentages: 56.25%.
 type ResultBar struct {
 	Name  string    `json:"name" doc:"业主人数, 户数, 居民人数 or 专有部分面积（平方米）"`
 	Parts []BarPart `json:"parts" doc:"from left to right, the whole roll"`
 	Tests []BarTest `json:"tests"`
 }
 
-// BarPart is one stretch of a bar.
+// BarPart is one segment of a ResultBar.
 type BarPart struct {
 	Part   string `json:"part" enum:"yes,follows,no,abstain,signed,silent"`
 	Name   string `json:"name"`
@@ -28,10 +28,10 @@ var fills = map[string]string{
 	"yes": "#12565c", "follows": "url(#follows)", "no": "url(#no)", "abstain": "url(#abstain)", "signed": "url(#signed)", "silent": "#fff",
 }
 
-// Fill is how the public page draws p.
+// Fill returns the SVG fill of p on the public page.
 func (p BarPart) Fill() string { return fills[p.Part] }
 
-// BarTest is one test with the place of its line.
+// BarTest is one test of the rule with the position of its threshold line.
 type BarTest struct {
 	Words  string `json:"words" doc:"同意 45/59 人，至少要 45 人"`
 	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`

@@ -18,8 +18,8 @@ import (
 // shownRuns is how many runs of letters the board shows.
 const shownRuns = 20
 
-// Board is the organiser's view of a vote. It reads sums that the store keeps, never ballots, so that it is as fast with a
-// million voters as with ten.
+// Board returns the organiser's view of a vote. It reads the store's running totals, never ballots, so it is as fast
+// with a million voters as with ten.
 func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board], error) {
 	m, err := h.load(ctx, in.Number)
 	if err != nil {
@@ -138,7 +138,7 @@ func (h *Handlers) cells(ctx context.Context, p ballot.Poll) ([]ballot.Cell, err
 	}
 	merged := mergeCells(cells)
 	if !hidden(p) {
-		quieten(merged)
+		suppressSmallCells(merged)
 		return merged, nil
 	}
 	for i := range merged {
@@ -149,10 +149,10 @@ func (h *Handlers) cells(ctx context.Context, p ballot.Poll) ([]ballot.Cell, err
 
 func silence(c *ballot.Cell) { c.Yes, c.No, c.Abstain = rules.Weight{}, rules.Weight{}, rules.Weight{} }
 
-// quieten hides how the ballots of a cell were cast where they are fewer than SmallCell: who has voted is known to those who visit
-// the households. Should all hidden ones together still be few, the next smallest cell is hidden with them: what is hidden could be
-// found by subtraction from the totals.
-func quieten(cells []ballot.Cell) {
+// suppressSmallCells hides the choices of cells with fewer than SmallCell ballots, because those who visit the
+// households know who has voted. If the hidden cells together are still too small, the next smallest is hidden too,
+// since they could be derived by subtraction from the totals.
+func suppressSmallCells(cells []ballot.Cell) {
 	bySize := make([]*ballot.Cell, 0, len(cells))
 	for i := range cells {
 		if cells[i].Ballots > 0 {

@@ -57,7 +57,7 @@ func TestFewBallotsAreQuiet(t *testing.T) {
 		for i, n := range c.ballots {
 			cells[i] = ballot.Cell{Ballots: n, Yes: rules.Weight{Heads: n}}
 		}
-		quieten(cells)
+		suppressSmallCells(cells)
 		for i, n := range c.ballots {
 			require.Equal(t, c.quiet[i], cells[i].Quiet, "%v: %d", c.ballots, i)
 			if c.quiet[i] {
@@ -78,7 +78,7 @@ func TestQuietCellsProperties(t *testing.T) {
 		for i, n := range sizes {
 			cells[i], all = ballot.Cell{Ballots: n, Yes: rules.Weight{Heads: n}}, all+n
 		}
-		quieten(cells)
+		suppressSmallCells(cells)
 		for i, c := range cells {
 			switch {
 			case c.Quiet:

@@ -33,25 +33,26 @@ type Deps struct {
 	Box    *ballot.Box    // takes the ballots that come in on the web
 	Keeper *ballot.Keeper // proves receipts
 	Secret ballot.Secrets
-	// Periods are how long the people on rolls are kept; the zero value: for ever.
+	// Periods are the retention periods of personal data on rolls. The zero value keeps it for ever.
 	Periods personal.Periods
 	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address under
 	// which the request came in.
 	PublicURL string
-	// Signal signals cases; nil: they hear of nothing, and look themselves.
+	// Signal sends a signal to the workflows of cases. If it is nil, they find changes when they next read the store.
 	Signal func(ctx context.Context, numbers []string, signal string, payload any) error
 }
 
-// Store keeps votes: what the API reads, and what people write. What the workflow of a case does to its poll is not here.
+// Store is the part of the polls' store that the API reads and writes. The workflow's writes are in ballot.Store.
 type Store interface {
 	ballot.Reader
 	roll.TableAnswers
 
 	// PollPage lists the polls whose cases the scope sees, newest first.
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)
-	// Papers is what came in with each version of a voter's ballot, by its number.
+	// Papers returns the attachments and officials of each version of a voter's ballot, by version number.
 	Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error)
-	// LetterRuns lists the runs of letters with personal codes, newest first; AddLetters keeps one, or that it goes on after a number.
+	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or
+	// extends the one that ended at the voter number after.
 	LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error)
 	AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error
 
@@ -61,16 +62,17 @@ type Store interface {
 	AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error)
 	AnswerObjection(ctx context.Context, number string, o ballot.Objection) error
 	SaveCertified(ctx context.Context, number string, c ballot.Certified) error
-	// ResumePoll takes ballots again without what is missing; HeldPolls are the votes that wait for it.
+	// ResumePoll accepts a ledger's gap and takes ballots again. HeldPolls returns the votes that wait for this.
 	ResumePoll(ctx context.Context, number, reason string, by procedure.Actor, at time.Time) error
 	HeldPolls(ctx context.Context) ([]string, error)
-	// Sendings are what the witnesses of a vote have; FailedSendings those who do not get what they should, by vote.
+	// Sendings returns the delivery state of each witness of a vote. FailedSendings returns the failing ones, by
+	// vote.
 	Sendings(ctx context.Context, number string) ([]ballot.Sent, error)
 	FailedSendings(ctx context.Context) (map[string][]ballot.Sent, error)
 }
 
-// Reader reads what the records of cases and people have for votes. Its methods that take the number of a case are asked after
-// Access.VisibleCase has allowed it, or for what is public.
+// Reader reads the case and user data that votes need. Methods that take a case number are called only after
+// Access.VisibleCase has allowed it, or for public data.
 type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
@@ -79,7 +81,7 @@ type Reader interface {
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 
-// Messages puts messages into the outbox; one whose source and holder are there already is passed over.
+// Messages adds messages to the outbox. Tell is idempotent by source and holder.
 type Messages interface {
 	Tell(ctx context.Context, list []notify.Message) error
 }

@@ -11,8 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Sheets lists the paper ballots that were entered. Nobody reads in it what another person entered before the two agree: a
-// second reading that knows the first is none.
+// Sheets lists the entered paper ballots. Another person's entry is hidden until both agree, so that the two entries
+// are independent.
 func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
 	m, err := h.persons(ctx, in.Number)
 	if err != nil {
@@ -49,7 +49,8 @@ func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	return s
 }
 
-// EnterSheet takes one person's reading of a paper ballot. It is accepted when a second person has read the same.
+// EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person
+// enters the same.
 func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[SheetResult], error) {
 	m, err := h.entering(ctx, in.Number)
 	if err != nil {
@@ -81,8 +82,8 @@ func papers(files []string, signed string) []string {
 	return append(slices.Clone(files), signed)
 }
 
-// CastAtDoor takes a ballot at the door: a photo of the signed sheet, and a witness, who confirms it with an account of his own before
-// it counts. Whoever votes for somebody else does so with a second person, as on paper.
+// CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
+// witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
 func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[DoorResult], error) {
 	m, err := h.entering(ctx, in.Number)
 	if err != nil {
@@ -137,6 +138,7 @@ func (h *Handlers) mayWitness(ctx context.Context, m loadedPoll, name string) er
 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
+// MarkSigned records that a voter signed for a ballot sheet.
 func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {
 	if _, err := h.entering(ctx, in.Number); err != nil {
 		return nil, err
@@ -144,8 +146,8 @@ func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done,
 	return &rest.Done{}, h.Store.MarkSigned(ctx, in.Number, in.Body.Voter, h.Clock.Mapping().Case)
 }
 
-// SaveCertified keeps the result of an official platform. One person enters it, and a second reads the same certificate and enters the
-// same again: nothing is counted from it before.
+// SaveCertified stores the result of an official platform (double entry). It is not counted until a second person has
+// entered the same from the certificate.
 func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest.Reply[ballot.Certified], error) {
 	m, err := h.organised(ctx, in.Number)
 	if err != nil {

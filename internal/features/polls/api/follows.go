@@ -6,7 +6,8 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 )
 
-// Follows says in plain words what it takes, and what follows: the same on the page of a voter and on the public page.
+// Follows explains in plain words what the vote needs to pass and what happens either way. The voter's page and the
+// public page show the same.
 type Follows struct {
 	Plain  []string `json:"plain" doc:"every test in whole numbers of the frozen roll"`
 	Passes []string `json:"passes" doc:"what follows when the vote passes"`

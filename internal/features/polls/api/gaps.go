@@ -7,13 +7,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// GapView is what the ledger of a vote lacks, in words.
+// GapView is a gap in a vote's ledger, with its description.
 type GapView struct {
 	ballot.Gap
 	Text string `json:"text" doc:"缺少表决记录第 10 至 12 条，共 3 条"`
 }
 
-// gaps are what the ledger of a vote lacks, oldest first. Mostly there is nothing to read.
+// gaps returns the gaps in a vote's ledger, oldest first. It usually needs no query.
 func (h *Handlers) gaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
 	if p.Gaps == 0 {
 		return nil, nil
@@ -26,7 +26,7 @@ func (h *Handlers) gaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
 	return views, err
 }
 
-// Resume has a vote take ballots again, without what its ledger lacks.
+// Resume accepts the gap in a held vote's ledger, so that the vote takes ballots again.
 func (h *Handlers) Resume(ctx context.Context, in *resumeInput) (*rest.None, error) {
 	m, err := h.load(ctx, in.Number)
 	if err != nil {

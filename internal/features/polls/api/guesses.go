@@ -11,10 +11,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// The limit of wrong personal codes. A code has 80 bits, which nobody guesses, and is found by one read of an index: so a right one is
-// let in at any time, from everywhere. Many people share an address, in an estate or behind a carrier, and the errors of one must not
-// keep out the others. Only the answer to wrong codes changes: an address may be wrong guessBurst times at once and then once every
-// guessEvery.
+// The rate limit on wrong personal codes. A code has 80 bits, so it cannot be guessed, and one index lookup finds it;
+// a correct code is therefore always accepted, from any address. Many people share an address, in an estate or behind
+// a carrier's NAT, and one person's errors must not lock out the others. Only the response to wrong codes changes: an
+// address may send guessBurst of them at once, then one every guessEvery.
 const (
 	guessBurst     = 10
 	guessEvery     = time.Minute

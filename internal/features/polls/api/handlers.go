@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Handlers answers the routes of votes.
+// Handlers serves the routes of votes.
 type Handlers struct {
 	Deps
 

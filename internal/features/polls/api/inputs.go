@@ -44,7 +44,7 @@ type rollImportInput struct {
 	}]
 }
 
-// ObjectionInput is what somebody says against the roll or the result.
+// ObjectionInput is an objection to the roll or the result.
 type ObjectionInput struct {
 	About string `json:"about" enum:"roll,result"`
 	Who   string `json:"who" minLength:"1" maxLength:"50" doc:"as stated"`
@@ -77,7 +77,7 @@ type votersInput struct {
 	Print    bool   `query:"print" doc:"the list is printed, which is put on record each time"`
 }
 
-// LettersInput chooses for whom letters with personal codes are printed.
+// LettersInput selects the voters for whom letters with personal codes are printed.
 type LettersInput struct {
 	Building string `json:"building,omitempty" maxLength:"50"`
 	Silent   bool   `json:"silent,omitempty" doc:"only for those without a ballot"`
@@ -103,7 +103,7 @@ type sheetsInput struct {
 	State ballot.SheetState `query:"state" enum:"once,different,counted" doc:"all when left out"`
 }
 
-// SheetInput is one person's reading of a paper ballot.
+// SheetInput is one person's entry of a paper ballot.
 type SheetInput struct {
 	Voter  string        `json:"voter" minLength:"1" maxLength:"20" doc:"number of the sheet: 0001"`
 	Choice ballot.Choice `json:"choice" enum:"yes,no,abstain"`
@@ -160,7 +160,7 @@ type certifiedInput struct {
 	Body CertifiedInput
 }
 
-// ReminderInput chooses who is to be reminded.
+// ReminderInput selects the voters to remind.
 type ReminderInput struct {
 	Building string `json:"building,omitempty" maxLength:"50"`
 }
@@ -170,7 +170,7 @@ type reminderInput struct {
 	Body ReminderInput
 }
 
-// ResumeInput says why a vote goes on without what its ledger lacks.
+// ResumeInput is the reason for resuming a vote despite a gap in its ledger.
 type ResumeInput struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"500" doc:"everybody reads it on the public page"`
 }
@@ -180,7 +180,7 @@ type resumeInput struct {
 	Body ResumeInput
 }
 
-// CodeInput carries a personal code in the body, so that it stands in no log and no history of a browser.
+// CodeInput carries a personal code in the body, which keeps it out of logs and browser history.
 type CodeInput struct {
 	Code string `json:"code" minLength:"1" maxLength:"64"`
 }

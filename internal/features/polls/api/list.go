@@ -19,7 +19,8 @@ type pollsInput struct {
 	Text  string           `query:"text" maxLength:"100" doc:"number, estate, title, unit or person"`
 }
 
-// PollRow is one vote of the list. It shows of a running vote only what everybody who sees its case may know.
+// PollRow is a row of the list of votes. For a running vote it has only what every reader of the case may
+// know.
 type PollRow struct {
 	Number    string           `json:"number"`
 	Title     string           `json:"title"`

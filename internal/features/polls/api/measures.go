@@ -2,7 +2,7 @@ package api
 
 import "gongzhi/rules"
 
-// MeasureView is one measure of a vote, with the tests on it as the ballots that are in make them stand.
+// MeasureView is one measure of a vote, with its tests evaluated on the ballots so far.
 type MeasureView struct {
 	Measure rules.Measure `json:"measure" enum:"heads,area"`
 	Title   string        `json:"title" doc:"业主人数, 户数, 居民人数 or 专有部分面积"`

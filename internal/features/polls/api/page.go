@@ -54,7 +54,8 @@ var pollStates = map[ballot.PollState]string{
 	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经终止，没有结果。",
 }
 
-// Page serves the public pages of a vote: its notice, and below it its roll and the list of its ballots.
+// Page serves the public pages of a vote: its notice and, under that path, its roll and its list of
+// ballots.
 func (h *Handlers) Page(g *gin.Context) {
 	escaped, roll := strings.CutSuffix(strings.TrimPrefix(g.Request.URL.EscapedPath(), rest.PublicPath), wallSuffix)
 	escaped, ballots := strings.CutSuffix(escaped, ballotsSuffix)
@@ -167,7 +168,7 @@ func noticeRows(t rules.Totals) []noticeRow {
 	}
 }
 
-// Window is when one may vote.
+// Window formats the voting period.
 func (p noticePage) Window() string {
 	if p.Poll.Opens == nil || p.Poll.Closes == nil {
 		return "还没有确定。"
@@ -175,7 +176,7 @@ func (p noticePage) Window() string {
 	return p.Time(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
 }
 
-// Time writes a moment in Chinese time.
+// Time formats a time in China Standard Time.
 func (noticePage) Time(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
@@ -191,7 +192,7 @@ func (p noticePage) Heads() string {
 	return "人数"
 }
 
-// Weight writes a weight.
+// Weight formats a weight.
 func (p noticePage) Weight(w rules.Weight) string {
 	text := grouped(w.Heads) + " " + headUnit(p.Poll.counting)
 	if p.ByArea() {
@@ -200,7 +201,7 @@ func (p noticePage) Weight(w rules.Weight) string {
 	return text
 }
 
-// Ratio writes what a test asks for: 不少于 3/4, 超过 1/2.
+// Ratio formats a test's threshold: 不少于 3/4, 超过 1/2.
 func (noticePage) Ratio(r rules.Ratio) string {
 	word := "不少于"
 	if r.Strict {

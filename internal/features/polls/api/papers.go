@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper is a notice of a vote as it will hang, shown to whoever is about to publish it.
+// Paper is the preview of a vote's notice, shown to the person about to publish it.
 type Paper struct {
 	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
 	Title  string           `json:"title"`

@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// PathStep is one station on the way of a vote.
+// PathStep is one step of a vote's timeline.
 type PathStep struct {
 	Key   string `json:"key" enum:"roll,display,scheme,notice,letters,vote,result"`
 	Title string `json:"title"`

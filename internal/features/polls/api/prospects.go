@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Prospects say in one sentence until when a vote can still pass.
+// Prospects states in one sentence whether, and until when, a vote can still pass.
 type Prospects struct {
 	Chance  string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"passes and fails: as things stand; over: no ballot changes it any more"`
 	Certain bool       `json:"certain" doc:"nothing that may still happen changes it"`

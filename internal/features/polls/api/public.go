@@ -19,6 +19,7 @@ const (
 	maxExports       = 2 // written at the same time: each reads the whole poll
 )
 
+// Public returns the public view of a vote.
 func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
 	p, err := h.publicView(ctx, in.Number)
 	return rest.Answer(p), err
@@ -78,6 +79,7 @@ func exportable(p ballot.Poll) bool {
 	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
 }
 
+// Receipt returns the inclusion proof of the ballot with a tracker.
 func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ballot.Proof], error) {
 	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
 		return nil, err
@@ -92,7 +94,7 @@ func tracker(text string) string {
 	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
 }
 
-// Export sends what is needed to count again. It reads the whole poll, so that only few are written at the same time.
+// Export streams the data for an independent recount. It reads the whole poll, so at most maxExports run at once.
 func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, error) {
 	p, err := h.Store.Poll(ctx, in.Number)
 	if err != nil {

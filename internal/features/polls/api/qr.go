@@ -8,7 +8,7 @@ import (
 	"github.com/boombuler/barcode/qr"
 )
 
-// quiet is the white margin that a QR code needs on each side, in modules.
+// quietZone is the white margin that a QR code needs on each side, in modules.
 const quietZone = 4
 
 // qrDrawing is a QR code as the path of a drawing: <svg viewBox="0 0 size size"><path d=path/></svg>. The browser draws all but

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Remind tells how many have not voted, and where their letters are printed, and tells the posts that serve the buildings. It reads
-// sums, not voters.
+// Remind returns how many have not voted and where to print their letters, and notifies the posts that serve the
+// buildings. It reads totals, not voters.
 func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[Reminder], error) {
 	m, err := h.organised(ctx, in.Number)
 	if err != nil {

@@ -30,6 +30,7 @@ var (
 	errRollType     = rest.Invalid("file.type", "清册只接受 xlsx 和 csv 文件。请下载模板填写。")
 )
 
+// RollTemplate returns an empty roll file for a unit of counting.
 func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Stream, error) {
 	content, err := ballot.Template(in.Counting, in.Format)
 	if err != nil {
@@ -86,6 +87,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	}, ballot.DefaultLimits())
 }
 
+// CheckRoll validates a roll file and returns the report. It is a dry run of ImportRoll.
 func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Reply[RollReport], error) {
 	m, err := h.organised(ctx, in.Number)
 	if err != nil {
@@ -180,6 +182,7 @@ func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, err
 	return "导入", nil
 }
 
+// Roll returns the versions of a vote's roll and the objections to it.
 func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView], error) {
 	m, err := h.load(ctx, in.Number)
 	if err != nil {
@@ -193,6 +196,7 @@ func (h *Handlers) Roll(ctx context.Context, in *PollPath) (*rest.Reply[RollView
 	return rest.Answer(v), err
 }
 
+// RollLines returns a page of a roll, and records the access to personal data in the audit log.
 func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Reply[record.Page[ballot.Line]], error) {
 	m, err := h.persons(ctx, in.Number)
 	if err != nil {
@@ -235,6 +239,7 @@ func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) (
 	return list, nil
 }
 
+// Objections lists the objections to a vote's roll, its result, or both.
 func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {
 	m, err := h.load(ctx, in.Number)
 	if err != nil {
@@ -255,7 +260,8 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
 }
 
-// Object notes what somebody says at the counter or in writing; residents have no account.
+// Object records an objection made at the counter or in writing. The organiser enters it, as residents have no
+// account.
 func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[ballot.Objection], error) {
 	if _, err := h.organised(ctx, in.Number); err != nil {
 		return nil, err
@@ -266,6 +272,7 @@ func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[bal
 	return rest.Answer(o), err
 }
 
+// AnswerObjection records the organiser's answer to an objection.
 func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
 	m, err := h.organised(ctx, in.Number)
 	if err != nil {

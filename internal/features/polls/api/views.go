@@ -36,14 +36,14 @@ type Board struct {
 	Paper      *Paper              `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
 }
 
-// ChannelCount is how many of the ballots that count came in by one way.
+// ChannelCount is the number of counting ballots that came through one channel.
 type ChannelCount struct {
 	Channel ballot.Channel `json:"channel" enum:"web,paper,door"`
 	Label   string         `json:"label"`
 	Ballots int64          `json:"ballots"`
 }
 
-// Turnout is who has cast a ballot. The percentages are rounded down.
+// Turnout is the participation in a vote. The percentages are rounded down.
 type Turnout struct {
 	Voters       int64        `json:"voters"`
 	Ballots      int64        `json:"ballots"`
@@ -65,13 +65,13 @@ type PollRights struct {
 	Resume     bool `json:"resume,omitempty" doc:"decide that a vote goes on without what its ledger lacks"`
 }
 
-// RollView is the history of a roll and what was said against it.
+// RollView is the versions of a roll and the objections to it.
 type RollView struct {
 	Versions   []ballot.RollVersion `json:"versions" doc:"newest first"`
 	Objections []ballot.Objection   `json:"objections"`
 }
 
-// RollReport is what a file would become. Nothing of it is stored.
+// RollReport is the result of a dry run of a roll import.
 type RollReport struct {
 	Rows        int              `json:"rows"`
 	Good        int              `json:"good"`
@@ -86,7 +86,7 @@ type RollReport struct {
 	Fingerprint string           `json:"fingerprint"`
 }
 
-// VoterView is one household of the walking list. How it voted is left out while results are hidden.
+// VoterView is one household of the door-to-door list. Its choice is omitted while results are hidden.
 type VoterView struct {
 	No        string         `json:"no"`
 	Units     []string       `json:"units"`
@@ -103,7 +103,7 @@ type VoterView struct {
 	Choice    ballot.Choice  `json:"choice,omitempty"`
 }
 
-// PollHead is the head of everything that is printed.
+// PollHead is the header of every printout of a vote.
 type PollHead struct {
 	Number     string          `json:"number"`
 	Title      string          `json:"title"`
@@ -123,14 +123,14 @@ type PollHead struct {
 	Follows
 }
 
-// Letters are a page of letters.
+// Letters is a page of letters.
 type Letters struct {
 	Poll  PollHead     `json:"poll"`
 	Items []CodeLetter `json:"items"`
 	Next  string       `json:"next,omitempty"`
 }
 
-// CodeLetter gives one voter the personal code.
+// CodeLetter is the letter with one voter's personal code.
 type CodeLetter struct {
 	No      string   `json:"no"`
 	Address string   `json:"address"`
@@ -140,7 +140,7 @@ type CodeLetter struct {
 	Link    string   `json:"link"`
 }
 
-// PrintSheets are a page of numbered ballot sheets.
+// PrintSheets is a page of numbered ballot sheets.
 type PrintSheets struct {
 	Poll  PollHead     `json:"poll"`
 	Items []PrintSheet `json:"items"`
@@ -157,13 +157,13 @@ type PrintSheet struct {
 	Weight  rules.Weight `json:"weight"`
 }
 
-// SheetResult is what became of a reading. The receipt is there when the ballot was accepted.
+// SheetResult is the result of entering a paper ballot. Receipt is set if the ballot was accepted.
 type SheetResult struct {
 	Sheet   ballot.Sheet `json:"sheet"`
 	Receipt *ReceiptView `json:"receipt,omitempty"`
 }
 
-// ReceiptView is a receipt with the place where anybody checks it.
+// ReceiptView is a receipt with the public link that verifies it.
 type ReceiptView struct {
 	ballot.Receipt
 	Link string `json:"link" doc:"the public page that checks the receipt"`
@@ -184,7 +184,8 @@ type BallotView struct {
 	Choice  ballot.Choice  `json:"choice,omitempty"`
 	Tracker string         `json:"tracker,omitempty"`
 	Leaf    string         `json:"leaf,omitempty"`
-	// Through whose hands a ballot on paper or at the door came. A photo of it shows the choice.
+	// By, Second and Proxy name who handled a ballot on paper or at the door. A photo in Files shows the
+	// choice.
 	By     string              `json:"by,omitempty"`
 	Second string              `json:"second,omitempty" doc:"who read the paper again, or the witness at the door"`
 	Proxy  string              `json:"proxy,omitempty" doc:"who voted for the voter: a voter's number, or a name"`
@@ -192,7 +193,7 @@ type BallotView struct {
 	Files  []record.Attachment `json:"files"`
 }
 
-// Reminder is whom to remind, and where the letters are.
+// Reminder counts the voters who have not voted, and links to their letters.
 type Reminder struct {
 	Silent  int64        `json:"silent" doc:"voters without a ballot"`
 	Weight  rules.Weight `json:"weight"`
@@ -200,7 +201,7 @@ type Reminder struct {
 	Told    []string     `json:"told" doc:"posts that were told, today at most once of each building"`
 }
 
-// OpenedVote is what a personal code opens.
+// OpenedVote is the voter's page, opened with a personal code.
 type OpenedVote struct {
 	Poll     OpenedPoll    `json:"poll"`
 	Voter    OpenedVoter   `json:"voter"`

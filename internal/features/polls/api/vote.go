@@ -22,8 +22,8 @@ func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, 
 	return number, no, err
 }
 
-// OpenVote shows a voter the vote and the ballot that counts now. While the vote is open this is what the rules call logging in
-// (rules.SilentAbstains), and is noted.
+// OpenVote returns the vote of a personal code and the voter's ballots. While the vote is open, this is recorded as
+// what the rules call logging in (rules.SilentAbstains).
 func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
 	number, no, err := h.byCode(ctx, in.Body.Code)
 	if err != nil {
@@ -85,8 +85,8 @@ func (h *Handlers) ownBallots(ctx context.Context, number, voter string) ([]Rece
 	return views, nil
 }
 
-// CastVote takes a ballot. The same request again gives the same receipt. The key is joined with the voter: keys of two voters may
-// be alike.
+// CastVote casts a web ballot. It is idempotent: a repeated request returns the same receipt. The idempotency key is
+// scoped to the voter, because two voters may send the same key.
 func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*rest.Reply[ReceiptView], error) {
 	number, no, err := h.byCode(ctx, in.Body.Code)
 	if err != nil {

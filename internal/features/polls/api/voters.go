@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Voters is the walking list: whom to visit, in the order of their numbers.
+// Voters returns a page of the door-to-door list, in the order of voter numbers.
 func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[record.Page[VoterView]], error) {
 	m, err := h.persons(ctx, in.Number)
 	if err != nil {
@@ -47,7 +47,8 @@ func (h *Handlers) voters(ctx context.Context, number string, f ballot.VoterFilt
 	return page(voters, limit, func(v ballot.Voter) string { return v.No }), err
 }
 
-// VoterBallots gives every version of one voter's ballot. The text of a leaf and its tracker show the choice as the choice does.
+// VoterBallots returns every version of one voter's ballot. A leaf's text and its tracker reveal the choice, so they
+// are hidden with it.
 func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply[record.Page[BallotView]], error) {
 	m, err := h.persons(ctx, in.Number)
 	if err != nil {
@@ -83,8 +84,8 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	return rest.Answer(out), nil
 }
 
-// Letters gives the personal codes to print. They are made from the installation's secret each time and stored nowhere, neither
-// here nor under the key of the request. That they leave the platform is kept before they do.
+// Letters returns the personal codes to print. They are derived from the installation's secret each time and never
+// stored, not even as an idempotent response. The print run is recorded before the codes are sent.
 func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[Letters], error) {
 	m, err := h.printing(ctx, in.Number)
 	if err != nil {
@@ -152,7 +153,7 @@ func (h *Handlers) keepRun(ctx context.Context, m loadedPoll, in LettersInput, l
 	})
 }
 
-// PrintSheets gives the numbered ballot sheets to print.
+// PrintSheets returns the numbered ballot sheets to print.
 func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest.Reply[PrintSheets], error) {
 	m, err := h.printing(ctx, in.Number)
 	if err != nil {

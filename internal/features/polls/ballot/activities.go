@@ -14,19 +14,19 @@ import (
 	"gongzhi/rules"
 )
 
-// Activities does what the workflow of a vote asks for: its methods are the activities, under the names that histories know. Everything
-// it does can be repeated. What people have to mend is an answer (Why), not an error: the engine would try it again for ever. No ballot
-// passes through it.
+// Activities holds the Temporal activities of a vote's workflow. Recorded histories depend on the method names. Every
+// activity is idempotent. A problem that people must fix is returned as a result (Why), not as an error, which the
+// engine would retry for ever. No ballot passes through an activity.
 type Activities struct {
 	Store  Store
 	Secret Secrets
-	// Calendar gives the calendar in force.
+	// Calendar returns the calendar in force.
 	Calendar func(ctx context.Context) (*calendar.Calendar, error)
 	// Clock turns the database's time into case time.
 	Clock func(time.Time) time.Time
-	// Now is case time.
+	// Now returns case time.
 	Now func() time.Time
-	// Checkpoint signs the ledger as it is.
+	// Checkpoint signs the current state of the ledger.
 	Checkpoint func(ctx context.Context, number string) error
 
 	// freezing: one roll at a time. It is held in memory while its heads are counted, and read by a second connection while its
@@ -34,42 +34,42 @@ type Activities struct {
 	freezing sync.Mutex
 }
 
-// Frozen is a roll that cannot change any more.
+// Frozen is the result of FreezeRoll.
 type Frozen struct {
 	Version     int          `json:"version"`
 	Fingerprint string       `json:"fingerprint"`
 	Voters      int64        `json:"voters"`
 	Total       rules.Weight `json:"total"`
-	// Why the roll could not be frozen: there is none, or an objection has no answer.
+	// Why is the reason if the roll could not be frozen: there is none, or an objection is unanswered.
 	Why string `json:"why,omitempty"`
 }
 
-// Tally is what a count found, in short: the record of the vote has the rest.
+// Tally is the summary of a count. The poll's Result has the details.
 type Tally struct {
 	Passed bool      `json:"passed"`
 	Text   string    `json:"text"`
 	Short  string    `json:"short"` // the tests that were not met
 	At     time.Time `json:"at"`    // when it was found
-	// Why there is no count: what people have to mend first.
+	// Why is the reason if there is no count: what people must fix first.
 	Why string `json:"why,omitempty"`
 }
 
-// Outcome is the result in a word.
+// Outcome returns the result in one word.
 func (t Tally) Outcome() string {
 	word, _, _ := strings.Cut(t.Text, "：")
 	return word
 }
 
-// Answering is an answer that somebody wants to give.
+// Answering is the input of ReadyPoll: an answer that somebody wants to give.
 type Answering struct {
 	Number string                 `json:"number"`
 	Stage  string                 `json:"stage"`
 	Answer procedure.Answer       `json:"answer"`
-	Stands procedure.Precondition `json:"stands,omitempty"` // what people have to bring for it
+	Stands procedure.Precondition `json:"stands,omitempty"` // of the answer
 	Shown  time.Time              `json:"shown,omitzero"`   // since when the roll is on display
 }
 
-// Dating asks for the dates of a notice that is published now.
+// Dating is the input of DatePoll: a notice that is published now.
 type Dating struct {
 	Number    string             `json:"number"`
 	Published time.Time          `json:"published"`
@@ -84,13 +84,13 @@ type Window struct {
 	N      int       `json:"n,omitempty"` // of an extension
 }
 
-// Finished says whether 询异 could be ended, or why not.
+// Finished is the result of FinishPoll. Why is the reason if 询异 could not be ended.
 type Finished struct {
 	Why string `json:"why,omitempty"`
 }
 
-// mendable takes a refusal for what it is: people have to do something first.
-func mendable(err error) (why string, other error) {
+// splitRefusal separates a refusal, which people must fix, from any other error.
+func splitRefusal(err error) (why string, other error) {
 	h, other := procedure.Mendable(err)
 	return h.Why, other
 }
@@ -105,7 +105,7 @@ func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, err
 	f, err := c.frozen(ctx, number)
 	if err != nil {
 		f = Frozen{}
-		f.Why, err = mendable(err)
+		f.Why, err = splitRefusal(err)
 	}
 	return f, err
 }
@@ -170,18 +170,18 @@ func rollLines(ctx context.Context, r Reader, number string, version int) iter.S
 	}
 }
 
-// ReadyPoll says what people have to bring before an answer can be taken.
+// ReadyPoll returns the unmet precondition of an answer, if any.
 func (c *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
 	return procedure.Mendable(Ready(ctx, c.Store, r.Number, r.Stands, r.Shown))
 }
 
-// RollHead is what the notice of the newest roll says of it.
+// RollHead returns the summary of the newest roll for its notice.
 func (c *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
 	v, err := newestRoll(ctx, c.Store, number)
 	return v.Head(), err
 }
 
-// DatePoll reckons the dates that the notice of a vote names, and fixes them.
+// DatePoll computes the dates in a vote's notice and stores the voting window.
 func (c *Activities) DatePoll(ctx context.Context, r Dating) (procedure.Dates, error) {
 	cal, err := c.Calendar(ctx)
 	if err != nil {
@@ -199,7 +199,7 @@ func (c *Activities) OpenPoll(ctx context.Context, w Window) error {
 	return c.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
 }
 
-// QuoratePoll tells whether as many take part as the rule asks; true where it asks nothing.
+// QuoratePoll reports whether the rule's quorum is met. It is true for a rule without a quorum.
 func (c *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
 	p, err := c.Store.Poll(ctx, number)
 	if err != nil {
@@ -212,13 +212,13 @@ func (c *Activities) QuoratePoll(ctx context.Context, number string) (bool, erro
 	return p.Rule.Quorate(t)
 }
 
-// ExtendPoll moves the close.
+// ExtendPoll postpones the close.
 func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// ClosePoll closes the window and signs the ledger. The database's clock decides: a call that comes a moment too early is repeated by
-// the engine.
+// ClosePoll closes the window and signs the ledger. The database's clock decides: the engine retries a call that
+// comes too early.
 func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 	if _, err := c.Store.ClosePoll(ctx, number, c.Clock); err != nil {
 		return err
@@ -226,12 +226,13 @@ func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 	return c.Checkpoint(ctx, number)
 }
 
-// CountPoll counts the ballots, one by one and not from the running sums, and judges the result, or judges the certified one.
+// CountPoll counts the ballots one by one, not from the running totals, and applies the rule. For a vote on an
+// official platform it uses the certified result.
 func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
 	t, err := c.count(ctx, number)
 	if err != nil {
 		t = Tally{}
-		t.Why, err = mendable(err)
+		t.Why, err = splitRefusal(err)
 	}
 	return t, err
 }
@@ -292,7 +293,7 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 	return t, nil
 }
 
-// Tally says the result in words: first what everybody asks, then every fraction.
+// Tally returns the result as text: the outcome first, then each test's fraction.
 func (r Result) Tally() Tally {
 	var all, short []string
 	for _, test := range r.Verdict.Tests {
@@ -306,16 +307,16 @@ func (r Result) Tally() Tally {
 		Short: strings.Join(short, "；") + "，不足规定的比例"}
 }
 
-// FinishPoll ends 询异: the result is final. It waits while an objection to the result has no answer.
+// FinishPoll ends 询异 and makes the result final, unless an objection to the result is unanswered.
 func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
 	if err = answered(ctx, c.Store, number, "result", "结果"); err == nil {
 		err = c.Store.FinishPoll(ctx, number)
 	}
-	f.Why, err = mendable(err)
+	f.Why, err = splitRefusal(err)
 	return f, err
 }
 
-// VoidPoll ends a poll whose case ended before. A final result stays what it is, also when the project ends early.
+// VoidPoll voids a poll whose case ended early. A final result is kept, even if the project ends early.
 func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := c.Store.Poll(ctx, number)
 	var refusal *procedure.Error

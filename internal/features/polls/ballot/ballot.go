@@ -1,7 +1,8 @@
-// Package ballot is the declared path beside the engine: rolls (清册), ballots (表决票), the ledger of what was accepted, counts.
-// A workflow opens a poll, waits, closes it and asks for the count; no ballot ever passes through it.
+// Package ballot implements votes outside the workflow engine: rolls (清册), ballots (表决票), the Merkle ledger of
+// accepted ballots, and counts. A workflow opens a poll, waits, closes it and requests the count; no ballot passes
+// through it.
 //
-// The package is pure but for the Store it declares: it knows no database, no web and no clock of its own.
+// The package is pure except for the Store that it declares: it has no database, HTTP or clock of its own.
 package ballot
 
 import (
@@ -22,7 +23,7 @@ const (
 	UnitLift  LegalKind = "UNIT_LIFT"     // 单元加装电梯
 )
 
-// PollState is where a vote stands.
+// PollState is the state of a vote.
 type PollState string
 
 // The states of a vote.
@@ -38,7 +39,7 @@ const (
 // States lists the states of a vote in their order.
 func States() []PollState { return []PollState{Preparing, Open, Closed, Counted, Final, Void} }
 
-// Terms is what is chosen at the start, printed on the notice and pinned. Nothing of it changes afterwards.
+// Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable.
 type Terms struct {
 	Number    string            `json:"number"`         // of the case; a case has one poll
 	District  string            `json:"district"`       // unit codes
@@ -54,11 +55,12 @@ type Terms struct {
 	// Platform is the official platform on which the vote must be held; its certified result is then imported. Empty: the vote is
 	// held here, and no result from outside can take the place of the ballots.
 	Platform string `json:"platform,omitempty"`
-	// Revisable: a web ballot may be replaced by its voter until the close (the last one counts).
+	// Revisable lets a voter replace a web ballot until the close. The last one counts.
 	Revisable bool `json:"revisable"`
-	// Hidden: running results are shown to nobody before the close. It cannot be loosened later.
+	// Hidden withholds running results from everybody until the close. It cannot be relaxed later.
 	Hidden bool `json:"hidden"`
-	// Sealed: nobody can read a ballot in what is published of the vote (see Lists). Votes that began before there was this are not.
+	// Sealed means that the published data reveals no voter's choice (see Lists). It is false for votes that began
+	// before sealing existed.
 	Sealed bool `json:"sealed,omitempty"`
 	// Proxies is how many other voters one person may represent; 0: voting by proxy is not allowed.
 	Proxies int64 `json:"proxies"`
@@ -66,7 +68,7 @@ type Terms struct {
 	Extension int `json:"extension,omitempty"`
 	// CoolOff is for how many days after a vote that failed the same scheme is not voted on again.
 	CoolOff int `json:"cool_off,omitempty"`
-	// Meeting: the matter concerns all residents, whose meeting decides after the vote has passed.
+	// Meeting means that the question concerns all residents, whose meeting decides after the vote has passed.
 	Meeting bool `json:"meeting,omitempty"`
 }
 
@@ -82,16 +84,17 @@ type Poll struct {
 	All      rules.Weight `json:"all"`      // of the frozen roll
 	Voters   int64        `json:"voters"`   // entries of the frozen roll, each one ballot
 	Leaves   int64        `json:"leaves"`   // size of the ledger
-	// Held: no ballot is taken, for the ledger lacks something that was signed. Gaps is how often that was found.
+	// Held means that no ballot is accepted, because signed entries are missing from the ledger. Gaps counts how
+	// often that was detected.
 	Held     bool       `json:"held,omitempty"`
 	Gaps     int        `json:"-"`
 	Result   *Result    `json:"result,omitempty"`
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
-	// Anonymous: its period is over, and who was on the roll is erased.
+	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
 }
 
-// Finished is when the result was found: the cool-off of a vote that failed runs from there.
+// Finished returns the time of the result, from which the cool-off after a failed vote runs.
 func (p Poll) Finished() time.Time {
 	if p.Result == nil {
 		return time.Time{}
@@ -99,7 +102,7 @@ func (p Poll) Finished() time.Time {
 	return p.Result.At
 }
 
-// Result is what the count found. The verdict has every fraction.
+// Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
 	Totals  rules.Totals  `json:"totals"`
 	Verdict rules.Verdict `json:"verdict"`
@@ -133,7 +136,7 @@ const (
 // Valid tells whether the choice is one of the three.
 func (c Choice) Valid() bool { return c == Yes || c == No || c == Abstain }
 
-// Label is the choice in Chinese.
+// Label returns the choice in Chinese.
 func (c Choice) Label() string {
 	return map[Choice]string{Yes: "同意", No: "不同意", Abstain: "弃权"}[c]
 }
@@ -148,7 +151,7 @@ const (
 	Door  Channel = "door"  // 入户: photo of the signed sheet, and a witness
 )
 
-// Label is the channel in Chinese.
+// Label returns the channel in Chinese.
 func (c Channel) Label() string {
 	return map[Channel]string{Web: "网上", Paper: "纸质", Door: "入户"}[c]
 }
@@ -179,8 +182,8 @@ type Owner struct {
 	ID   string `json:"id"` // masked
 	Num  int64  `json:"num,omitempty"`
 	Den  int64  `json:"den,omitempty"`
-	// Person is the same for the same person of one vote, where name and id do not tell: one is written in several ways, or two look alike
-	// since their numbers are masked. It is a digest under a key, from which nobody learns the number.
+	// Person identifies a person within one vote where name and id do not: one person is written in several ways, or
+	// two look alike because their numbers are masked. It is a keyed digest and does not reveal the number.
 	Person string `json:"person,omitempty" hidden:"true"`
 }
 
@@ -197,7 +200,7 @@ type RollVersion struct {
 	At          time.Time    `json:"at"`  // case time
 }
 
-// Voter is one head of the frozen roll: who casts one ballot.
+// Voter is one entry of the frozen roll, entitled to one ballot.
 type Voter struct {
 	No        string       `json:"no"`        // number of the ballot sheet: 0001
 	Pseudonym string       `json:"pseudonym"` // stands for the voter in the ledger
@@ -211,14 +214,14 @@ type Voter struct {
 	Contact   string       `json:"contact,omitempty"`
 	Weight    rules.Weight `json:"weight"`
 	Developer bool         `json:"developer,omitempty"`
-	// What counts now.
+	// The ballot that currently counts.
 	Choice  Choice  `json:"choice,omitempty"` // empty: no ballot
 	Channel Channel `json:"channel,omitempty"`
 	N       int     `json:"n,omitempty"`      // which of the voter's ballots
 	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot sheet, or opened the page with the code
 }
 
-// MaskedVoter is a voter as everybody may see him: what the public roll has.
+// MaskedVoter is a voter as the public roll shows it.
 type MaskedVoter struct {
 	No        string // not public
 	Pseudonym string
@@ -228,7 +231,7 @@ type MaskedVoter struct {
 	Signed    bool // public only where the rule counts it
 }
 
-// Cast is a ballot that somebody hands in.
+// Cast is a submitted ballot.
 type Cast struct {
 	Number  string          `json:"number"` // of the poll
 	Voter   string          `json:"voter"`  // its number
@@ -243,7 +246,7 @@ type Cast struct {
 	Signed  string          `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot
 }
 
-// AgentKey is the same for the same agent (Cast.Proxy), however number or name are written; empty for none.
+// AgentKey normalizes the number or name of a proxy (Cast.Proxy) for comparison. It is empty if there is none.
 func AgentKey(agent string) string { return identity.FoldName(agent) }
 
 // Receipt is what the voter keeps.
@@ -284,7 +287,7 @@ type Sheet struct {
 	Past    []Entry    `json:"past,omitempty"` // readings that differed and were made anew, oldest first
 }
 
-// Entry is one person's reading of a sheet.
+// Entry is one person's transcription of a paper ballot.
 type Entry struct {
 	Choice Choice    `json:"choice"`
 	Proxy  string    `json:"proxy,omitempty"` // as in Cast
@@ -293,7 +296,7 @@ type Entry struct {
 	At     time.Time `json:"at"`
 }
 
-// SheetState is how far a paper ballot has come.
+// SheetState is the progress of a paper ballot through double entry.
 type SheetState string
 
 // The states of a sheet.
@@ -303,7 +306,7 @@ const (
 	SheetCounted   SheetState = "counted"
 )
 
-// Objection is what somebody says against the roll or the provisional result (异议), and what became of it.
+// Objection is an objection (异议) to the roll or the provisional result, with its answer.
 type Objection struct {
 	ID       string     `json:"id"`
 	About    string     `json:"about"` // roll or result

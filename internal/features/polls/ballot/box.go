@@ -14,15 +14,16 @@ import (
 // How many ballots share a transaction, and how long it may take.
 const (
 	maxBallots   = 256
-	ballotBudget = 30 * time.Second
+	batchTimeout = 30 * time.Second
 )
 
-// Caster accepts ballots, several in one transaction. A Store is one.
+// Caster accepts ballots, several in one transaction. A Store implements it.
 type Caster interface {
 	Cast(ctx context.Context, casts []Cast, clock func(time.Time) time.Time) []Accepted
 }
 
-// Box lets the ballots that come in while a transaction runs share the next one: they wait for the lock of their poll anyway.
+// Box casts ballots with group commit: those that arrive while a transaction runs share the next one, since they
+// would wait for their poll's lock anyway.
 type Box struct {
 	Store Caster
 	Clock func(time.Time) time.Time // turns the database's time into case time
@@ -37,10 +38,10 @@ type boxed struct {
 	end  Accepted
 }
 
-// Cast waits until the ballot is accepted or refused, or ctx ends. In the last case it may still be accepted: the same request
-// again gives its receipt.
+// Cast blocks until the ballot is accepted or refused, or ctx ends. If ctx ends first, the ballot may still be
+// accepted; repeating the request returns its receipt.
 func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
-	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.write, maxBallots, ballotBudget })
+	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.write, maxBallots, batchTimeout })
 	in := &boxed{cast: c}
 	if err := b.writer.Do(ctx, in); err != nil {
 		return Receipt{}, err
@@ -48,7 +49,7 @@ func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
 	return in.end.Receipt, in.end.Err
 }
 
-// Wait waits for the ballots that have come in. Call it before the store is closed, when no more can come.
+// Wait blocks until all queued ballots are written. Call it after the last Cast and before closing the store.
 func (b *Box) Wait() { b.writer.Wait() }
 
 // write casts ballots. A refusal is no failure: it stands. Ballots that failed may have been stored nevertheless: then the same

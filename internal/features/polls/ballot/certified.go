@@ -10,8 +10,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Certify holds a certified result against what was announced: the platform is the one of the notice, and the whole is that of the
-// frozen roll, whatever the certificate says. Nothing that reads c afterwards knows another whole: a quorum is a part of it.
+// Certify validates a certified result against the notice: the platform must be the announced one. It overwrites the
+// total in c with that of the frozen roll, whatever the certificate says, because the quorum is a fraction of that
+// total.
 func (p Poll) Certify(c *Certified) error {
 	switch {
 	case p.Platform == "":

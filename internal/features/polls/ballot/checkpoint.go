@@ -69,7 +69,7 @@ func openCheckpoint(signed, verifierKey string) (origin string, tree tlog.Tree, 
 	return lines[0], tlog.Tree{N: size, Hash: root}, at, nil
 }
 
-// Proof shows that a ballot is in the ledger. It can be checked with the public key alone, without us.
+// Proof is a Merkle inclusion proof of a ballot in the ledger. The public key alone verifies it.
 type Proof struct {
 	Leaf       string   `json:"leaf"`
 	Index      int64    `json:"index"`
@@ -77,7 +77,7 @@ type Proof struct {
 	Hashes     []string `json:"hashes"`     // hex, from the leaf up
 }
 
-// VerifyProof checks a proof by the public key. An error says in Chinese what is wrong.
+// VerifyProof verifies a proof with the public key. The error's message is in Chinese.
 func VerifyProof(p Proof, verifierKey string) error {
 	origin, tree, _, err := openCheckpoint(p.Checkpoint, verifierKey)
 	if err != nil {

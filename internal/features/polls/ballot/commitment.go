@@ -12,19 +12,20 @@ import (
 	"filippo.io/edwards25519"
 )
 
-// A commitment is a choice in an envelope that nobody can open without its salt, and that can be added up with others unopened (Pedersen
-// 1991). On the curve edwards25519, with the base point B and a second point J, it is
+// A choice is published as a Pedersen commitment (Pedersen 1991): it cannot be opened without its salt, and
+// commitments can be added without opening them. On the curve edwards25519, with the base point B and a second point
+// J, it is
 //
 //	C = value·J + salt·B      value: yes 1, no 2^80, abstain 2^160
 //
-// so that the sum of the C of all voters, each times the voter's area, holds the three areas side by side: who is told the sum of the
-// salts can check them, and learns nothing else. How J was found shows that nobody knows a number x with J = x·B, with which an
-// envelope could be opened to something else.
+// so the sum of all voters' C, each multiplied by the voter's area, holds the three area totals side by side. The sum
+// of the salts verifies them and reveals nothing else. J is derived by hashing, so nobody knows an x with J = x·B,
+// with which a commitment could be opened to another value.
 //
-// Beside C stands a proof that its value is one of the three (Cramer, Damgård, Schoenmakers 1994): otherwise one false envelope could
-// move a sum at will.
+// Each C comes with a zero-knowledge proof that its value is one of the three (Cramer, Damgård, Schoenmakers 1994);
+// otherwise one forged commitment could shift a total at will.
 
-// commitmentText is before everything that is hashed for a commitment. The number is the version of what this file does.
+// commitmentText is the domain separator of every hash for a commitment. The number is the version of the scheme.
 const commitmentText = "gongzhi commitment 1\n"
 
 // valuePoint is J: the first of the digests that is a point, in the subgroup of prime order.
@@ -74,8 +75,8 @@ func randomScalar() *edwards25519.Scalar {
 	return reduced(wide[:])
 }
 
-// Commit seals a choice of a ballot in poll number. The salt, in hexadecimal, is for the voter's receipt only; what is sealed, C with its
-// proof in base64, is for everybody.
+// Commit returns a commitment to a choice in poll number. The salt, in hexadecimal, goes only on the voter's receipt;
+// sealed, C with its proof in base64, is public.
 func Commit(number string, c Choice) (salt, sealed string) {
 	chosen := slices.Index(choices, c)
 	if chosen < 0 {
@@ -85,8 +86,9 @@ func Commit(number string, c Choice) (salt, sealed string) {
 	commitment := new(edwards25519.Point).ScalarBaseMult(secret)
 	commitment.Add(commitment, choicePoints[chosen])
 
-	// For the two other values the answer is chosen before the question. The question of the true one is what is left of the digest.
-	var questions, answers [3]*edwards25519.Scalar
+	// The proofs of the two other values are simulated: the response is chosen before the challenge. The challenge of
+	// the true value is the remainder of the digest.
+	var challenges, responses [3]*edwards25519.Scalar
 	digest := sha512.New()
 	fmt.Fprintf(digest, "%s%s\n", commitmentText, number)
 	digest.Write(commitment.Bytes())
@@ -94,20 +96,20 @@ func Commit(number string, c Choice) (salt, sealed string) {
 	for i := range choices {
 		begun := new(edwards25519.Point).ScalarBaseMult(once)
 		if i != chosen {
-			questions[i], answers[i] = randomScalar(), randomScalar()
-			others.Add(others, questions[i])
+			challenges[i], responses[i] = randomScalar(), randomScalar()
+			others.Add(others, challenges[i])
 			salted := new(edwards25519.Point).Subtract(commitment, choicePoints[i])
-			begun.VarTimeDoubleScalarBaseMult(new(edwards25519.Scalar).Negate(questions[i]), salted, answers[i])
+			begun.VarTimeDoubleScalarBaseMult(new(edwards25519.Scalar).Negate(challenges[i]), salted, responses[i])
 		}
 		digest.Write(begun.Bytes())
 	}
-	questions[chosen] = reduced(digest.Sum(nil))
-	questions[chosen].Subtract(questions[chosen], others)
-	answers[chosen] = new(edwards25519.Scalar).MultiplyAdd(questions[chosen], secret, once)
+	challenges[chosen] = reduced(digest.Sum(nil))
+	challenges[chosen].Subtract(challenges[chosen], others)
+	responses[chosen] = new(edwards25519.Scalar).MultiplyAdd(challenges[chosen], secret, once)
 
 	text := commitment.Bytes()
 	for i := range choices {
-		text = append(append(text, questions[i].Bytes()...), answers[i].Bytes()...)
+		text = append(append(text, challenges[i].Bytes()...), responses[i].Bytes()...)
 	}
 	return hex.EncodeToString(secret.Bytes()), base64.StdEncoding.EncodeToString(text)
 }

@@ -19,9 +19,10 @@ import (
 	"gongzhi/rules"
 )
 
-// ExportFormat names the format of Export in its first line. overruledFormat is the same for a vote in which somebody replaced, with the
-// own code, a ballot that others had brought from the door: who reads the first format only holds that to be a fault, and has to refuse
-// the file instead. sealedFormat is that of a sealed vote: two lists, and of the ledger the hashes.
+// ExportFormat is the format name in the first line of Export. overruledFormat is the same format for a vote in which
+// a voter used the personal code to replace a ballot collected at the door: a reader of the first format would take
+// that for a fault, so it must reject the file instead. sealedFormat is the format of a sealed vote: two lists, and
+// only the hashes of the ledger.
 const (
 	ExportFormat    = "gongzhi.vote/1"
 	overruledFormat = "gongzhi.vote/2"
@@ -111,8 +112,8 @@ type exportCheckpoint struct {
 	Note string `json:"note"`
 }
 
-// Export writes everything from which anybody can recount the poll, one JSON object a line: the header, the masked roll with its
-// fingerprint, the ledger, the checkpoints, and a signed seal over all lines before it. It refuses a poll that is not counted.
+// Export writes the data for an independent recount as JSON Lines: the header, the masked roll with its fingerprint,
+// the ledger, the checkpoints, and a signature over all preceding lines. It refuses a poll that is not counted.
 func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string) error {
 	poll, err := r.Poll(ctx, number)
 	if err != nil {

@@ -9,8 +9,9 @@ import (
 	"strings"
 )
 
-// Fingerprint is what the notice prints of a roll: the hex SHA-256 over its lines as JSON, one a line, in the order of their codes,
-// after the line «gongzhi roll 1». The order in which the lines come makes no difference, every change of a field does.
+// Fingerprint returns the hash of a roll that its notice prints: the hex SHA-256 of the line "gongzhi roll 1"
+// followed by the lines as JSON, one per line, sorted by code. It does not depend on the order of the input, and
+// changes with any field.
 func Fingerprint(lines []Line) string {
 	order := make([]int32, len(lines)) // and not the lines or their texts: a roll may be large
 	for i := range order {

@@ -11,21 +11,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// Gap is what the ledger of a vote lacks: it was signed, and is not there, because an older copy of the data was opened. Until somebody
-// has decided, no ballot is taken: it would get the place of another one whose voter has the receipt.
+// Gap describes signed entries that are missing from a vote's ledger because an older backup was restored. No ballot
+// is accepted until somebody decides: it would take the index of a lost one whose voter has the receipt.
 type Gap struct {
 	Size   int64     `json:"size" doc:"entries of the ledger that were signed"`
 	Signed time.Time `json:"signed" doc:"when they were"`
 	Leaves int64     `json:"leaves" doc:"entries that were there when it was found; with as many or more, what they say differs"`
 	Note   string    `json:"note" doc:"the signed checkpoint that shows it"`
 	Found  time.Time `json:"found"`
-	// Who decided to go on without, when and why.
+	// Decided, By and Reason record the decision to continue without the entries.
 	Decided *time.Time `json:"decided,omitempty"`
 	By      string     `json:"by,omitempty"`
 	Reason  string     `json:"reason,omitempty"`
 }
 
-// Text says what is missing.
+// Text describes the missing entries, in Chinese.
 func (g Gap) Text() string {
 	switch missing := g.Size - g.Leaves; {
 	case missing == 1:
@@ -36,22 +36,23 @@ func (g Gap) Text() string {
 	return fmt.Sprintf("表决记录前 %d 条的内容与签过名的不同", g.Size)
 }
 
-// Copies keeps the newest checkpoint of each vote outside of the database, in one place or several: whoever puts back an older database
-// does not put these back with it.
+// Copies stores the newest checkpoint of each vote outside the database, in one or more places, so that restoring an
+// older database does not roll them back.
 type Copies interface {
-	// Numbers are the votes of which there is a checkpoint.
+	// Numbers returns the votes that have a checkpoint.
 	Numbers() ([]string, error)
 	// Read returns the notes of a vote, one for each place that has one.
 	Read(number string) ([]string, error)
 	Write(number, note string) error
 }
 
-// Held refuses what would add to a ledger that lacks something.
+// Held returns the error that refuses additions to a ledger with a gap.
 func Held() error {
 	return refuse(procedure.Conflict, CodeHeld, "这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
 }
 
-// Look compares all votes of which a checkpoint is kept outside with the database, before the first ballot is taken.
+// Look compares every externally stored checkpoint with the database, to detect a rollback. Call it before the first
+// ballot is accepted.
 func (k *Keeper) Look(ctx context.Context) error {
 	if k.Copies == nil {
 		return nil

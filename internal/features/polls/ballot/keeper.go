@@ -36,16 +36,17 @@ type keeperStore interface {
 	HoldPoll(ctx context.Context, number string, g Gap) (held bool, err error)
 }
 
-// Keeper keeps the ledgers: it signs checkpoints and proves receipts.
+// Keeper maintains the ledgers: it signs checkpoints and returns inclusion proofs for receipts.
 type Keeper struct {
 	Store  keeperStore
 	Secret Secrets
 	Now    func() time.Time // case time
-	// Copies keeps the newest checkpoints outside of the database too; nil: nowhere.
+	// Copies, if set, also stores the newest checkpoints outside the database.
 	Copies Copies
-	// Tick starts a look at all open polls; nil: every half minute.
+	// Tick triggers a pass over all open polls. The default is every half minute.
 	Tick <-chan time.Time
-	// Failed is told what went wrong with a poll; the others go on. number is empty when the polls could not be listed.
+	// Failed is called with the error of one poll; the others continue. number is empty if the polls could not be
+	// listed.
 	Failed func(number string, err error)
 
 	mu      sync.Mutex
@@ -157,8 +158,8 @@ func (k *Keeper) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	return c, nil
 }
 
-// Proof proves that the ballot with that tracker is in the ledger, by the last checkpoint. A ballot that is too new for one is
-// refused with a sentence that asks to come back.
+// Proof returns the inclusion proof of the ballot with a tracker, against the last checkpoint. For a ballot that no
+// checkpoint covers yet, it returns a refusal that asks to try later.
 func (k *Keeper) Proof(ctx context.Context, number, tracker string) (Proof, error) {
 	poll, err := k.Store.Poll(ctx, number)
 	if err != nil {

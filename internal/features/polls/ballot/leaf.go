@@ -28,14 +28,14 @@ const leafTime = "2006-01-02T15:04:05.000000Z"
 // crockford is the alphabet of trackers and codes: no I, L, O and U, which are misread or misheard.
 var crockford = base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ").WithPadding(base32.NoPadding)
 
-// LeafText is the text of an accepted ballot in the ledger of poll number: the n-th of the voter. The rule is the id of the rule
-// that the poll is judged by, so that a leaf cannot be moved under another one.
+// LeafText returns the ledger entry of a voter's n-th accepted ballot in poll number. It includes the id of the
+// poll's rule, so that a leaf cannot be reused under another rule.
 func LeafText(number, pseudonym string, n int, c Choice, w rules.Weight, ch Channel, at time.Time, rule string) string {
 	return fmt.Sprintf("%s\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
 		leafBallot, number, pseudonym, n, c, w.Heads, w.Area, ch, at.UTC().Format(leafTime), rule)
 }
 
-// Salted is the text of a ballot in a sealed vote. The salt is that of Commit.
+// Salted returns the ledger entry of a ballot in a sealed vote. The salt comes from Commit.
 func Salted(text, salt string) string {
 	return leafSalted + strings.TrimPrefix(text, leafBallot) + "salt " + salt + "\n"
 }
@@ -50,7 +50,7 @@ func unsalted(text string) (plain, salt string) {
 	return leafBallot + body, strings.TrimSuffix(salt, "\n")
 }
 
-// ListedAs is under which number the ballot with that text stands on the list of ballots; empty in a vote that is not sealed.
+// ListedAs returns the number of a ballot on the published list of ballots, or "" if the vote is not sealed.
 func ListedAs(text string) string {
 	_, salt := unsalted(text)
 	if salt == "" {
@@ -73,7 +73,7 @@ func saltOf(text string) (*edwards25519.Scalar, error) {
 	return s, nil
 }
 
-// ReadLeaf reads from the text of an accepted ballot what was chosen and when it came in; ok is false for any other text.
+// ReadLeaf parses the choice and time from a ballot's ledger entry. ok is false for any other text.
 func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	var number, pseudonym, channel, moment, rule string
 	var n, heads, area int64
@@ -87,7 +87,7 @@ func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	return c, at, err == nil
 }
 
-// CloseText is the last leaf of a ledger: how many ballot leaves there are, and the totals of those that count.
+// CloseText returns the closing leaf of a ledger: the number of ballot leaves, and the totals of those that count.
 func CloseText(number string, t rules.Totals, ballots int64, at time.Time) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\npoll %s\nat %s\nballots %d\n", leafClose, number, at.UTC().Format(leafTime), ballots)
@@ -100,13 +100,14 @@ func CloseText(number string, t rules.Totals, ballots int64, at time.Time) strin
 	return b.String()
 }
 
-// CloseLists is the last leaf of a sealed vote: it also has the fingerprint of the lists that are published.
+// CloseLists returns the closing leaf of a sealed vote, which adds the fingerprint of the published lists.
 func CloseLists(text, fingerprint string) string {
 	return leafLists + strings.TrimPrefix(text, leafClose) + "lists " + fingerprint + "\n"
 }
 
-// Tracker is the short name of a leaf that a voter keeps: the first 80 bits of its RFC 6962 hash in 16 characters. Whoever has it may read
-// the leaf. The hashes of a sealed vote are published, and so its trackers come from another one.
+// Tracker returns the short id of a leaf that the voter keeps: the first 80 bits of its RFC 6962 hash, in 16
+// characters. Whoever has it may read the leaf. A sealed vote publishes those hashes, so its trackers use a different
+// hash.
 func Tracker(text string) string {
 	if strings.HasPrefix(text, leafSalted) {
 		sum := sha256.Sum256([]byte("gongzhi tracker 2\n" + text))

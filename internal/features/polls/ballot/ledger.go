@@ -16,8 +16,8 @@ type leaves interface {
 	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error)
 }
 
-// Ledger is the RFC 6962 tree over the leaves of one poll, in memory: 64 bytes a leaf. It reads the leaves when it is first
-// needed, and then only the new ones. Any number of goroutines may use it.
+// Ledger is the in-memory RFC 6962 Merkle tree over the leaves of one poll, 64 bytes per leaf. It loads the leaves
+// lazily and incrementally, and is safe for concurrent use.
 type Ledger struct {
 	number string
 	from   leaves
@@ -32,10 +32,10 @@ type Ledger struct {
 	size   int64
 }
 
-// NewLedger returns the ledger of a poll, of which nothing is read yet.
+// NewLedger returns the ledger of a poll, with no leaves loaded.
 func NewLedger(number string, from leaves) *Ledger { return &Ledger{number: number, from: from} }
 
-// Extend reads the leaves that were accepted since, and returns how many there are now.
+// Extend loads the leaves accepted since the last call, and returns the new size.
 func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 	l.extending.Lock()
 	defer l.extending.Unlock()
@@ -66,7 +66,7 @@ func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 	}
 }
 
-// Root is the root of the tree over the first size leaves, which must have been read.
+// Root returns the root of the tree over the first size leaves, which must have been loaded.
 func (l *Ledger) Root(size int64) (tlog.Hash, error) {
 	known, hashes := l.view()
 	if size < 0 || size > known {
@@ -75,7 +75,7 @@ func (l *Ledger) Root(size int64) (tlog.Hash, error) {
 	return tlog.TreeHash(size, stored(hashes))
 }
 
-// Prove returns the proof that the tree over the first size leaves holds the leaf with that index.
+// Prove returns the inclusion proof of the leaf at index in the tree over the first size leaves.
 func (l *Ledger) Prove(size, index int64) (tlog.RecordProof, error) {
 	known, hashes := l.view()
 	if size > known {

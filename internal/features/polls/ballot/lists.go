@@ -18,7 +18,8 @@ type CountedVoter struct {
 	Sealed string // see Commit
 }
 
-// ListedVoter is a line of the first list that is published of a sealed vote: who could vote, and who did. What he chose is sealed.
+// ListedVoter is a line of the first published list of a sealed vote: who could vote, and who did. The choice appears
+// only as a commitment.
 type ListedVoter struct {
 	Masked   string `json:"masked"`
 	Building string `json:"building"`
@@ -29,23 +30,26 @@ type ListedVoter struct {
 	Sealed string `json:"sealed,omitempty"` // empty: did not vote
 }
 
-// ListedBallot is a line of the second list: a choice, and a number that only its voter knows to be his.
+// ListedBallot is a line of the second list: a choice, under a number that only its voter can recognise.
 type ListedBallot struct {
 	Number string `json:"number"`
 	Choice Choice `json:"choice"`
 }
 
-// Lists are the two lists: the first is handed out line by line, for it may be long.
+// Lists holds the two published lists of a sealed vote. The first may be long, so it is streamed and only counted
+// here.
 type Lists struct {
 	Voters  int64
 	Ballots []ListedBallot // by number, which is by chance
-	// Fingerprint covers both. The closing leaf has it, so that everybody is shown the same lists.
+	// Fingerprint is the hash of both lists. The closing leaf includes it, so everybody is shown the same lists.
 	Fingerprint string
-	// Heads and Area are the sums of all salts, each times the heads or the area of its voter: they open the sums, and no ballot.
+	// Heads and Area are the sums of all salts, weighted by each voter's heads or area. They open the totals but no
+	// single ballot.
 	Heads, Area string
 }
 
-// PublishLists makes the two lists of a sealed vote. It reads the voters in the order of the roll, from behind a number on.
+// PublishLists builds the two lists of a sealed vote. read returns a page of voters in roll order; each receives the
+// lines of the first list.
 func PublishLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
 	var l Lists
 	sum := sha256.New()

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// PollFilter chooses polls. Zero values do not filter.
+// PollFilter selects polls. Zero values do not filter.
 type PollFilter struct {
 	State PollState
 	Unit  string // subtree of this unit code
@@ -25,7 +25,7 @@ type Listed struct {
 	Case     record.Case
 }
 
-// Papers is what came in with one version of a voter's ballot, and through whose hands.
+// Papers holds the attachments of one version of a voter's ballot, and who handled it.
 type Papers struct {
 	By     procedure.Actor
 	Second procedure.Actor // who read the paper again, or the witness at the door
@@ -34,8 +34,8 @@ type Papers struct {
 	Files  []string // the sheet, the mandate, the signed list
 }
 
-// LetterRun is one run of letters with personal codes: who took them out, when, and for whom. A run that goes on page by page is
-// one. Whoever holds a code can vote with it, so that each time the codes leave the platform is kept.
+// LetterRun is one print run of letters with personal codes: who printed them, when, and for whom. Consecutive pages
+// form one run. Whoever holds a code can vote with it, so every disclosure of codes is recorded.
 type LetterRun struct {
 	N        int       `json:"n"`
 	By       string    `json:"by"` // user id

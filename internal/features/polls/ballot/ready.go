@@ -10,8 +10,8 @@ import (
 // CodeShown refuses to freeze a roll that has not been on display for its days.
 const CodeShown = "poll.shown"
 
-// Ready says what people have to bring before an answer that stands on something can be taken; nil when nothing is missing. The API
-// offers by it, and the workflow refuses by it. shown is since when the roll is on display.
+// Ready returns a refusal if the precondition of an answer is not met. Both the API's list of actions and the
+// workflow use it. shown is when the display of the roll began.
 func Ready(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:
@@ -78,7 +78,7 @@ func answered(ctx context.Context, r Reader, number, about, to string) error {
 	return nil
 }
 
-// Head is what the notice of a roll says of it.
+// Head returns the summary of a roll for its notice.
 func (v RollVersion) Head() procedure.RollHead {
 	return procedure.RollHead{Version: v.Version, Voters: v.Voters, Total: v.Total, Fingerprint: v.Fingerprint}
 }

@@ -117,7 +117,7 @@ func columns(c rules.Counting) []column {
 	}
 }
 
-// Template is an empty roll to fill in and import, as "xlsx" or "csv".
+// Template returns an empty roll to fill in and import. format is "xlsx" or "csv".
 func Template(c rules.Counting, format string) ([]byte, error) {
 	cols := columns(c)
 	if len(cols) == 0 {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Refusals of a whole file. What is wrong with one line is a BadLine.
+// Error codes that reject a whole file. A problem in one line is a BadLine.
 const (
 	CodeRollFormat     = "roll.format"     // neither .xlsx nor .csv
 	CodeRollSize       = "roll.too_large"  // bytes, unpacked bytes, rows or columns
@@ -20,7 +20,7 @@ const (
 	CodeRollSpeaker    = "roll.speaker"    // one buyer with two voters
 )
 
-// Limits bound what one file may make the server do.
+// Limits bounds the resources that reading one file may use.
 type Limits struct {
 	File     int64 // bytes of the file
 	Unpacked int64 // bytes of an .xlsx, unpacked
@@ -29,12 +29,12 @@ type Limits struct {
 	Bad      int // bad lines that are listed; the others are counted
 }
 
-// DefaultLimits are those of the server.
+// DefaultLimits returns the server's limits.
 func DefaultLimits() Limits {
 	return Limits{File: 10 << 20, Unpacked: 32 << 20, Rows: 200_000, Columns: 64, Bad: 10_000}
 }
 
-// Report is what an import would bring. Reading stores nothing.
+// Report is the result of reading a roll file. Nothing is stored.
 type Report struct {
 	Lines   []Line       `json:"-"`        // the good ones, in the order of the file
 	Bad     []BadLine    `json:"bad"`      // in the order of the file
@@ -43,11 +43,12 @@ type Report struct {
 	Area    int64        `json:"area"`     // of the good lines, 0.01 m²
 	Unused  []string     `json:"unused"`   // headings that no column has: nothing of them is imported
 	Notes   []table.Note `json:"notes"`    // what was left out of the file, and what was hidden
-	// Questions are what only a person can tell, with the answers that were given. While one is open, the lines are provisional.
+	// Questions are ambiguities that the user must resolve, with the answers so far. While one is open, the lines are
+	// provisional.
 	Questions []table.Question `json:"questions"`
 }
 
-// BadLine is one thing that is wrong with one row of the file.
+// BadLine is one validation error in one row of the file.
 type BadLine struct {
 	Sheet  string `json:"sheet,omitempty"` // where several were read
 	Row    int    `json:"row"`             // as the spreadsheet numbers it; of a .csv the line of the file
@@ -56,7 +57,7 @@ type BadLine struct {
 	Why    string `json:"why"`             // in Chinese
 }
 
-// Occasion is what a roll is read for.
+// Occasion holds the parameters for reading a roll.
 type Occasion struct {
 	Counting rules.Counting
 	Answers  map[string]string // to the questions of an earlier reading, by their IDs
@@ -65,8 +66,8 @@ type Occasion struct {
 	Before   map[string]string // what the version before knows of its people: Remember
 }
 
-// ReadRoll reads a roll from an .xlsx or .csv file. name is the file's name, of which only the ending matters. It returns an error only
-// where the file cannot be read as a roll at all.
+// ReadRoll reads a roll from an .xlsx or .csv file. name is the file's name, of which only the extension is used. It
+// returns an error only where the file cannot be read as a roll at all.
 func ReadRoll(name string, content []byte, o Occasion, limits Limits) (Report, error) {
 	c := o.Counting
 	if len(columns(c)) == 0 {

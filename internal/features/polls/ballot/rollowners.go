@@ -152,7 +152,7 @@ func (r *rowReader) keepNumbersOut() {
 // byDeveloper tells whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
 func byDeveloper(l Line) bool { return l.Developer || !l.Delivered }
 
-// identified tells whether every owner has an id.
+// identified reports whether every owner has an id.
 func identified(l Line) bool {
 	return !slices.ContainsFunc(l.Owners, func(o Owner) bool { return o.ID == "" })
 }

@@ -135,7 +135,7 @@ func remembered(code string, o Owner) string {
 	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
 }
 
-// Remember returns what the newest version of a roll knows of people whose numbers it hides, for Occasion.Before.
+// Remember returns the digests of the masked identity numbers in the newest version of a roll, for Occasion.Before.
 func Remember(ctx context.Context, r Reader, number string) (map[string]string, error) {
 	before := map[string]string{}
 	for l, err := range rollLines(ctx, r, number, 0) {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// RollFile writes a roll as the .csv that ReadRoll reads: what it gives back is the same roll.
+// RollFile writes a roll as a .csv file that round-trips through ReadRoll.
 func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	cols := columns(c)
 	if len(cols) == 0 {

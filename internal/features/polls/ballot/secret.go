@@ -19,11 +19,11 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Secret is the secret of an installation: pseudonyms, personal codes and the key that signs checkpoints come from it, so that none
-// of them has to be stored.
+// Secret is an installation's master secret. Pseudonyms, personal codes and the checkpoint signing key are derived
+// from it, so none of them is stored.
 type Secret [32]byte
 
-// Secrets are those of an installation. A poll keeps the one under which it was filed.
+// Secrets returns the secret of a poll. A poll keeps the one under which it was filed, across key rotations.
 type Secrets interface {
 	Of(ctx context.Context, number string) (Secret, error)
 }
@@ -31,7 +31,7 @@ type Secrets interface {
 // Of implements Secrets where there is only one.
 func (s Secret) Of(context.Context, string) (Secret, error) { return s, nil }
 
-// VerifierOf is the public key of a poll's checkpoints.
+// VerifierOf returns the public key of a poll's checkpoints.
 func VerifierOf(ctx context.Context, all Secrets, number string) (string, error) {
 	s, err := all.Of(ctx, number)
 	if err != nil {
@@ -40,14 +40,16 @@ func VerifierOf(ctx context.Context, all Secrets, number string) (string, error)
 	return s.Verifier(Origin(number))
 }
 
-// Pseudonym stands for a voter in the public ledger of one poll. Without the secret nobody can tell whose it is, nor join two polls.
+// Pseudonym returns a voter's id in the public ledger of one poll. Without the secret it cannot be linked to the
+// voter or across polls.
 func (s Secret) Pseudonym(number, voter string) string { return s.deriver().pseudonym(number, voter) }
 
 func (d *deriver) pseudonym(number, voter string) string {
 	return hex.EncodeToString(d.derive("pseudonym", number, voter)[:10])
 }
 
-// Code is the personal code of a voter in one poll: 80 bits as 16 characters in groups of four, as it is printed.
+// Code returns the personal code of a voter in one poll: 80 bits as 16 characters in groups of four, as it is
+// printed.
 func (s Secret) Code(number, voter string) string { return s.deriver().code(number, voter) }
 
 func (d *deriver) code(number, voter string) string {
@@ -55,10 +57,11 @@ func (d *deriver) code(number, voter string) string {
 	return c[:4] + "-" + c[4:8] + "-" + c[8:12] + "-" + c[12:]
 }
 
-// Digest is what is stored of a personal code.
+// Digest is the stored hash of a personal code.
 type Digest [sha256.Size]byte
 
-// Codes gives the number of each of so many voters with the digest of his personal code. They do not depend on who the voters are.
+// Codes yields the number and code digest of each of the given number of voters. They do not depend on who the voters
+// are.
 func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
 		keys := s.deriver()
@@ -70,8 +73,8 @@ func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	}
 }
 
-// CodeHash is the digest of a code. Case, spaces and dashes make no difference, nor does an O for 0, an I or L for 1, nor the
-// full width characters of a Chinese keyboard.
+// CodeHash returns the digest of a normalized code. It ignores case, spaces, dashes and the full-width forms of a
+// Chinese keyboard, and reads O as 0 and I or L as 1.
 func CodeHash(code string) Digest {
 	text := append(make([]byte, 0, 64), "gongzhi code 1\n"...)
 	for _, r := range code {
@@ -101,14 +104,15 @@ func codeRune(r rune) rune {
 	return r
 }
 
-// People is the key under which the people on the roll of a poll are remembered. Each poll has its own, so that nobody can join two.
+// People returns the key for the digests of the people on a poll's roll. Each poll has its own, so rolls cannot be
+// linked.
 func (s Secret) People(number string) identity.Key { return identity.Key(s.derive("people", number)) }
 
-// Origin is the first line of the checkpoints of a poll, and the name under which they are signed.
+// Origin returns the first line of the checkpoints of a poll, and the name under which they are signed.
 func Origin(number string) string { return "gongzhi/" + number }
 
-// Signer signs checkpoints under the name origin. The key is one for the installation; the origin, which is signed too, keeps polls
-// apart.
+// Signer returns the signer of checkpoints under the name origin. The installation has one key; the origin, which is
+// signed too, separates the polls.
 func (s Secret) Signer(origin string) (note.Signer, error) {
 	seed := s.derive("checkpoint key")
 	verifier, err := s.Verifier(origin)
@@ -121,7 +125,7 @@ func (s Secret) Signer(origin string) (note.Signer, error) {
 	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + name + "+" + key)
 }
 
-// Verifier is the text of the public key by which anybody checks the checkpoints of origin.
+// Verifier returns the encoded public key that verifies the checkpoints of origin.
 func (s Secret) Verifier(origin string) (string, error) {
 	public, ok := ed25519.NewKeyFromSeed(s.derive("checkpoint key")).Public().(ed25519.PublicKey)
 	if !ok {

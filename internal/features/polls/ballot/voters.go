@@ -14,11 +14,11 @@ import (
 	"gongzhi/rules"
 )
 
-// DeveloperName stands for the developer where no line names it.
+// DeveloperName is the default name of the developer, used if no line names it.
 const DeveloperName = "建设单位"
 
-// InOrder returns the indexes of the lines in the order in which somebody walks who hands out letters: by building, stair, floor and
-// room, numbers as numbers. Lines without a place are in the order of their codes.
+// InOrder returns the indexes of the lines in delivery order for letters: by building, stair, floor and room,
+// comparing numbers numerically. Lines without an address are sorted by code.
 func InOrder(lines []Line) []int32 {
 	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // and not the lines: a roll may be large
 	for i, l := range lines {
@@ -31,9 +31,9 @@ func InOrder(lines []Line) []int32 {
 	return order
 }
 
-// BuildVoters turns the lines of a roll into voters, one for each head, numbered 0001 … in the order of their first units; the numbers of
-// a larger roll are all as long as its last, so that their order is that of their texts. It returns the whole weight of the roll and the
-// codes of the units that do not count.
+// BuildVoters groups the lines of a roll into voters, one per head, numbered from 0001 in the order of their first
+// units. In a larger roll all numbers are padded to the same width, so they sort as text. It also returns the roll's
+// total weight and the codes of the units that do not count.
 func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
 	order := InOrder(lines)
 	each := func(yield func(Line, error) bool) {

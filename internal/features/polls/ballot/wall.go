@@ -7,8 +7,8 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// WallLine is a line of a roll as it hangs on the notice board: everybody finds the own entry, and nobody else's name, number or
-// telephone is to be read.
+// WallLine is a line of the roll as posted on the notice board: voters can find their own entry, but cannot read
+// anybody's full name, identity number or telephone.
 type WallLine struct {
 	Building string
 	Code     string
@@ -17,7 +17,7 @@ type WallLine struct {
 	Speaker  string // who votes for joint owners or for a minor, masked
 }
 
-// Wall is the newest version of a roll as it hangs on the notice board, in the order of codes.
+// Wall returns the newest version of a roll for the notice board, sorted by code.
 func Wall(ctx context.Context, r Reader, number string) (RollVersion, []WallLine, error) {
 	v, err := newestRoll(ctx, r, number)
 	if err != nil {

@@ -6,15 +6,16 @@ import (
 	"time"
 )
 
-// Witness is somebody outside who keeps the checkpoints of votes (见证人). Whoever has one can show later that what it covers was changed.
+// Witness is an outside party that keeps the checkpoints of votes (见证人). With a checkpoint it can later prove that
+// the ledger was changed.
 type Witness struct {
 	Name string // as the setting has it
-	// Every is how far apart checkpoints are sent while a vote is open. The one of the close goes at once.
+	// Every is the interval between checkpoints sent while a vote is open. The closing checkpoint is sent at once.
 	Every time.Duration
 	Send  func(ctx context.Context, number string, c Checkpoint) error
 }
 
-// Sent is what a witness has of a vote.
+// Sent is the delivery state of a vote's checkpoints to one witness.
 type Sent struct {
 	Witness  string     `json:"witness"`
 	Size     int64      `json:"size" doc:"entries of the ledger that the last checkpoint it has covers"`
@@ -27,32 +28,32 @@ type Sent struct {
 // courierStore is what a Courier needs of a Store.
 type courierStore interface {
 	Poll(ctx context.Context, number string) (Poll, error)
-	// WitnessedPolls are the votes that have opened and are not final.
+	// WitnessedPolls returns the votes that have opened and are not final.
 	WitnessedPolls(ctx context.Context) ([]string, error)
 	LastCheckpoints(ctx context.Context, number string, limit int) ([]Checkpoint, error)
 	Sendings(ctx context.Context, number string) ([]Sent, error)
-	// ClaimSending takes it on to send something until a moment; false: another program has done so.
+	// ClaimSending takes a lease on a delivery until the given time. It returns false if another process has it.
 	ClaimSending(ctx context.Context, number string, before Sent, until time.Time) (bool, error)
 	SaveSending(ctx context.Context, number string, s Sent) error
 }
 
-// A Courier brings the checkpoints of votes to their witnesses, and tries again until they have them.
+// Courier delivers the checkpoints of votes to their witnesses, and retries until they arrive.
 type Courier struct {
 	Store     courierStore
 	Witnesses []Witness
 	Now       func() time.Time // of the machine
-	// Failed is told what went wrong with the store. What a witness did not take stands in the store.
+	// Failed is called with store errors. Delivery failures are recorded in the store.
 	Failed func(number string, err error)
 }
 
-// The gaps between attempts double from the first to the longest. Nobody gives up while the vote is not final.
+// Retries use exponential backoff between these delays, and continue until the vote is final.
 const (
-	firstSendGap   = time.Minute
-	longestSendGap = time.Hour
-	sendLimit      = 30 * time.Second // for one attempt
+	minSendBackoff = time.Minute
+	maxSendBackoff = time.Hour
+	sendTimeout    = 30 * time.Second // for one attempt
 )
 
-// Round brings every witness what is due.
+// Round sends every witness the checkpoints that are due.
 func (c Courier) Round(ctx context.Context) {
 	numbers, err := c.Store.WitnessedPolls(ctx)
 	if err != nil {
@@ -89,7 +90,7 @@ func (c Courier) vote(ctx context.Context, number string) error {
 		if s.At != nil && s.Size == last[0].Size || c.Now().Before(s.Next) && !atOnce {
 			continue
 		}
-		claimed, err := c.Store.ClaimSending(ctx, number, s, c.Now().Add(2*sendLimit))
+		claimed, err := c.Store.ClaimSending(ctx, number, s, c.Now().Add(2*sendTimeout))
 		if err != nil {
 			return err
 		}
@@ -105,12 +106,12 @@ func (c Courier) vote(ctx context.Context, number string) error {
 
 // send makes one attempt, and says when the next is due.
 func (c Courier) send(ctx context.Context, w Witness, number string, s Sent, last Checkpoint) Sent {
-	within, cancel := context.WithTimeout(ctx, sendLimit)
+	within, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	err := w.Send(within, number, last)
 	now := c.Now()
 	if err != nil {
-		s.Next = now.Add(min(firstSendGap<<min(s.Failures, 10), longestSendGap))
+		s.Next = now.Add(min(minSendBackoff<<min(s.Failures, 10), maxSendBackoff))
 		s.Failures, s.Reason = s.Failures+1, err.Error()
 		return s
 	}

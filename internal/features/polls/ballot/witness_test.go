@@ -11,28 +11,30 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 )
 
-// diary keeps what witnesses have.
-type diary struct {
+// memorySendings is an in-memory store of the witnesses' delivery state.
+type memorySendings struct {
 	*shelf
 	sent map[string]ballot.Sent
 }
 
-func (d diary) WitnessedPolls(context.Context) ([]string, error) { return []string{number}, nil }
+func (d memorySendings) WitnessedPolls(context.Context) ([]string, error) {
+	return []string{number}, nil
+}
 
-func (d diary) Sendings(context.Context, string) (list []ballot.Sent, _ error) {
+func (d memorySendings) Sendings(context.Context, string) (list []ballot.Sent, _ error) {
 	for _, s := range d.sent {
 		list = append(list, s)
 	}
 	return list, nil
 }
 
-func (d diary) ClaimSending(_ context.Context, _ string, before ballot.Sent, until time.Time) (bool, error) {
+func (d memorySendings) ClaimSending(_ context.Context, _ string, before ballot.Sent, until time.Time) (bool, error) {
 	before.Next = until
 	d.sent[before.Witness] = before
 	return true, nil
 }
 
-func (d diary) SaveSending(_ context.Context, _ string, s ballot.Sent) error {
+func (d memorySendings) SaveSending(_ context.Context, _ string, s ballot.Sent) error {
 	d.sent[s.Witness] = s
 	return nil
 }
@@ -41,7 +43,7 @@ func (d diary) SaveSending(_ context.Context, _ string, s ballot.Sent) error {
 func TestWitnessesGetCheckpoints(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 9)
-	k, d := keeper(s), diary{s, map[string]ballot.Sent{}}
+	k, d := keeper(s), memorySendings{s, map[string]ballot.Sent{}}
 	now := opens
 	var got []int64
 	var refuses error

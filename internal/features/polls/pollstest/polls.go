@@ -18,9 +18,10 @@ import (
 	"gongzhi/server/servertest"
 )
 
+// Secret returns the installation secret of the tests.
 func Secret() ballot.Secret { return ballot.Secret{1, 2, 3} }
 
-// Voting is a world in which the owners of an estate vote, on the real store. The engine is made up.
+// Voting is a world in which the owners of an estate vote, on the real store. The engine is fake.
 type Voting struct {
 	*servertest.Stored
 	Activities *ballot.Activities
@@ -39,7 +40,7 @@ func With(c *servertest.Config) {
 	})
 }
 
-// NewVoting is a world in which the vote is not yet prepared.
+// NewVoting returns a world in which the vote is not yet prepared.
 func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
 	v := &Voting{Stored: servertest.NewStored(t, append(change, With)...)}
@@ -85,7 +86,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 	return version
 }
 
-// Freeze makes the roll certain.
+// Freeze freezes the roll.
 func (v *Voting) Freeze() {
 	v.T.Helper()
 	frozen, err := v.Activities.FreezeRoll(v.T.Context(), servertest.PollNumber)
@@ -99,7 +100,7 @@ func (v *Voting) Begin() {
 	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday.Add(-time.Hour), Closes: servertest.Monday.AddDate(0, 0, 1)}))
 }
 
-// Votes hands in a ballot on the web.
+// Votes casts a web ballot.
 func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 	v.T.Helper()
 	r, err := v.API.Box.Cast(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Web, Request: "web " + no + string(c)})
@@ -107,7 +108,7 @@ func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 	return r
 }
 
-// Hands hands in a ballot on paper, which two people read.
+// Hands casts a paper ballot, entered by two people.
 func (v *Voting) Hands(no string, c ballot.Choice) {
 	v.T.Helper()
 	for by, name := range map[string]string{"director": "示例-郑八", "street": "示例-周六"} {
@@ -117,7 +118,7 @@ func (v *Voting) Hands(no string, c ballot.Choice) {
 	}
 }
 
-// Ends lets the last moment pass, and closes the vote.
+// Ends advances the clock past the close, and closes the vote.
 func (v *Voting) Ends() {
 	v.T.Helper()
 	v.Later(24 * time.Hour)
@@ -133,7 +134,7 @@ func (v *Voting) Counted() {
 	require.Empty(v.T, counted.Why)
 }
 
-// WithTracker puts the tracker of the first ballot where an address asks for one.
+// WithTracker replaces {tracker} in a path with the tracker of the first ballot.
 func (v *Voting) WithTracker(path string) string {
 	v.T.Helper()
 	if !strings.Contains(path, "{tracker}") {
@@ -144,7 +145,7 @@ func (v *Voting) WithTracker(path string) string {
 	return strings.Replace(path, "{tracker}", receipts[0].Tracker, 1)
 }
 
-// Preparing is a vote whose roll is imported and not certain.
+// Preparing returns a vote whose roll is imported but not frozen.
 func Preparing(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	t.Helper()
 	v := NewVoting(t)
@@ -153,7 +154,7 @@ func Preparing(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	return v
 }
 
-// Elsewhere is a vote on an official platform.
+// Elsewhere returns a vote held on an official platform.
 func Elsewhere(t *testing.T) *Voting {
 	t.Helper()
 	v := Preparing(t, func(terms *ballot.Terms) { terms.Platform = "市业主电子投票平台" })
@@ -161,7 +162,7 @@ func Elsewhere(t *testing.T) *Voting {
 	return v
 }
 
-// Opened is a vote in which nobody has voted.
+// Opened returns an open vote without ballots.
 func Opened(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	t.Helper()
 	v := Preparing(t, change...)
@@ -170,7 +171,7 @@ func Opened(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	return v
 }
 
-// VoteWorld is a vote in which one owner has agreed on the web, and one has not, on paper.
+// VoteWorld returns an open vote with one yes cast on the web and one no cast on paper.
 func VoteWorld(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	t.Helper()
 	v := Opened(t, change...)
@@ -181,7 +182,7 @@ func VoteWorld(t *testing.T, change ...func(*ballot.Terms)) *Voting {
 	return v
 }
 
-// Over is a vote that is counted.
+// Over returns a counted vote.
 func Over(t *testing.T) *Voting {
 	t.Helper()
 	v := VoteWorld(t)

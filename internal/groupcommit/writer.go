@@ -1,5 +1,5 @@
-// Package groupcommit lets what comes in while a transaction runs share the next one. Where all commits wait for one lock anyway, what they
-// share is the way to the disk and the statements.
+// Package groupcommit batches writes: items that arrive while a transaction runs share the next one. Where all
+// commits wait for one lock anyway, this saves an fsync and the statements per item.
 package groupcommit
 
 import (
@@ -11,16 +11,16 @@ import (
 	"time"
 )
 
-// Writer writes items in the order they come, several at once.
+// Writer writes items in batches, in order of arrival.
 type Writer[T any] struct {
-	// Write writes items: all of them, or none and an error. It puts what it found into the items. Its context has the values of
-	// the first item's, and a limit of its own.
+	// Write writes a batch atomically: all items, or none and an error. It stores results in the items. Its context
+	// has the values of the first item's context, and its own timeout.
 	Write func(ctx context.Context, items []T) error
-	// Key: items of the same key are never written at once. nil: any are.
+	// Key returns an item's key. Items with the same key never share a batch. If Key is nil, any items may.
 	Key func(item T) string
-	// Most is how many are written at once.
+	// Most is the maximum size of a batch.
 	Most int
-	// Budget is how long that may take: a database that does not answer must not keep those behind it waiting.
+	// Budget is the timeout of a batch, so that an unresponsive database does not block the items queued behind it.
 	Budget time.Duration
 
 	mu      sync.Mutex
@@ -35,7 +35,8 @@ type entry[T any] struct {
 	done   chan error
 }
 
-// Do waits until an item is written, or ctx ends. In the last case it may still be written, and the caller must not look into it.
+// Do queues an item and blocks until it is written or ctx ends. If ctx ends first, the item may still be written, and
+// the caller must not access it.
 func (w *Writer[T]) Do(ctx context.Context, item T) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -56,10 +57,10 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 	}
 }
 
-// Wait waits for the items that have come. Call it before what Write writes to is closed, when no more can come.
+// Wait blocks until all queued items are written. Call it after the last Do and before closing what Write writes to.
 func (w *Writer[T]) Wait() { w.idle.Wait() }
 
-// run writes until nobody waits.
+// run writes batches until the queue is empty.
 func (w *Writer[T]) run() {
 	for batch := w.next(); len(batch) > 0; batch = w.next() {
 		w.settle(batch)
@@ -88,7 +89,7 @@ func (w *Writer[T]) next() []entry[T] {
 	return batch
 }
 
-// settle writes a batch. When that fails, each item is tried alone: one that cannot be written takes no other with it.
+// settle writes a batch. If that fails, it retries each item alone, so that a bad item does not fail the others.
 func (w *Writer[T]) settle(batch []entry[T]) {
 	err := w.try(batch)
 	if err != nil && len(batch) > 1 {
@@ -102,7 +103,7 @@ func (w *Writer[T]) settle(batch []entry[T]) {
 	}
 }
 
-// try turns a panic into an error: it belongs to these items and not to the program.
+// try calls Write and converts a panic into an error of this batch.
 func (w *Writer[T]) try(batch []entry[T]) (err error) {
 	defer func() {
 		if p := recover(); p != nil {

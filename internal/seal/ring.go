@@ -2,16 +2,18 @@ package seal
 
 import "encoding/hex"
 
-// Ring is the secrets that an installation has had.
+// Ring is a key ring: the installation's current secret and those from before a key
+// rotation.
 type Ring struct {
-	Keys  []Key // the first writes, all read
-	First Key   // the one with which it began
+	Keys  []Key // the first encrypts; all decrypt
+	First Key   // the original secret
 }
 
-// Only is the ring of an installation that has never changed its secret.
+// Only returns the ring of an installation that has never rotated its secret.
 func Only(k Key) Ring { return Ring{[]Key{k}, k} }
 
-// ID names a secret without telling it. The first has none: it is older than ids.
+// ID returns an identifier of a key that does not reveal it. The first key's is empty,
+// because it predates key ids.
 func (r Ring) ID(k Key) string {
 	if k == r.First {
 		return ""
@@ -19,7 +21,8 @@ func (r Ring) ID(k Key) string {
 	return hex.EncodeToString(k.Digest("gongzhi key id 1")[:8])
 }
 
-// Lock seals for a purpose with the secret that writes, and opens what any has sealed.
+// Lock returns a Lock for a purpose that encrypts with the current key and decrypts
+// with any key of the ring.
 func (r Ring) Lock(purpose string) Lock {
 	l := r.Keys[0].For(purpose).Lock()
 	for _, k := range r.Keys[1:] {

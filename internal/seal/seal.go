@@ -1,5 +1,5 @@
-// Package seal is how the house seals what lies in the database and among the files. All keys come from the secret of the installation,
-// which lies outside of both: whoever reads a copy of them learns nothing of what is sealed.
+// Package seal encrypts data at rest, in the database and in the blob store. All keys are derived from the
+// installation's secret, which is kept outside both, so a copy of them reveals nothing that is encrypted.
 package seal
 
 import (
@@ -14,10 +14,11 @@ import (
 	"strings"
 )
 
-// Key is the secret of the installation, or what is derived from it.
+// Key is the installation's secret, or a key derived from it.
 type Key [32]byte
 
-// For derives the key for one purpose. The purpose has a number, so that a later way of sealing has keys of its own.
+// For derives the key for one purpose with HKDF-SHA256. A purpose includes a version number, so that a later scheme
+// gets its own keys.
 func (k Key) For(purpose string) Key {
 	derived, err := hkdf.Key(sha256.New, k[:], nil, purpose, len(k))
 	if err != nil {
@@ -26,20 +27,21 @@ func (k Key) For(purpose string) Key {
 	return Key(derived)
 }
 
-// Digest stands for a text: only with the key can another text be tried against it.
+// Digest returns the HMAC-SHA256 of a text. Without the key, guesses cannot be tested against it.
 func (k Key) Digest(text string) []byte {
 	mac := hmac.New(sha256.New, k[:])
 	_, _ = mac.Write([]byte(text)) // never fails
 	return mac.Sum(nil)
 }
 
-// Lock seals and opens with one key, by AES-256-GCM. The nonces are random: one key is for no more than some thousand million contents.
+// Lock encrypts and decrypts with AES-256-GCM. Nonces are random, so one key must not encrypt more than a few billion
+// messages.
 type Lock struct {
 	aead   cipher.AEAD
-	others []cipher.AEAD // they only open: see Ring
+	others []cipher.AEAD // older keys, which only decrypt: see Ring
 }
 
-// Lock is the one of the key.
+// Lock returns the cipher of the key.
 func (k Key) Lock() Lock {
 	block, err := aes.NewCipher(k[:])
 	if err != nil {
@@ -52,60 +54,61 @@ func (k Key) Lock() Lock {
 	return Lock{aead: aead}
 }
 
-// Seal binds a content to whose it is: moved to somebody else's row, it cannot be opened.
-func (l Lock) Seal(whose string, content []byte) []byte {
+// Seal encrypts content. owner is the associated data: a ciphertext copied to another owner's row does not decrypt.
+func (l Lock) Seal(owner string, content []byte) []byte {
 	nonce := make([]byte, l.aead.NonceSize(), l.aead.NonceSize()+len(content)+l.aead.Overhead())
 	_, _ = rand.Read(nonce) // never fails
-	return l.aead.Seal(nonce, nonce, content, []byte(whose))
+	return l.aead.Seal(nonce, nonce, content, []byte(owner))
 }
 
-// Open gives false for what this key has not sealed for this owner.
-func (l Lock) Open(whose string, sealed []byte) ([]byte, bool) { return l.open(nil, whose, sealed) }
+// Open decrypts the output of Seal. It returns false if the key or the owner differs, or the ciphertext was altered.
+func (l Lock) Open(owner string, sealed []byte) ([]byte, bool) { return l.open(nil, owner, sealed) }
 
-func (l Lock) open(room []byte, whose string, sealed []byte) ([]byte, bool) {
+func (l Lock) open(buf []byte, owner string, sealed []byte) ([]byte, bool) {
 	n := l.aead.NonceSize()
 	if len(sealed) < n {
 		return nil, false
 	}
-	content, err := l.aead.Open(room, sealed[:n], sealed[n:], []byte(whose))
+	content, err := l.aead.Open(buf, sealed[:n], sealed[n:], []byte(owner))
 	for i := 0; err != nil && i < len(l.others); i++ {
-		content, err = l.others[i].Open(room, sealed[:n], sealed[n:], []byte(whose))
+		content, err = l.others[i].Open(buf, sealed[:n], sealed[n:], []byte(owner))
 	}
 	return content, err == nil
 }
 
-// SealSame seals a short text so that the same one is the same each time: rows can be found by it, and whoever reads them sees which are the
-// same. Open it with the lock of the key, for nobody in particular.
+// SealSame encrypts a short text deterministically, so that rows can be looked up by it. A reader sees which texts
+// are equal. Decrypt it with the key's Lock and an empty owner.
 func (k Key) SealSame(text string) string {
 	nonce := k.Digest("nonce " + text)[:12]
 	return mark + base64.RawStdEncoding.EncodeToString(k.Lock().aead.Seal(nonce, nonce, []byte(text), nil))
 }
 
-// mark begins every sealed text, and names the way of sealing.
+// mark is the prefix of every encrypted text. It names the version of the scheme.
 const mark = "v1."
 
-// SealText is Seal for a column of text.
-func (l Lock) SealText(whose, text string) string { return l.SealColumn(whose, []byte(text)) }
+// SealText is Seal for a text column: the result is base64 with a version prefix.
+func (l Lock) SealText(owner, text string) string { return l.SealColumn(owner, []byte(text)) }
 
-// SealColumn is SealText of bytes.
-func (l Lock) SealColumn(whose string, content []byte) string {
-	var room [512]byte // most contents fit, and leave no garbage
-	return string(base64.RawStdEncoding.AppendEncode(append(room[:0], mark...), l.Seal(whose, content)))
+// SealColumn is SealText for a byte slice.
+func (l Lock) SealColumn(owner string, content []byte) string {
+	var buf [512]byte // most values fit, which avoids an allocation
+	return string(base64.RawStdEncoding.AppendEncode(append(buf[:0], mark...), l.Seal(owner, content)))
 }
 
-// OpenText opens what SealText gives.
-func (l Lock) OpenText(whose, sealed string) (string, bool) {
-	text, ok := l.OpenColumn(new([]byte), whose, sealed)
+// OpenText decrypts the output of SealText.
+func (l Lock) OpenText(owner, sealed string) (string, bool) {
+	text, ok := l.OpenColumn(new([]byte), owner, sealed)
 	return string(text), ok
 }
 
-// OpenColumn is OpenText for whoever opens many. What it gives lies in room, until that is used again.
-func (l Lock) OpenColumn(room *[]byte, whose, sealed string) ([]byte, bool) {
+// OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid until its next
+// use.
+func (l Lock) OpenColumn(buf *[]byte, owner, sealed string) ([]byte, bool) {
 	body, marked := strings.CutPrefix(sealed, mark)
-	*room = append(slices.Grow((*room)[:0], 2*len(body)), body...)
-	raw, err := base64.RawStdEncoding.AppendDecode((*room)[len(body):], *room)
+	*buf = append(slices.Grow((*buf)[:0], 2*len(body)), body...)
+	raw, err := base64.RawStdEncoding.AppendDecode((*buf)[len(body):], *buf)
 	if !marked || err != nil {
 		return nil, false
 	}
-	return l.open((*room)[:0], whose, raw) // over the text, which is longer than the content
+	return l.open((*buf)[:0], owner, raw) // over the text, which is longer than the content
 }

@@ -62,11 +62,11 @@ func TestKept(t *testing.T) {
 func TestRoom(t *testing.T) {
 	t.Parallel()
 	old, both := seal.Only(seal.Key{1}).Lock("people 1"), seal.Ring{Keys: []seal.Key{{2}, {1}}}.Lock("people 1")
-	var room []byte
+	var buf []byte
 	for _, n := range []int{0, 1, 700, 2, 5000, 699} {
 		want := strings.Repeat("李", n)
 		for _, lock := range []seal.Lock{old, both} {
-			got, ok := both.OpenColumn(&room, "li", lock.SealText("li", want))
+			got, ok := both.OpenColumn(&buf, "li", lock.SealText("li", want))
 			require.True(t, ok, n)
 			require.Equal(t, want, string(got))
 		}

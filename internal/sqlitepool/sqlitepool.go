@@ -1,9 +1,9 @@
-// Package sqlitepool opens connections of SQLite that keep the statements they have compiled, for the store and for the embedded engine.
-// Their commits can share the way to the disk (sync.go).
+// Package sqlitepool opens SQLite connection pools that cache prepared statements, for the store and the embedded
+// engine. Their commits can share one fsync (sync.go).
 //
-// SQLite compiles a statement in this process each time it is asked for it: a tenth of the time of a decision, when nothing is
-// kept. GORM's own cache does not help: a statement first used in a transaction is closed with it, and is compiled again by
-// every later one. (pgx keeps them for PostgreSQL by itself.)
+// Without a cache SQLite compiles a statement, in this process, on every use: a tenth of the time of a decision.
+// GORM's own cache does not help: a statement first used in a transaction is closed with it, and is compiled again by
+// every later one. (pgx has its own cache for PostgreSQL.)
 package sqlitepool
 
 import (
@@ -16,36 +16,36 @@ import (
 	_ "modernc.org/sqlite" // the driver «sqlite»
 )
 
-// keptStatements bounds what one connection keeps: lists that filter by several values have many forms.
-const keptStatements = 500
+// maxCachedStatements bounds the cache of one connection: lists that filter by several values have many forms.
+const maxCachedStatements = 500
 
-// keeping opens the connections of a pool of SQLite.
-type keeping struct {
+// connector opens the connections of an SQLite pool.
+type connector struct {
 	dsn    string
 	driver driver.Driver
 	log    *Log
 }
 
-// Open is sql.Open for SQLite.
+// Open is sql.Open for SQLite, with a statement cache per connection.
 func Open(dsn string) (*sql.DB, error) {
 	plain, err := sql.Open("sqlite", dsn) // opens nothing; names the driver
 	if err != nil {
 		return nil, err
 	}
-	return sql.OpenDB(keeping{dsn, plain.Driver(), newLog()}), plain.Close()
+	return sql.OpenDB(connector{dsn, plain.Driver(), newLog()}), plain.Close()
 }
 
-// Keeps tells whether a pool is one of Open.
+// Keeps reports whether a pool was created by Open.
 func Keeps(pool *sql.DB) bool {
-	_, ours := pool.Driver().(keeping)
+	_, ours := pool.Driver().(connector)
 	return ours
 }
 
-func (k keeping) Driver() driver.Driver { return k }
+func (k connector) Driver() driver.Driver { return k }
 
-func (k keeping) Open(dsn string) (driver.Conn, error) { return k.driver.Open(dsn) }
+func (k connector) Open(dsn string) (driver.Conn, error) { return k.driver.Open(dsn) }
 
-func (k keeping) Connect(context.Context) (driver.Conn, error) {
+func (k connector) Connect(context.Context) (driver.Conn, error) {
 	c, err := k.driver.Open(k.dsn)
 	if err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (k keeping) Connect(context.Context) (driver.Conn, error) {
 	if !ok {
 		return nil, errors.Join(errors.New("the driver of SQLite lacks a method"), c.Close())
 	}
-	return &keeper{connection: inner, kept: map[string]*statement{}}, nil
+	return &cachingConn{connection: inner, kept: map[string]*statement{}}, nil
 }
 
 // connection is what the driver can do.
@@ -68,33 +68,34 @@ type connection interface {
 	driver.Validator
 }
 
-// keeper is one connection with its statements. It is used by one goroutine at a time, like every connection.
-type keeper struct {
+// cachingConn is a connection with its statement cache. Like every connection, it is used by one goroutine at a time.
+type cachingConn struct {
 	connection
 	kept   map[string]*statement
 	unsafe bool // it was left without syncing
 }
 
-// IsValid has the pool drop a connection that would confirm what is not on the disk.
-func (k *keeper) IsValid() bool { return !k.unsafe && k.connection.IsValid() }
+// IsValid makes the pool drop a connection on which fsync could not be turned back on.
+func (k *cachingConn) IsValid() bool { return !k.unsafe && k.connection.IsValid() }
 
 // ExecContext leaves scripts and transactions to the driver; the rest is prepared.
-func (k *keeper) ExecContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Result, error) {
+func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Result, error) {
 	if len(args) == 0 {
 		return k.connection.ExecContext(ctx, query, args)
 	}
 	return nil, driver.ErrSkip
 }
 
-// Prepare keeps nothing: database/sql asks for PrepareContext.
-func (k *keeper) Prepare(query string) (driver.Stmt, error) { return k.connection.Prepare(query) }
+// Prepare does not cache: database/sql calls PrepareContext.
+func (k *cachingConn) Prepare(query string) (driver.Stmt, error) { return k.connection.Prepare(query) }
 
-func (k *keeper) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
+func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
 	if s := k.kept[query]; s != nil && !s.busy {
 		s.busy = true
 		return s, nil
 	}
-	// SQLite would plan by the value of a limit, and so compile the statement anew each time that it is given. By a sum it does not.
+	// SQLite plans by the value of a bound LIMIT, and so recompiles the statement each time. With an expression it
+	// does not.
 	inner, err := k.connection.PrepareContext(ctx, strings.ReplaceAll(query, "LIMIT ?", "LIMIT 0+?"))
 	if err != nil {
 		return nil, err
@@ -103,7 +104,7 @@ func (k *keeper) PrepareContext(ctx context.Context, query string) (driver.Stmt,
 	if !ok || k.kept[query] != nil { // the same statement is being read: this one is for once
 		return inner, nil
 	}
-	if len(k.kept) >= keptStatements {
+	if len(k.kept) >= maxCachedStatements {
 		for text, s := range k.kept { // an idle one, whichever
 			if !s.busy {
 				delete(k.kept, text)
@@ -119,7 +120,7 @@ func (k *keeper) PrepareContext(ctx context.Context, query string) (driver.Stmt,
 	return s, nil
 }
 
-func (k *keeper) Close() error {
+func (k *cachingConn) Close() error {
 	var errs []error
 	for _, s := range k.kept {
 		errs = append(errs, s.prepared.Close())
@@ -134,10 +135,10 @@ type prepared interface {
 	driver.StmtQueryContext
 }
 
-// statement goes back to its connection instead of being closed.
+// statement is a cached prepared statement. Close returns it to its connection's cache.
 type statement struct {
 	prepared
-	on   *keeper
+	on   *cachingConn
 	busy bool
 }
 

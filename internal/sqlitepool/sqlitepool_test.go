@@ -32,15 +32,15 @@ func TestKeeping(t *testing.T) {
 	require.NoError(t, outer.Close())
 	require.Equal(t, []int{1, 2, 2, 2}, seen)
 
-	for i := range keptStatements + 20 {
+	for i := range maxCachedStatements + 20 {
 		var n int
 		require.NoError(t, c.QueryRowContext(t.Context(), "SELECT "+strconv.Itoa(i)+" + ?", 1).Scan(&n))
 		require.Equal(t, i+1, n)
 	}
 	require.NoError(t, c.Raw(func(driver any) error {
-		kept := len(driver.(*keeper).kept)
+		kept := len(driver.(*cachingConn).kept)
 		require.Positive(t, kept)
-		require.LessOrEqual(t, kept, keptStatements)
+		require.LessOrEqual(t, kept, maxCachedStatements)
 		return nil
 	}))
 }

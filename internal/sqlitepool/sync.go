@@ -18,9 +18,9 @@ import (
 
 type unsynced struct{}
 
-// Unsynced lets a transaction, or a statement with arguments outside of one, end before what it wrote is on the disk. The file has to be in
-// WAL mode with synchronous=FULL: its log is written in order, so the next commit, or Log.Sync, takes it along. Until then a power cut may
-// undo it, whole.
+// Unsynced returns a context in which a transaction, or a statement with arguments outside one, commits without
+// fsync. The database must be in WAL mode with synchronous=FULL: the log is written in order, so the next synced
+// commit, or Log.Sync, makes it durable. Until then a power failure may roll it back, atomically.
 func Unsynced(ctx context.Context) context.Context { return context.WithValue(ctx, unsynced{}, true) }
 
 func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
@@ -33,7 +33,7 @@ func (s *statement) ExecContext(ctx context.Context, args []driver.NamedValue) (
 	return s.prepared.ExecContext(ctx, args)
 }
 
-func (k *keeper) BeginTx(ctx context.Context, o driver.TxOptions) (driver.Tx, error) {
+func (k *cachingConn) BeginTx(ctx context.Context, o driver.TxOptions) (driver.Tx, error) {
 	if ctx.Value(unsynced{}) == nil {
 		return k.connection.BeginTx(ctx, o)
 	}
@@ -50,7 +50,7 @@ func (k *keeper) BeginTx(ctx context.Context, o driver.TxOptions) (driver.Tx, er
 
 type unsyncedTx struct {
 	driver.Tx
-	on *keeper
+	on *cachingConn
 }
 
 func (t unsyncedTx) Commit() error {
@@ -63,19 +63,19 @@ func (t unsyncedTx) Rollback() error {
 	return t.Tx.Rollback()
 }
 
-func (k *keeper) stopSyncing() error {
+func (k *cachingConn) stopSyncing() error {
 	_, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=NORMAL", nil)
 	return err
 }
 
-func (k *keeper) syncAgain() {
+func (k *cachingConn) syncAgain() {
 	if _, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=FULL", nil); err != nil {
 		k.unsafe = true
 	}
 }
 
-// Log is the write-ahead log of a pool's file. Whoever has committed Unsynced waits here for the disk, and the connection serves others
-// meanwhile.
+// Log is the write-ahead log of a pool's database. After an Unsynced commit the caller waits here for fsync, while
+// the connection serves others.
 type Log struct {
 	turns  groupcommit.Writer[struct{}]
 	found  sync.Once
@@ -99,9 +99,9 @@ func newLog() *Log {
 	return l
 }
 
-// LogOf is the log of a pool of Open.
+// LogOf returns the log of a pool created by Open.
 func LogOf(pool *sql.DB) (*Log, error) {
-	ours, is := pool.Driver().(keeping)
+	ours, is := pool.Driver().(connector)
 	if !is {
 		return nil, errors.New("the pool is not one of sqlitepool.Open")
 	}
@@ -117,8 +117,8 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	return l, nil
 }
 
-// flush opens the log each time: SQLite makes a new one after its last connection has ended. It has no lock on this file that closing
-// would release.
+// flush fsyncs the log. It opens the file each time, because SQLite creates a new one after its last connection
+// closes. SQLite holds no lock on this file that closing would release.
 func flush(name string) error {
 	f, err := os.OpenFile(name, os.O_WRONLY, 0)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -130,12 +130,13 @@ func flush(name string) error {
 	return errors.Join(f.Sync(), f.Close())
 }
 
-// Sync waits until all that was committed before is on the disk. Those who come while the disk is busy share its next turn.
+// Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one.
 //
-// Once it has failed, it fails for good: the system may have dropped what it could not write, and would report success the next time.
+// A failure is permanent: the kernel may have dropped the pages it could not write, and would report success the next
+// time.
 func (l *Log) Sync() error { return l.turns.Do(context.Background(), struct{}{}) }
 
-// Err is why Sync has failed, if it ever has.
+// Err returns the error with which Sync failed, or nil.
 func (l *Log) Err() error {
 	if err := l.broken.Load(); err != nil {
 		return *err

@@ -73,7 +73,7 @@ func TestAConnectionThatDoesNotSyncIsDropped(t *testing.T) {
 	c, err := db.Conn(t.Context())
 	require.NoError(t, err)
 	require.NoError(t, c.Raw(func(raw any) error {
-		k := raw.(*keeper)
+		k := raw.(*cachingConn)
 		k.connection = stubborn{k.connection}
 		return nil
 	}))

@@ -28,7 +28,7 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 
-// caseDeadline gives one clock with its day-by-day ledger. A recorded deadline has none: it is reckoned again with the same
+// caseDeadline gives one clock with its day-by-day ledger. A recorded deadline has none: it is computed again with the same
 // calendar, and must come out the same.
 func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[record.Deadline], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {

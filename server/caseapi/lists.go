@@ -107,7 +107,7 @@ func search(items []procedure.ListItem, query string) []procedure.ListHit {
 	return hits
 }
 
-// isNotFound tells whether a read found nothing.
+// isNotFound reports whether a read found nothing.
 func isNotFound(err error) bool {
 	var refusal *procedure.Error
 	return errors.As(err, &refusal) && refusal.Kind == procedure.NotFound

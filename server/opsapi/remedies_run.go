@@ -94,7 +94,7 @@ func (s *Service) otherBlocker(ctx context.Context, area string, i ops.Incident,
 	return nil, nil
 }
 
-// holds tells whether an incident, which is about a case, holds up a certain task of it; without a task it is the case.
+// holds reports whether an incident, which is about a case, holds up a certain task of it; without a task it is the case.
 func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (bool, error) {
 	same := func(h ops.Affected) bool { return h.Number == a.Number && h.Task == a.Task }
 	for after := ""; a.Task != ""; {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// 指标: the sheet of a district, reckoned for one unit at a time. No route sets units side by side, and none names a person.
+// 指标: the sheet of a district, computed for one unit at a time. No route sets units side by side, and none names a person.
 
 // Indicators stores the districts' indicator sheets and counts their sources in the units that a scope oversees.
 type Indicators interface {
@@ -128,7 +128,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	return rest.Answer(v), nil
 }
 
-// unpublished tells whether a source depends on a procedure that is not published.
+// unpublished reports whether a source depends on a procedure that is not published.
 func unpublished(source indicators.Source, catalog []procedure.Procedure) bool {
 	_, known := source.Procedure(catalog)
 	return !known && !source.Way.OfRegister()

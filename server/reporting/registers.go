@@ -79,7 +79,7 @@ type RegisterEntryView struct {
 	Changes []record.AuditChange `json:"changes" doc:"values that it wrote over"`
 }
 
-// oversees tells whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
+// oversees reports whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
 func oversees(who *access.Principal, u record.Unit) bool {
 	return slices.ContainsFunc(who.Scope, func(g record.Grant) bool {
 		return len(g.Kinds) == 0 && (g.Everything || access.BelowAny(u.Path, g.Paths))

@@ -277,7 +277,7 @@ func (s *Service) kindFigures(sums []record.SpellSum, units map[string]record.Un
 	return list
 }
 
-// sharesClock tells whether other stages run on the same clock.
+// sharesClock reports whether other stages run on the same clock.
 func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 	return stage.Clock != "" && slices.ContainsFunc(p.Stages, func(other procedure.Stage) bool {
 		return other.Clock == stage.Clock && other.Name != stage.Name

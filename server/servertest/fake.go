@@ -69,7 +69,7 @@ func (f *Fake) sees(scope record.Scope, number string) bool {
 	})
 }
 
-// about tells whether a case is of the procedures of a grant.
+// about reports whether a case is of the procedures of a grant.
 func (f *Fake) about(g record.Grant, number string) bool {
 	return len(g.Kinds) == 0 || slices.Contains(g.Kinds, f.CaseRows[number].Kind)
 }

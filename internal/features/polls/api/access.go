@@ -86,7 +86,7 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 // errErased is what everybody hears who asks for the people on a roll whose period is over.
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
-// knows tells whether the person may know who is on the roll.
+// knows reports whether the person may know who is on the roll.
 func (m loadedPoll) knows() bool { return m.enter || slices.Contains(readers, m.who.Role) }
 
 // MaySeePapers returns an error unless the session may read the files attached to a vote's ballots. A photo of a
@@ -99,16 +99,16 @@ func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
 	return err
 }
 
-// running tells whether the ballots of a poll may still change.
+// running reports whether the ballots of a poll may still change.
 func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.State == ballot.Open }
 
-// hidden tells whether nobody may learn how anybody voted: until the close, and for ever where a vote ended before it. Otherwise
+// hidden reports whether nobody may learn how anybody voted: until the close, and for ever where a vote ended before it. Otherwise
 // whoever can end a vote could look into it.
 func hidden(p ballot.Poll) bool {
 	return p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
 }
 
-// printable tells whether letters and ballot sheets have a use: the roll is certain, and the vote is held here and not over.
+// printable reports whether letters and ballot sheets have a use: the roll is certain, and the vote is held here and not over.
 func printable(p ballot.Poll) bool { return p.Frozen && running(p) && p.Platform == "" }
 
 // rights is what the session may do to a vote now. The store may still refuse.

@@ -99,5 +99,5 @@ func (h *Handlers) ballots(g *gin.Context, number string) {
 	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
 }
 
-// listed tells whether there is a list of ballots to read.
+// listed reports whether there is a list of ballots to read.
 func listed(p ballot.Poll) bool { return p.Sealed && exportable(p) }

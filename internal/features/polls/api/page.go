@@ -181,7 +181,7 @@ func (noticePage) Time(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-// ByArea tells whether area counts.
+// ByArea reports whether area counts.
 func (p noticePage) ByArea() bool { return p.Poll.counting == rules.ByOwner }
 
 // Heads names what is counted by heads.

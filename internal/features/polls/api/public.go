@@ -74,7 +74,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 	return v, nil
 }
 
-// exportable tells whether there is anything to count again: the export stands after the count, of ballots that are ours.
+// exportable reports whether there is anything to count again: the export stands after the count, of ballots that are ours.
 func exportable(p ballot.Poll) bool {
 	return (p.State == ballot.Counted || p.State == ballot.Final) && p.Imported == nil
 }

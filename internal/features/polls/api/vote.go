@@ -60,7 +60,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	return rest.Answer(o), err
 }
 
-// mayVote tells whether a voter may still vote on the web. A ballot on paper stands; one from the door he may change himself.
+// mayVote reports whether a voter may still vote on the web. A ballot on paper stands; one from the door he may change himself.
 func mayVote(p ballot.Poll, now time.Time, cast []ReceiptView) bool {
 	if p.State != ballot.Open || p.Closes == nil || !now.Before(*p.Closes) {
 		return false

@@ -133,7 +133,7 @@ const (
 	Abstain Choice = "abstain" // 弃权
 )
 
-// Valid tells whether the choice is one of the three.
+// Valid reports whether the choice is one of the three.
 func (c Choice) Valid() bool { return c == Yes || c == No || c == Abstain }
 
 // Label returns the choice in Chinese.

@@ -83,7 +83,7 @@ func storedDecimal(text string) (string, bool) {
 	return kept[:point] + "." + kept[point:], true
 }
 
-// digits tells whether text is one or more ASCII digits.
+// digits reports whether text is one or more ASCII digits.
 func digits(text string) bool {
 	for _, r := range text {
 		if r < '0' || r > '9' {

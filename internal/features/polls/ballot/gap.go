@@ -128,7 +128,7 @@ func (k *Keeper) own(ctx context.Context, number, signed string) (Checkpoint, er
 	return Checkpoint{Size: tree.N, Root: hex.EncodeToString(tree.Hash[:]), Note: signed, At: at}, nil
 }
 
-// continues tells whether the ledger begins with what a checkpoint has signed.
+// continues reports whether the ledger begins with what a checkpoint has signed.
 func (k *Keeper) continues(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
 	if c.Size > p.Leaves {
 		return false, nil

@@ -14,7 +14,7 @@ import (
 // read where the file has no columns for these.
 var whereabouts = column{field: fieldAddress, head: "房屋坐落", max: 120}
 
-// wholeAddress tells whether a text is an address of its own where it stands under another heading. Numbers without a word, such as 1-1-101,
+// wholeAddress reports whether a text is an address of its own where it stands under another heading. Numbers without a word, such as 1-1-101,
 // are one only where a room is expected: elsewhere they are codes.
 func wholeAddress(head, text string) bool {
 	a := identity.ReadAddresses([]string{text})[0]
@@ -98,7 +98,7 @@ func (r *rowReader) checkAddress() {
 	r.blamed[fieldBuilding], r.blamed[fieldRoom] = true, true
 }
 
-// roomsByFloor tells whether rooms are numbered anew on each floor: 2 on the third and 2 on the fourth. Codes that are made of them must say
+// roomsByFloor reports whether rooms are numbered anew on each floor: 2 on the third and 2 on the fourth. Codes that are made of them must say
 // the floor then.
 func (k *checker) roomsByFloor(rows []table.Row) bool {
 	at := map[field]int{}

@@ -28,7 +28,7 @@ type checker struct {
 	// interview asks the person who brought the file. See ask.
 	interview table.Interview
 	key       identity.Key  // under which people are remembered
-	day       calendar.Date // to which ages are reckoned
+	day       calendar.Date // to which ages are computed
 	before    map[string]string
 	// handedOver: the file says of some home on which day it was handed over.
 	handedOver bool
@@ -203,7 +203,7 @@ func (r *rowReader) readText(c column) {
 	}
 }
 
-// needs tells whether the row must fill the column: an unsold home needs no owner's name, it is the developer's.
+// needs reports whether the row must fill the column: an unsold home needs no owner's name, it is the developer's.
 func (r *rowReader) needs(c column) bool {
 	switch c.field {
 	case fieldNames:

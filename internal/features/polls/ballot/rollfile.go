@@ -62,7 +62,7 @@ type Occasion struct {
 	Counting rules.Counting
 	Answers  map[string]string // to the questions of an earlier reading, by their IDs
 	Key      identity.Key      // under which the people of the roll are remembered: Secret.People
-	Day      calendar.Date     // of the import, to which ages are reckoned; zero: nobody's age is looked at
+	Day      calendar.Date     // of the import, to which ages are computed; zero: nobody's age is looked at
 	Before   map[string]string // what the version before knows of its people: Remember
 }
 

@@ -23,7 +23,7 @@ func readColumns(c rules.Counting) []column {
 	return cols
 }
 
-// delivered tells whether a home was handed over to its buyer. Where nothing in the file speaks of it, it was.
+// delivered reports whether a home was handed over to its buyer. Where nothing in the file speaks of it, it was.
 func (r *rowReader) delivered() bool {
 	l, text := r.draft.line, r.text[fieldHandover]
 	word := meaning(fieldDelivered, text)

@@ -17,7 +17,7 @@ var (
 	shareNamed = regexp.MustCompile(`[0-9][%％]`)
 )
 
-// unnamed tells whether a text names nobody.
+// unnamed reports whether a text names nobody.
 func unnamed(name string) bool {
 	return identity.Nobody(name) || unsold.MatchString(identity.FoldName(name))
 }
@@ -38,7 +38,7 @@ func (r *rowReader) readPeople() {
 	}
 }
 
-// named tells whether the names of a row name everybody, and blames it if not.
+// named reports whether the names of a row name everybody, and blames it if not.
 func (r *rowReader) named(names []string) bool {
 	for _, name := range names {
 		switch {

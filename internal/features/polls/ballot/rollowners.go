@@ -149,7 +149,7 @@ func (r *rowReader) keepNumbersOut() {
 	}
 }
 
-// byDeveloper tells whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
+// byDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
 func byDeveloper(l Line) bool { return l.Developer || !l.Delivered }
 
 // identified reports whether every owner has an id.

@@ -15,7 +15,7 @@ import (
 // someone is one person of a roll, with what all lines say of him.
 type someone struct {
 	number string // digest of the complete number, where the roll hides a part of it
-	old    string // the same of a number with 15 places, of which one is reckoned
+	old    string // the same of a number with 15 places, of which one is computed
 	text   string // the first of the ways in which name and id are written
 	code   string // the first of his lines
 	other  bool   // he is written in several ways
@@ -197,7 +197,7 @@ const (
 )
 
 // checkAges points out children as far as their numbers tell. The day of the vote follows from the notices and is not known yet: ages are
-// reckoned to the day of the import, and who will be 18 within a year is asked about.
+// computed to the day of the import, and who will be 18 within a year is asked about.
 func (k *checker) checkAges() {
 	for i := range k.drafts {
 		d := &k.drafts[i]
@@ -207,7 +207,7 @@ func (k *checker) checkAges() {
 	}
 }
 
-// young tells whether an owner is a child, and how old. yes and no are the answers where he may have come of age when the vote begins.
+// young reports whether an owner is a child, and how old. yes and no are the answers where he may have come of age when the vote begins.
 func (k *checker) young(d *draft, owner int, yes, no string) (age int, young bool) {
 	if k.day.IsZero() || owner >= len(d.numbers) {
 		return 0, false

@@ -171,7 +171,7 @@ func (k *checker) homeOf(row table.Row, at func(field) int) string {
 	return strings.Join([]string{text(fieldCode), p.Key(), floor, meaning(fieldUse, ofBuilding(text(fieldUse))), size.Text, meaning(fieldSource, text(fieldSource))}, "\n")
 }
 
-// again tells whether a row repeats the home of an earlier one for another owner, as registers list them.
+// again reports whether a row repeats the home of an earlier one for another owner, as registers list them.
 func (k *checker) again(before, row table.Row, at func(field) int) bool {
 	first, next := identity.Parts(before.Cells[at(fieldNames)].Text), identity.Parts(row.Cells[at(fieldNames)].Text)
 	named := func(n string) bool {

@@ -26,7 +26,7 @@ type Delegated struct {
 	Posts []record.Post
 }
 
-// covers tells whether the delegation is for a kind of procedure.
+// covers reports whether the delegation is for a kind of procedure.
 func (r Delegated) covers(kind procedure.Kind) bool {
 	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
 }

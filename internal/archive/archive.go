@@ -1,5 +1,6 @@
-// Package archive is a case as it leaves the house (gongzhi.case/1): a zip file of texts and papers under one signature. Whoever has it can
-// check it, and can black out words and take out papers without any key; the signature then holds for what is left.
+// Package archive implements the export format of a case (gongzhi.case/1): a zip file of texts and attachments under
+// one redactable signature. Anybody can verify it, and can redact words and remove attachments without a key; the
+// signature stays valid for the rest.
 package archive
 
 import (
@@ -29,16 +30,17 @@ const (
 	proofFile = "证明.json"
 )
 
-// MaxBytes is what all files may have together: an archive is checked in memory. A text costs three hashes a letter.
+// MaxBytes limits the total size of the files, because an archive is verified in memory. A text costs three hashes
+// per character.
 const (
 	MaxBytes = 256 << 20
 	maxText  = 32 << 20
 )
 
-// ErrTooLarge is the refusal of more.
+// ErrTooLarge is returned when a size limit is exceeded.
 var ErrTooLarge = fmt.Errorf("档案至多 %d MB，其中的文字每份至多 %d MB", MaxBytes>>20, maxText>>20)
 
-// Archive is one whose signature holds.
+// Archive is an archive with a valid signature.
 type Archive struct {
 	About string            // which case, and when it was made: signed, and never blacked out
 	Files map[string][]byte // those that are still there
@@ -51,17 +53,17 @@ type proof struct {
 	Files map[string]node `json:"files"`
 }
 
-// Key is the public key that has signed.
+// Key returns the signer's public key.
 func (a *Archive) Key() string { return a.proof.Key }
 
-// TakenOut are the papers that are no longer there.
+// TakenOut returns the names of the removed attachments.
 func (a *Archive) TakenOut() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { _, there := a.Files[name]; return there })
 }
 
-func isPaper(name string) bool { return strings.HasPrefix(name, Papers) }
+func isAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
 
-// Sign makes an archive. key is the signer's public half.
+// Sign creates a signed archive. key is the signer's public key.
 func Sign(about string, files map[string][]byte, signer note.Signer, key string) (*Archive, error) {
 	a := &Archive{About: about, Files: files, proof: proof{Key: key, Files: map[string]node{}}}
 	text, size := Format+"\n"+about+"\n", 0
@@ -90,11 +92,11 @@ func (a *Archive) line(name string) (_ string, err error) {
 	var root []byte
 	var text []rune
 	switch {
-	case isPaper(name) && there && n.open():
-		root = sum(ofPaper, n.Seed, content)
-	case isPaper(name) && !there && n.black():
+	case isAttachment(name) && there && n.open():
+		root = sum(ofAttachment, n.Seed, content)
+	case isAttachment(name) && !there && n.black():
 		root = n.Hash
-	case isPaper(name) || !there || !utf8.Valid(content):
+	case isAttachment(name) || !there || !utf8.Valid(content):
 		err = errProof
 	case len(content) > 3*maxText || utf8.RuneCount(content) > maxText: // a black letter has three bytes
 		err = ErrTooLarge
@@ -105,7 +107,7 @@ func (a *Archive) line(name string) (_ string, err error) {
 	return fmt.Sprintf("%x %d %s", root, len(text), name), err
 }
 
-// Zip is the archive as a file.
+// Zip encodes the archive as a zip file.
 func (a *Archive) Zip() ([]byte, error) {
 	files, out := maps.Clone(a.Files), &bytes.Buffer{}
 	var err error
@@ -126,7 +128,7 @@ func (a *Archive) Zip() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// Open reads an archive and checks it. Without a key it takes the archive's own, which says nothing about who has made it.
+// Open reads and verifies an archive. With an empty key it uses the archive's own, which does not prove who made it.
 func Open(file []byte, key string) (*Archive, error) {
 	files, err := unzip(file)
 	if err != nil {

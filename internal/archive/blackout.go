@@ -10,18 +10,19 @@ import (
 	"unicode/utf8"
 )
 
-// telling are hashes, against which names could be tried, identity numbers and mobile telephones.
-var telling = regexp.MustCompile(`[0-9a-f]{64}|\d{17}[\dXx]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}`)
+// sensitive matches hashes (against which names could be tested), identity numbers and mobile numbers.
+var sensitive = regexp.MustCompile(`[0-9a-f]{64}|\d{17}[\dXx]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}`)
 
-// BlackOut blacks out those who have acted, telling numbers and some words more. Papers cannot be searched, so all are taken out but those to
-// keep. A word that stands nowhere is refused: it is mistyped, and the name that was meant would stay.
+// BlackOut redacts the names of those who acted, sensitive numbers and the given words. Attachments cannot be
+// searched, so all are removed except those in keep. A word that occurs nowhere is an error: it is probably mistyped,
+// and the intended name would remain.
 func (a *Archive) BlackOut(words, keep []string) error {
 	for _, name := range keep {
 		if _, there := a.Files[name]; !there {
 			return fmt.Errorf("档案里没有 %s", name)
 		}
 	}
-	patterns := []*regexp.Regexp{telling}
+	patterns := []*regexp.Regexp{sensitive}
 	for _, word := range slices.Concat(words, strings.Split(string(a.Files[People]), "\n")) {
 		if word = strings.TrimSpace(strings.ToValidUTF8(word, "")); allBlack([]rune(word)) {
 			continue
@@ -35,11 +36,11 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	}
 	for name, content := range a.Files {
 		switch n := a.proof.Files[name]; {
-		case !isPaper(name):
+		case !isAttachment(name):
 			after := blacken(content, patterns)
 			a.Files[name], a.proof.Files[name] = []byte(string(after)), n.blacked(bytes.Runes(content), after)
 		case !slices.Contains(keep, name):
-			a.proof.Files[name] = node{Hash: sum(ofPaper, n.Seed, content)}
+			a.proof.Files[name] = node{Hash: sum(ofAttachment, n.Seed, content)}
 			delete(a.Files, name)
 		}
 	}
@@ -48,7 +49,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 
 func (a *Archive) has(p *regexp.Regexp) bool {
 	for name, content := range a.Files {
-		if !isPaper(name) && p.Match(content) {
+		if !isAttachment(name) && p.Match(content) {
 			return true
 		}
 	}
@@ -71,10 +72,10 @@ func blacken(text []byte, patterns []*regexp.Regexp) []rune {
 	return after
 }
 
-// BlackLetters counts what cannot be read in the texts.
+// BlackLetters counts the redacted characters.
 func (a *Archive) BlackLetters() (n int) {
 	for name, content := range a.Files {
-		if !isPaper(name) {
+		if !isAttachment(name) {
 			n += bytes.Count(content, []byte(string(Black)))
 		}
 	}

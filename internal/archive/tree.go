@@ -6,10 +6,11 @@ import (
 	"slices"
 )
 
-// A text is signed as a binary hash tree with a salted leaf for each letter. The salts come down the same tree from one seed. To black out a
-// stretch, its seeds are thrown away and its hashes kept: the root stays, and without the salts no name can be tried against it.
+// A text is signed as a Merkle tree with a salted leaf per character. The salts are derived down the same tree from
+// one seed. Redacting a range discards its seeds and keeps its hashes: the root is unchanged, and without the salts
+// no name can be tested against it.
 
-// Black stands for a letter that is blacked out.
+// Black replaces a redacted character.
 const Black = '█'
 
 // node proves a stretch of letters. It has one of the three.
@@ -25,7 +26,7 @@ const (
 	ofHalves
 	ofFirstSeed
 	ofSecondSeed
-	ofPaper
+	ofAttachment
 )
 
 var errProof = errors.New("the proof does not fit")

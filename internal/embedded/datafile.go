@@ -114,7 +114,7 @@ func (d dataFile) removeLeftovers() error {
 	return nil
 }
 
-// create makes the data file: whole under another name, on the disk, then renamed.
+// create builds the data file under a temporary name, fsyncs it and renames it.
 func (d dataFile) create(ctx context.Context) error {
 	// The log of a data file that has vanished may hold the last changes, and would be replayed onto a new file.
 	if info, err := os.Stat(d.path() + "-wal"); err == nil && info.Size() > 0 {
@@ -132,8 +132,8 @@ func (d dataFile) create(ctx context.Context) error {
 	return nil
 }
 
-// buildFresh writes the schema and the stamp into the file under construction, then lets fill add to it, and puts it
-// on the disk. Nothing protects the file meanwhile (no journal, no waiting for the disk): half a file is thrown away.
+// buildFresh writes the schema and the stamp into the temporary file, lets fill add to it, and fsyncs it. Until then
+// it has no journal and no fsync, because a partial file is discarded.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
 	file, err := os.OpenFile(d.fresh(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
@@ -172,7 +172,7 @@ func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (e
 	return nil
 }
 
-// publishFresh puts the file under construction on the disk and gives it the name of the data file, in one step.
+// publishFresh fsyncs the temporary file and atomically renames it to the data file.
 func (d dataFile) publishFresh() error {
 	if err := syncPath(d.fresh()); err != nil {
 		return err
@@ -258,7 +258,7 @@ func globQuote(path string) string {
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(path)
 }
 
-// syncPath waits until a file, or the entries of a folder, are on the disk.
+// syncPath fsyncs a file or a folder.
 func syncPath(path string) error {
 	file, err := os.Open(path)
 	if err != nil {

@@ -63,10 +63,10 @@ type Server struct {
 // HostPort returns the address clients dial.
 func (s *Server) HostPort() string { return s.hostPort }
 
-// Namespace returns the namespace that Start made sure of.
+// Namespace returns the namespace that Start ensured.
 func (s *Server) Namespace() string { return s.namespace }
 
-// Stop ends the engine and gives the folder free. It returns within 15 seconds; when the engine has not stopped by
+// Stop stops the engine and unlocks the folder. It returns within 15 seconds; when the engine has not stopped by
 // then, the folder stays locked until the process ends. Further calls return the first result.
 func (s *Server) Stop() error { return s.stop() }
 

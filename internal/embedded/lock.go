@@ -38,10 +38,11 @@ func lockFolder(dir string) (*folderLock, error) {
 	return nil, fail(CodeStorage, err, "无法锁定数据目录 %s", dir)
 }
 
-// release gives the folder free. Closing the descriptor drops the lock.
+// release unlocks the folder. Closing the descriptor drops the lock.
 func (l *folderLock) release() error { return syscall.Close(l.descriptor) }
 
-// Stopped does something while no engine runs on a folder, and none can start. It is refused with CodeLocked if one runs.
+// Stopped calls do while holding a folder's lock, so that no engine runs or can start there. It fails with CodeLocked
+// if one is running.
 func Stopped(dir string, do func() error) error {
 	lock, err := lockFolder(dir)
 	if err != nil {

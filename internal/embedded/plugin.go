@@ -49,7 +49,7 @@ func (plugin) CreateDB(
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	writes := sparingDB{db.(engineDB), wal} // the plugin's is always both
+	writes := groupSyncDB{db.(engineDB), wal} // the plugin's is always both
 	if kind != sqlplugin.DbKindMain {
 		return writes, nil
 	}

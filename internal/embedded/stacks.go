@@ -10,24 +10,25 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-func init() { encoding.RegisterCodecV2(roomy{encoding.GetCodecV2(grpcproto.Name)}) } // gRPC takes codecs only before it is used
+func init() { encoding.RegisterCodecV2(stackGrowingCodec{encoding.GetCodecV2(grpcproto.Name)}) } // gRPC takes codecs only before it is used
 
-// roomy is gRPC's own codec, but makes room on the stack when it reads a request. The engine serves each in a new goroutine, some hundred
-// calls deep, and the runtime moves all of these whenever the stack is full: a fourteenth of the engine's time. While the request is read
-// there is next to nothing to move. The engine has no setting for its servers by which goroutines could be kept.
-type roomy struct{ encoding.CodecV2 }
+// stackGrowingCodec is gRPC's own codec, but grows the goroutine's stack before it decodes a request. The engine
+// serves each request in a new goroutine, some hundred calls deep, and the runtime copies the stack each time it is
+// full: a fourteenth of the engine's time. During decoding there is almost nothing to copy. The engine has no setting
+// to reuse server goroutines.
+type stackGrowingCodec struct{ encoding.CodecV2 }
 
-func (r roomy) Unmarshal(data mem.BufferSlice, v any) error {
+func (r stackGrowingCodec) Unmarshal(data mem.BufferSlice, v any) error {
 	if m, is := v.(proto.Message); is && strings.HasSuffix(string(proto.MessageName(m)), "Request") {
-		makeRoom()
+		growStack()
 	}
 	return r.CodecV2.Unmarshal(data, v)
 }
 
-// makeRoom leaves a stack of 64 KiB.
+// growStack leaves a stack of 64 KiB.
 //
 //go:noinline
-func makeRoom() {
+func growStack() {
 	var room [32 << 10]byte
 	runtime.KeepAlive(&room)
 }

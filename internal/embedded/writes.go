@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/sqlitepool"
 )
 
-// Everything that the engine does passes through one connection: what is saved there is what it can do more.
+// All of the engine's work passes through one connection, so any time saved there raises its throughput.
 
 // exchanging guards the pool that all parts of an engine share.
 var exchanging sync.Mutex
@@ -56,19 +56,20 @@ func writerURI(cfg *config.SQL) string {
 	return "file:" + cfg.DatabaseName + "?" + v.Encode()
 }
 
-// sparingDB does not keep the connection while it waits for the disk, and does not wait at all after a write that counts only with a later
-// one, which takes it along.
-type sparingDB struct {
+// groupSyncDB releases the connection while it waits for fsync. It skips the wait after a write that takes effect
+// only with a later write, whose fsync covers both.
+type groupSyncDB struct {
 	engineDB
 	log *sqlitepool.Log
 }
 
-// BeginTx begins a transaction that shares its way to the disk with others. They can read what it wrote a moment before it is there; but
-// the engine keeps a workflow locked until its commit has returned, and whatever they commit lies behind it in the log.
+// BeginTx begins a transaction that shares its fsync with others. They can read its writes just before those are
+// durable; but the engine keeps a workflow locked until its commit returns, and whatever they commit comes later in
+// the log.
 //
-// After a failed sync none begins. The engine tries again at once, would meet what it has written, and confirm that. Refused, it gives up
-// its shard, and answers for no workflow until it can write again.
-func (d sparingDB) BeginTx(ctx context.Context) (sqlplugin.Tx, error) {
+// After a failed fsync no transaction begins. Otherwise the engine would retry at once, find its own writes and
+// confirm them. When refused, it gives up its shard and serves no workflow until it can write again.
+func (d groupSyncDB) BeginTx(ctx context.Context) (sqlplugin.Tx, error) {
 	if err := d.log.Err(); err != nil {
 		return nil, err
 	}
@@ -76,16 +77,16 @@ func (d sparingDB) BeginTx(ctx context.Context) (sqlplugin.Tx, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sharingTx{tx, d.log}, nil
+	return groupSyncTx{tx, d.log}, nil
 }
 
-type sharingTx struct {
+type groupSyncTx struct {
 	sqlplugin.Tx
 	log *sqlitepool.Log
 }
 
-// Commit returns when the transaction is on the disk.
-func (t sharingTx) Commit() error {
+// Commit returns when the transaction is durable.
+func (t groupSyncTx) Commit() error {
 	if err := t.Tx.Commit(); err != nil {
 		return err
 	}
@@ -93,16 +94,16 @@ func (t sharingTx) Commit() error {
 }
 
 // InsertIntoHistoryNode adds events. They belong to a workflow once its state names them, which is written next.
-func (d sparingDB) InsertIntoHistoryNode(ctx context.Context, row *sqlplugin.HistoryNodeRow) (sql.Result, error) {
+func (d groupSyncDB) InsertIntoHistoryNode(ctx context.Context, row *sqlplugin.HistoryNodeRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoHistoryNode(sqlitepool.Unsynced(ctx), row)
 }
 
 // InsertIntoVisibility lists a workflow. The engine repeats that until it has written down that it is done.
-func (d sparingDB) InsertIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
+func (d groupSyncDB) InsertIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoVisibility(sqlitepool.Unsynced(ctx), row)
 }
 
 // ReplaceIntoVisibility is repeated in the same way.
-func (d sparingDB) ReplaceIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
+func (d groupSyncDB) ReplaceIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
 	return d.engineDB.ReplaceIntoVisibility(sqlitepool.Unsynced(ctx), row)
 }

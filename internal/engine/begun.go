@@ -17,7 +17,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// AnyInput is what an open case was started with, as the engine keeps it; nil where there is no open case.
+// AnyInput returns the raw start payload of some open case, or nil if there is none.
 func (m *Machine) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	for _, query := range open {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Namespace: m.namespace, Query: query, PageSize: 1})
@@ -46,7 +46,7 @@ func (m *Machine) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	return nil, nil
 }
 
-// Forget removes from the engine a case that has ended there, so that it can be started again under its number.
+// Forget deletes the closed workflow of a case, so that the case can be started again under its number.
 func (m *Machine) Forget(ctx context.Context, number string) error {
 	in, known, err := m.Inside(ctx, number)
 	if err != nil || !known {
@@ -63,7 +63,7 @@ func (m *Machine) Forget(ctx context.Context, number string) error {
 	return nil
 }
 
-// BegunSince are the numbers of the cases that began in the engine after a moment, whether or not they have ended.
+// BegunSince returns the numbers of the cases whose workflows started after t, open or closed.
 func (m *Machine) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
 	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) error {
 		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
@@ -72,7 +72,7 @@ func (m *Machine) BegunSince(ctx context.Context, t time.Time) (numbers []string
 	return numbers, err
 }
 
-// Terminate ends a case in the engine alone. Its history stays.
+// Terminate terminates a case's workflow without changing the store. Its history is kept.
 func (m *Machine) Terminate(ctx context.Context, in record.Inside, by record.Hand) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: identity(by), Reason: by.Reason})

@@ -1,5 +1,6 @@
-// Package engine carries stored commands to the workflows of their cases. It is the only place that speaks to Temporal as a
-// client; its errors are refusals in the words of the procedure, or faults that leave the result unknown.
+// Package engine is the Temporal client of the services: it delivers stored commands to the workflows of their cases,
+// and inspects and repairs workflows. Its errors are either refusals (*procedure.Error) or faults after which the
+// result is unknown.
 package engine
 
 import (
@@ -19,27 +20,27 @@ import (
 // TaskQueue is the one queue that carries all cases.
 const TaskQueue = "gongzhi"
 
-// Recorder appends events to a case's record and folds them into the projections, in one transaction. It passes over what is
-// recorded already.
+// Recorder appends events to a case's record and updates the projections, in one transaction. It skips events that
+// are already recorded.
 type Recorder interface {
 	Append(ctx context.Context, number string, events []procedure.Event) (head int64, err error)
-	// Pinned is a filing with the text of its definition, where it has one.
+	// Pinned returns a filing with the text of its definition, if it has one.
 	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
 }
 
-// Engine sends commands through a Temporal client, and records what comes of them.
+// Engine sends commands through a Temporal client and records the resulting events.
 type Engine struct {
 	client   client.Client
 	record   Recorder
 	searched bool // see Search
 }
 
-// New makes an engine on a connected client.
+// New returns an Engine that uses a connected client.
 func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record: r} }
 
-// Send gives a command to its case, waits for what comes of it and records it; a command with a filing starts the case first. It
-// may be repeated with the same command: the id is the update's id, and the case knows what it has seen. The result of an error
-// that is not a *procedure.Error is unknown: repeat.
+// Send delivers a command to its case as a Temporal Update, waits for the result and records it. A command with a
+// filing starts the workflow first. Send is idempotent: the command's id is the update id, and the workflow
+// deduplicates it. After an error that is not a *procedure.Error the result is unknown, and the caller must retry.
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	handle, err := e.deliver(ctx, c)
 	if errors.As(err, new(*serviceerror.NotFound)) { // the engine says the same of a case that has ended
@@ -99,7 +100,8 @@ func translate(err error) error {
 	return err
 }
 
-// Tell signals open cases that the demo's clock or the calendar has changed. It goes on past a case that has just ended.
+// Tell sends a signal to open cases, for example that the demo clock or the calendar changed. It skips cases that
+// have just ended.
 func (e *Engine) Tell(ctx context.Context, numbers []string, signal string, payload any) error {
 	var faults []error
 	for _, number := range numbers {
@@ -112,7 +114,7 @@ func (e *Engine) Tell(ctx context.Context, numbers []string, signal string, payl
 	return errors.Join(faults...)
 }
 
-// Healthy asks whether the engine answers.
+// Healthy runs the engine's health check.
 func (e *Engine) Healthy(ctx context.Context) error {
 	_, err := e.client.CheckHealth(ctx, &client.CheckHealthRequest{})
 	return err

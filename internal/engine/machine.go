@@ -19,14 +19,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Machine asks the engine how it is, and mends what stands still in it. What it asks about all cases it asks in bulk; it describes
-// single cases only when it is asked about them.
+// Machine inspects the engine and repairs stuck workflows. It queries all cases in bulk, and describes a single case
+// only on request.
 type Machine struct {
 	client    client.Client
 	namespace string
 }
 
-// NewMachine makes a machine on a connected client of a namespace.
+// NewMachine returns a Machine that uses a connected client of a namespace.
 func NewMachine(c client.Client, namespace string) *Machine {
 	return &Machine{client: c, namespace: namespace}
 }
@@ -41,7 +41,8 @@ var open = []string{
 	"ExecutionStatus = 'Paused' AND WorkflowId STARTS_WITH 'case:'",
 }
 
-// Problems are the cases whose workflow code fails. The engine marks them by itself, and takes the mark away at the next good step.
+// Problems returns the cases whose workflow task fails. Temporal marks them itself, and clears the mark after the
+// next successful task.
 func (m *Machine) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
 	err := m.list(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) error {
@@ -66,7 +67,7 @@ func cause(attributes *commonpb.SearchAttributes) string {
 	return strings.TrimPrefix(name, "WorkflowTaskFailedCause")
 }
 
-// Open counts the cases that the engine has open.
+// Open counts the cases with an open workflow.
 func (m *Machine) Open(ctx context.Context) (int64, error) {
 	all := int64(0)
 	for _, query := range open {
@@ -79,7 +80,7 @@ func (m *Machine) Open(ctx context.Context) (int64, error) {
 	return all, nil
 }
 
-// EachOpen goes through the cases that the engine has open.
+// EachOpen calls f for each case with an open workflow.
 func (m *Machine) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	for _, query := range open {
 		err := m.list(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) error {
@@ -112,7 +113,7 @@ func (m *Machine) list(ctx context.Context, query string, f func(*workflowpb.Wor
 	}
 }
 
-// Inside describes one case. ok is false where the engine does not know it.
+// Inside describes a case's workflow. ok is false if there is none.
 func (m *Machine) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
@@ -174,7 +175,7 @@ func (m *Machine) lastEvent(ctx context.Context, id, run string, kinds ...enumsp
 	return nil, nil
 }
 
-// Retry has every unfinished activity of a case tried again at once, with its attempts counted anew; a held one goes on.
+// Retry retries every pending activity of a case now and resets its attempt count. A paused activity is resumed.
 func (m *Machine) Retry(ctx context.Context, number string, by record.Hand) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		service := m.client.WorkflowService()
@@ -189,7 +190,7 @@ func (m *Machine) Retry(ctx context.Context, number string, by record.Hand) erro
 	})
 }
 
-// Hold keeps the unfinished activities of a case from being tried again until Retry.
+// Hold pauses the pending activities of a case until Retry.
 func (m *Machine) Hold(ctx context.Context, number string, by record.Hand) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		_, err := m.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: m.namespace, Execution: at,
@@ -216,8 +217,8 @@ func (m *Machine) eachPending(ctx context.Context, number string, f func(*common
 	return nil
 }
 
-// Rewind has the code that is there now take the step again at which a case stands still, instead of at the engine's next attempt,
-// which may be far away. Everything before that step stays as it is: steps that were done are on record, with their moments.
+// Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's
+// backoff, which may be long. Earlier history is kept, because completed steps are on record with their times.
 func (m *Machine) Rewind(ctx context.Context, number string, by record.Hand) error {
 	in, ok, err := m.Inside(ctx, number)
 	if err != nil {

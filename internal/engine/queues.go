@@ -16,18 +16,18 @@ import (
 	"gongzhi/procedure"
 )
 
-// Lane is one kind of work of a task queue.
+// Lane holds the statistics of one task type of a task queue.
 type Lane struct {
 	Kind    string   // workflow, activity
-	Pollers []Poller // who asked for it, the last one first; the engine forgets them after some minutes
+	Pollers []Poller // most recent first; the engine forgets them after some minutes
 	Backlog int64    // about how much of it nobody has taken
 	Oldest  time.Duration
-	// Added and Taken are what the engine counted over the last half minute, a second. What goes to a worker without the queue (the
-	// next steps of a case that the worker knows already) is not in them.
+	// Added and Taken are rates per second over the last half minute. They exclude tasks that bypass the queue (the
+	// next steps of a workflow that the worker has cached).
 	Added, Taken float32
 }
 
-// Poller is a worker that asked for work.
+// Poller is a worker that polled a queue.
 type Poller struct {
 	Identity string // process@host@
 	Seen     time.Time
@@ -39,7 +39,7 @@ var laneKinds = []struct {
 	kind enumspb.TaskQueueType
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
-// Lanes asks how the work of a task queue is taken: that of workflows first, then that of activities.
+// Lanes returns the statistics of a task queue: workflow tasks first, then activity tasks.
 func (m *Machine) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {
@@ -68,7 +68,7 @@ func build(p *taskqueuepb.PollerInfo) string {
 	return p.GetWorkerVersionCapabilities().GetBuildId()
 }
 
-// Queue asks how the work of a task queue is taken: that of workflows and that of activities, whichever is worse.
+// Queue returns the statistics of a task queue, combined over workflow and activity tasks.
 func (m *Machine) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
 	lanes, err := m.Lanes(ctx, name)
@@ -85,7 +85,7 @@ func (m *Machine) Queue(ctx context.Context, name, title string) (record.Queue, 
 	return q, nil
 }
 
-// Version is that of the engine. It is the shortest question there is.
+// Version returns the engine's version. It is the cheapest call that the engine has.
 func (m *Machine) Version(ctx context.Context) (string, error) {
 	r, err := m.client.WorkflowService().GetSystemInfo(ctx, &workflowservice.GetSystemInfoRequest{})
 	if err != nil {
@@ -94,13 +94,13 @@ func (m *Machine) Version(ctx context.Context) (string, error) {
 	return r.GetServerVersion(), nil
 }
 
-// Ping tells whether the engine answers.
+// Ping returns an error unless the engine responds.
 func (m *Machine) Ping(ctx context.Context) error {
 	_, err := m.Version(ctx)
 	return err
 }
 
-// Retention is for how long the engine keeps what has ended in the namespace.
+// Retention returns how long the namespace keeps closed workflows.
 func (m *Machine) Retention(ctx context.Context) (time.Duration, error) {
 	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
 	if err != nil {
@@ -109,7 +109,7 @@ func (m *Machine) Retention(ctx context.Context) (time.Duration, error) {
 	return r.GetConfig().GetWorkflowExecutionRetentionTtl().AsDuration(), nil
 }
 
-// Namespace is that of the machine.
+// Namespace returns the Machine's namespace.
 func (m *Machine) Namespace() string { return m.namespace }
 
 // known says in words what an engine without the namespace means.

@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Search gives the cases that are started from now on search attributes. Those that the namespace lacks are made; where its operator has
-// made them, no right to do so is needed.
+// Search enables search attributes for cases started from now on. It creates those that the namespace does not have;
+// if an operator has already created them, no permission to do so is needed.
 func (e *Engine) Search(ctx context.Context, namespace string) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second) // its servers hear of new ones within a minute
 	defer cancel()

@@ -7,18 +7,18 @@ import (
 	"go.temporal.io/sdk/client"
 )
 
-// Sweeper has incidents looked for on demand; the schedule does it each minute.
+// Sweeper runs the incident detectors on demand. A schedule also runs them every minute.
 type Sweeper struct {
 	client          client.Client
 	queue, workflow string
 }
 
-// NewSweeper makes a sweeper on a client of the namespace of the sweeps.
+// NewSweeper returns a Sweeper. c is a client of the sweeps' namespace.
 func NewSweeper(c client.Client, queue, workflow string) *Sweeper {
 	return &Sweeper{c, queue, workflow}
 }
 
-// Sweep starts a sweep under an id, or finds the one of that id, and waits for its end or that of ctx.
+// Sweep starts the sweep with an id, or joins it if it is running, and waits until it or ctx ends.
 func (s *Sweeper) Sweep(ctx context.Context, id string) error {
 	run, err := s.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
 		ID: "sweep:" + id, TaskQueue: s.queue,

@@ -1,6 +1,6 @@
-// Package forecast answers "if this body answers on the 20th, when does it end?" (试算) with the code that runs the case. Its workflow is
-// played in memory, in the time-skipping environment of Temporal's SDK: first what has happened, from the record, then what is assumed. No
-// activity is registered there, so that nothing can be written or sent.
+// Package forecast answers "if this body answers on the 20th, when does the case end?" (试算) with the code that runs
+// the case. It simulates the workflow in memory, in the time-skipping test environment of Temporal's SDK: first the
+// recorded past, then the assumptions. No activity is registered there, so nothing can be written or sent.
 package forecast
 
 import (
@@ -22,7 +22,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Case is what is played.
+// Case is the input of a simulation.
 type Case struct {
 	Procedure procedure.Procedure
 	Workflow  func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
@@ -30,7 +30,8 @@ type Case struct {
 	Filing    procedure.Filing
 	Form      json.RawMessage
 
-	// Of a case that runs: its record, the commands that it names, and the count of its vote if there is one.
+	// For a running case: its events, a lookup of the commands that they name, and the count of its vote if there is
+	// one.
 	Events  []procedure.Event
 	Command func(ctx context.Context, id string) (procedure.Command, error)
 	Tally   *ballot.Tally
@@ -39,11 +40,11 @@ type Case struct {
 	Plan     func(context.Context, activities.PlanRequest) (activities.Plan, error)
 }
 
-// patience is how long the environment lets a workflow think. The context ends a play earlier.
-const patience = 5 * time.Minute
+// deadlockTimeout is how long the environment lets workflow code run. The context ends a simulation earlier.
+const deadlockTimeout = 5 * time.Minute
 
-// play is one run of a case.
-type play struct {
+// simulation is one simulated run of a case.
+type simulation struct {
 	Case
 	request context.Context
 	now     time.Time
@@ -54,7 +55,7 @@ type play struct {
 	clock    procedure.Clock
 	facts    json.RawMessage
 	attempts map[string]int // to open other cases
-	diary    *diary
+	timeline *timeline
 	over     bool
 	failed   error
 
@@ -63,9 +64,9 @@ type play struct {
 	distant  bool   // the rest lies beyond the years that are played
 }
 
-// Of plays a case from now on.
+// Of simulates a case from now on and returns the forecast.
 func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
-	p := newPlay(ctx, c, now)
+	p := newSimulation(ctx, c, now)
 	p.assumed = assumed
 	if broken := p.stage(func(ctx workflow.Context) { f, err = p.run(ctx) }); broken != nil {
 		return f, fmt.Errorf("forecast of %s: %w", c.Filing.Case, broken)
@@ -73,20 +74,20 @@ func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumpti
 	return f, err
 }
 
-func newPlay(ctx context.Context, c Case, now time.Time) *play {
+func newSimulation(ctx context.Context, c Case, now time.Time) *simulation {
 	c.Filing.Clock = procedure.RealClock()
-	return &play{Case: c, request: ctx, now: now, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
-		clock: c.Filing.Clock, facts: c.Filing.Facts, diary: newDiary()}
+	return &simulation{Case: c, request: ctx, now: now, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
+		clock: c.Filing.Clock, facts: c.Filing.Facts, timeline: newTimeline()}
 }
 
 // stage starts the case, and lets somebody play with it.
-func (p *play) stage(player func(workflow.Context)) error {
+func (p *simulation) stage(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
-	env.SetTestTimeout(patience)
+	env.SetTestTimeout(deadlockTimeout)
 	env.SetWorkflowRunTimeout(100 * 365 * 24 * time.Hour)
-	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
+	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: deadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
 	began := p.now
 	if len(p.Events) > 0 {
 		began = p.Events[0].At
@@ -104,23 +105,23 @@ func (p *play) stage(player func(workflow.Context)) error {
 	return env.GetWorkflowError()
 }
 
-func (p *play) run(ctx workflow.Context) (procedure.Forecast, error) {
+func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
 	if err := p.past(ctx); err != nil {
 		return procedure.Forecast{}, err
 	}
-	p.diary.forgetEnded()
+	p.timeline.forgetEnded()
 	if err := p.future(ctx); err != nil {
 		return procedure.Forecast{}, err
 	}
 	if p.failed != nil && !workflow.IsContinueAsNewError(p.failed) {
 		return procedure.Forecast{}, fmt.Errorf("forecast of %s: %w", p.Filing.Case, p.failed)
 	}
-	return p.result(), p.diary.err
+	return p.result(), p.timeline.err
 }
 
-func (p *play) result() procedure.Forecast {
-	f := procedure.Forecast{Steps: p.diary.steps(), Supposed: p.supposed, Provisional: p.diary.provisional}
-	switch o := p.diary.outcome; {
+func (p *simulation) result() procedure.Forecast {
+	f := procedure.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
+	switch o := p.timeline.outcome; {
 	case o == nil && p.hangs != "":
 		f.Sentence = "哪天办结，现在还算不出：要看「" + p.hangs + "」。"
 	case o == nil && p.distant:
@@ -128,34 +129,34 @@ func (p *play) result() procedure.Forecast {
 	case o == nil:
 		f.Sentence = "以后的步骤太多，只算到这里。"
 	case o.State != procedure.Lapsed: // how it is decided is supposed, and no news
-		f.End, f.Sentence = p.diary.ended.String(), p.diary.ended.Seen(p.now)+"办结。"
+		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"办结。"
 	default:
-		f.End, f.Sentence = p.diary.ended.String(), p.diary.ended.Seen(p.now)+"结束："+procedure.FullStop(o.Result)
+		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"结束："+procedure.FullStop(o.Result)
 	}
 	return f
 }
 
 // time is that of the case.
-func (p *play) time(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
+func (p *simulation) time(ctx workflow.Context) time.Time { return p.clock.Case(workflow.Now(ctx)) }
 
 // sleep lets time pass, and at least the case come to rest.
-func (p *play) sleep(ctx workflow.Context, d time.Duration) {
-	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a play
+func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
+	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
 // send gives the case a command.
-func (p *play) send(ctx workflow.Context, c procedure.Command) error {
+func (p *simulation) send(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()
 	}
-	c.Head, c.At = p.diary.seq, p.time(ctx)
-	if c.Amended != nil { // its base is a line of the record, and a play numbers its own
+	c.Head, c.At = p.timeline.seq, p.time(ctx)
+	if c.Amended != nil { // its base is a line of the record, and a simulation numbers its own
 		c.Amended = &procedure.Amended{Title: c.Amended.Title, Facts: c.Amended.Facts}
 	}
 	reply, err := p.act(ctx, c)
 	if err == nil && c.Amended != nil {
 		p.facts = c.Amended.Facts
 	}
-	p.diary.write(reply.Events...)
+	p.timeline.write(reply.Events...)
 	return err
 }

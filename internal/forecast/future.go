@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// How far a play goes: in answers, in years, and in days beside a wait that has no end.
+// How far a simulation goes: in answers, in years, and in days beside a wait that has no end.
 const (
 	maxAnswers = 2000
 	maxYears   = 12
@@ -21,7 +21,7 @@ const (
 )
 
 // future answers task after task, until the case ends or the rest cannot be known.
-func (p *play) future(ctx workflow.Context) error {
+func (p *simulation) future(ctx workflow.Context) error {
 	p.wake(ctx)
 	given := map[string][]procedure.Answer{}
 	for n := 0; n < maxAnswers && !p.over && p.hangs == ""; {
@@ -30,13 +30,13 @@ func (p *play) future(ctx workflow.Context) error {
 		}
 		at, waits := p.horizon()
 		var next *task
-		for _, t := range p.diary.open() {
+		for _, t := range p.timeline.open() {
 			if when := p.when(t); !t.blocked && !t.unused && when.Before(at) {
 				at, next = when, t
 			}
 		}
-		if left, seq := at.Sub(p.time(ctx)), p.diary.seq; left > 0 {
-			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.diary.seq != seq }) // nobody cancels a play
+		if left, seq := at.Sub(p.time(ctx)), p.timeline.seq; left > 0 {
+			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.timeline.seq != seq }) // nobody cancels a simulation
 			p.sleep(ctx, 0)
 			continue
 		}
@@ -53,7 +53,7 @@ func (p *play) future(ctx workflow.Context) error {
 }
 
 // wake sets going what stands still by somebody's order. A case that does not stand refuses.
-func (p *play) wake(ctx workflow.Context) {
+func (p *simulation) wake(ctx workflow.Context) {
 	if p.send(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
 		p.suppose("今天解除挂起")
 	}
@@ -62,9 +62,9 @@ func (p *play) wake(ctx workflow.Context) {
 	}
 }
 
-// horizon is when the play stops, and what the case waits for then.
-func (p *play) horizon() (time.Time, string) {
-	for _, s := range p.diary.spans {
+// horizon is when the simulation stops, and what the case waits for then.
+func (p *simulation) horizon() (time.Time, string) {
+	for _, s := range p.timeline.spans {
 		if s.endless && s.to.IsZero() {
 			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEnded), s.title
 		}
@@ -73,7 +73,7 @@ func (p *play) horizon() (time.Time, string) {
 }
 
 // when is the moment at which a task is answered; one that has passed means at once.
-func (p *play) when(t *task) time.Time {
+func (p *simulation) when(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
 		if a.Step == t.step && (a.Unit == t.seat.Unit || a.Unit == "" && day.IsZero()) {
@@ -90,7 +90,7 @@ func (p *play) when(t *task) time.Time {
 }
 
 // answer gives a task the first answer that leads on. When the same question comes again, it takes the next one.
-func (p *play) answer(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
+func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""
 	if t.helper {
@@ -117,7 +117,7 @@ func (p *play) answer(ctx workflow.Context, t *task, given map[string][]procedur
 		return nil
 	}
 	given[question] = append(given[question], options[i].Answer)
-	c := procedure.Command{ID: fmt.Sprint("forecast ", p.diary.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: options[i].Answer,
+	c := procedure.Command{ID: fmt.Sprint("forecast ", p.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: options[i].Answer,
 		Actor: procedure.Actor{User: "forecast " + t.Task, For: t.Holder.User, Unit: t.Holder.Unit, Role: t.Holder.Role}}
 	if s.Facts != nil {
 		facts, err := changed(p.facts, s.Facts)

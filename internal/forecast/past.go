@@ -12,19 +12,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// ErrDiffers is said instead of a day that would be a guess.
+// ErrDiffers is returned if replaying the case does not reproduce its record, so that any date would be a guess.
 var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
 	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「期限」。")
 
-// idle are the actions that move no day. The play reckons by the calendar in force anyway.
+// idle are the actions that move no day. The simulation computes by the calendar in force anyway.
 var idle = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate}
 
 // past repeats what the record says, and proves that it has led to the same open tasks with the same last days.
-func (p *play) past(ctx workflow.Context) error {
+func (p *simulation) past(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
 	}
-	record := newDiary()
+	record := newTimeline()
 	record.write(p.Events...)
 	sent := map[string]bool{"": true, p.Filing.Command: true}
 	for _, e := range p.Events {
@@ -44,13 +44,13 @@ func (p *play) past(ctx workflow.Context) error {
 		if slices.Contains(idle, c.Action) {
 			continue
 		}
-		c.Task, c.Removed = p.diary.same(record, c.Task), p.diary.same(record, c.Removed)
+		c.Task, c.Removed = p.timeline.same(record, c.Task), p.timeline.same(record, c.Removed)
 		if p.send(ctx, c) != nil {
 			return cmp.Or[error](p.request.Err(), ErrDiffers)
 		}
 	}
 	p.sleep(ctx, 0)
-	if !maps.Equal(p.diary.standing(), record.standing()) {
+	if !maps.Equal(p.timeline.standing(), record.standing()) {
 		return ErrDiffers
 	}
 	p.reach(ctx, p.now)
@@ -58,7 +58,7 @@ func (p *play) past(ctx workflow.Context) error {
 }
 
 // reach goes to a moment. It jumps over nights: what fell due while no worker ran took effect when one came back.
-func (p *play) reach(ctx workflow.Context, at time.Time) {
+func (p *simulation) reach(ctx workflow.Context, at time.Time) {
 	now := p.time(ctx)
 	switch {
 	case !at.After(now):
@@ -71,35 +71,35 @@ func (p *play) reach(ctx workflow.Context, at time.Time) {
 }
 
 // hear repeats the signal of which an event has come.
-func (p *play) hear(ctx workflow.Context, e procedure.Event) {
+func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := payload[procedure.Child](p.diary, e); child.Key == child.Case { // somebody has filed it about this one
+		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // somebody has filed it about this one
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
 		}
 	case procedure.ChildEnded:
-		if child := payload[procedure.Child](p.diary, e); child.Outcome != nil {
+		if child := payload[procedure.Child](p.timeline, e); child.Outcome != nil {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome})
 		}
 	case procedure.WaitClosed:
-		w, parent := payload[procedure.Waiting](p.diary, e), p.Filing.Parent
+		w, parent := payload[procedure.Waiting](p.timeline, e), p.Filing.Parent
 		if w.What == procedure.WaitChild && parent != nil && parent.After != "" {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
 	case procedure.TaskOpened:
 		// That the case before had ended in time, the record shows only by not waiting for it.
-		o, parent := payload[procedure.Opened](p.diary, e), p.Filing.Parent
-		if parent != nil && parent.After != "" && p.diary.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
+		o, parent := payload[procedure.Opened](p.timeline, e), p.Filing.Parent
+		if parent != nil && parent.After != "" && p.timeline.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
 	case procedure.ClockStopped:
-		if k := payload[procedure.Clocked](p.diary, e); k.Clock == "roll" && e.At.Before(k.Deadline.Due) {
+		if k := payload[procedure.Clocked](p.timeline, e); k.Clock == "roll" && e.At.Before(k.Deadline.Due) {
 			p.signal(ctx, procedure.RollSignal, nil)
 		}
 	}
 }
 
-func (p *play) signal(ctx workflow.Context, name string, payload any) {
+func (p *simulation) signal(ctx workflow.Context, name string, payload any) {
 	p.channel(ctx, name).SendAsync(payload)
 	p.sleep(ctx, 0)
 }

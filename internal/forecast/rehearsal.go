@@ -18,7 +18,7 @@ import (
 
 // rehearsal plays one way through a definition (预演), with the units of a district and its calendar.
 type rehearsal struct {
-	*play
+	*simulation
 	def   *flow.Definition
 	host  procedure.Holder
 	form  flow.Values
@@ -30,10 +30,11 @@ type rehearsal struct {
 	err   error
 }
 
-// Rehearse plays a way that the checker has found, from a moment on, and gives the record that comes of it. Of the case it needs Workflow,
-// Calendar, Plan and the district of the filing. Everybody answers on the next working day, or when half of a shorter period is over.
+// Rehearse simulates a path that the checker found through a definition, starting at now, and returns the resulting
+// events. c needs Workflow, Calendar, Plan and the filing's district. Everybody answers on the next working day, or
+// halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
-	r := &rehearsal{play: newPlay(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
+	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
 	r.host = r.cast(def.Starts[0])
 	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.Role.Title(), Unit: r.host.Unit, Role: r.host.Role}
 	if def.Public {
@@ -47,7 +48,7 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 		return nil, r.err
 	}
 	broken := r.stage(r.run)
-	return r.diary.events, cmp.Or(broken, r.err, r.failed, r.diary.err)
+	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
 // cast is the first unit of the district that has a post.
@@ -108,21 +109,21 @@ func (r *rehearsal) next(line string) *flow.Step {
 
 // follow reads what has happened: it finds the steps of new rounds, and ends the cases that were opened.
 func (r *rehearsal) follow(ctx workflow.Context) {
-	for ; r.read < len(r.diary.events); r.read++ {
-		switch e := r.diary.events[r.read]; e.Type {
+	for ; r.read < len(r.timeline.events); r.read++ {
+		switch e := r.timeline.events[r.read]; e.Type {
 		case procedure.StageEntered:
-			stage := payload[procedure.Entered](r.diary, e).Stage
+			stage := payload[procedure.Entered](r.timeline, e).Stage
 			if step := r.next(stage); step != nil {
 				r.asked[stage] = step
 			}
 		case procedure.StageLeft:
-			delete(r.asked, payload[procedure.Left](r.diary, e).Stage)
+			delete(r.asked, payload[procedure.Left](r.timeline, e).Stage)
 		case procedure.ClockStarted:
-			if k := payload[procedure.Clocked](r.diary, e); k.Clock == r.late {
+			if k := payload[procedure.Clocked](r.timeline, e); k.Clock == r.late {
 				r.late, r.idle = "", k.Deadline.Due.Add(10*time.Hour)
 			}
 		case procedure.ChildOpened:
-			child := payload[procedure.Child](r.diary, e)
+			child := payload[procedure.Child](r.timeline, e)
 			if step := r.next(flow.LineOf(child.Key)); step != nil {
 				r.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer)}})
 			}
@@ -139,15 +140,15 @@ func (r *rehearsal) run(ctx workflow.Context) {
 		now := r.time(ctx)
 		at := now.AddDate(idleYears, 0, 0)
 		var next *task
-		for _, t := range r.diary.open() {
+		for _, t := range r.timeline.open() {
 			if step := r.asked[t.Stage]; step != nil && step.Answer != procedure.Silent && r.moment(t).Before(at) {
 				at, next = r.moment(t), t
 			}
 		}
-		seq := r.diary.seq
+		seq := r.timeline.seq
 		if !at.After(now) {
 			r.say(ctx, next, *r.asked[next.Stage])
-		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool { return r.over || r.diary.seq != seq }); !moved && next == nil {
+		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool { return r.over || r.timeline.seq != seq }); !moved && next == nil {
 			return
 		}
 		r.sleep(ctx, 0)
@@ -168,7 +169,7 @@ func (r *rehearsal) moment(t *task) time.Time {
 }
 
 func (r *rehearsal) say(ctx workflow.Context, t *task, step flow.Step) {
-	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.diary.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
+	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
 		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: t.Task, Name: t.Holder.Role.Title(), Unit: t.Holder.Unit, Role: t.Holder.Role}}
 	if role := step.Named.Role; role != "" {
 		c.Target, c.Level = new(r.cast(role)), role.Level()
@@ -179,11 +180,11 @@ func (r *rehearsal) say(ctx workflow.Context, t *task, step flow.Step) {
 	r.err = cmp.Or(r.err, r.send(ctx, c))
 }
 
-// Diary is a record as a lawyer reads it: without what only repeats another line.
+// Diary returns a readable transcript of events, without lines that only repeat another.
 func Diary(events []procedure.Event) []procedure.DiaryLine {
 	lines := []procedure.DiaryLine{}
 	ofStage := map[string]bool{}
-	d := newDiary()
+	d := newTimeline()
 	for _, e := range events {
 		if e.Type == procedure.StageEntered {
 			ofStage[payload[procedure.Entered](d, e).Title] = true

@@ -9,7 +9,7 @@ import (
 
 // asSeated gives a stage the holders that it had when it opened in the real case: a post that nobody had then, or whose holders were
 // recused, may look different today.
-func (p *play) asSeated(r activities.PlanRequest, plan activities.Plan) activities.Plan {
+func (p *simulation) asSeated(r activities.PlanRequest, plan activities.Plan) activities.Plan {
 	if r.Stage == "" {
 		return plan
 	}

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// diary reads from events what is open, and what has taken from when to when.
-type diary struct {
+// timeline folds events into the open tasks and the duration of each step.
+type timeline struct {
 	seq         int64
 	events      []procedure.Event
 	spans       []*span // in the order in which they began
@@ -42,25 +42,25 @@ type task struct {
 	late, silent            bool
 }
 
-// key names a task alike in the record and in a play. Their ids differ: a play has no reminders.
+// key names a task alike in the record and in a simulation. Their ids differ: a simulation has no reminders.
 func (t *task) key() string { return t.step + " " + t.seat.Unit }
 
-func newDiary() *diary {
-	return &diary{tasks: map[string]*task{}, waits: map[string]*span{}, rounds: map[string]int{}}
+func newTimeline() *timeline {
+	return &timeline{tasks: map[string]*task{}, waits: map[string]*span{}, rounds: map[string]int{}}
 }
 
-func payload[P any](d *diary, e procedure.Event) (p P) {
+func payload[P any](d *timeline, e procedure.Event) (p P) {
 	d.err = cmp.Or(d.err, json.Unmarshal(e.Data, &p))
 	return p
 }
 
-func (d *diary) round(what, unit string) string {
+func (d *timeline) round(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
 }
 
 // write passes over what it knows already.
-func (d *diary) write(events ...procedure.Event) {
+func (d *timeline) write(events ...procedure.Event) {
 	for _, e := range events {
 		if e.Seq <= d.seq {
 			continue
@@ -94,7 +94,7 @@ func (d *diary) write(events ...procedure.Event) {
 	}
 }
 
-func (d *diary) change(t *task, e procedure.Event) {
+func (d *timeline) change(t *task, e procedure.Event) {
 	switch e.Type {
 	case procedure.TaskMoved:
 		m := payload[procedure.Moved](d, e)
@@ -115,7 +115,7 @@ func (d *diary) change(t *task, e procedure.Event) {
 	}
 }
 
-func (d *diary) open() (tasks []*task) {
+func (d *timeline) open() (tasks []*task) {
 	for _, s := range d.spans {
 		if s.of != nil && s.to.IsZero() {
 			tasks = append(tasks, s.of)
@@ -125,7 +125,7 @@ func (d *diary) open() (tasks []*task) {
 }
 
 // standing are the last days of the open tasks.
-func (d *diary) standing() map[string]string {
+func (d *timeline) standing() map[string]string {
 	days := map[string]string{}
 	for _, t := range d.open() {
 		days[t.key()] = t.Day
@@ -133,8 +133,8 @@ func (d *diary) standing() map[string]string {
 	return days
 }
 
-// same is the id that a task of another diary has here.
-func (d *diary) same(other *diary, id string) string {
+// same returns this timeline's id for a task of another timeline.
+func (d *timeline) same(other *timeline, id string) string {
 	if there := other.tasks[id]; there != nil {
 		for _, s := range d.spans {
 			if s.of != nil && s.step == there.step && s.of.seat.Unit == there.seat.Unit {
@@ -145,12 +145,12 @@ func (d *diary) same(other *diary, id string) string {
 	return ""
 }
 
-func (d *diary) forgetEnded() {
+func (d *timeline) forgetEnded() {
 	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
 }
 
 // steps puts together those who are asked the same.
-func (d *diary) steps() []procedure.ForecastStep {
+func (d *timeline) steps() []procedure.ForecastStep {
 	var steps []procedure.ForecastStep
 	for _, s := range d.spans {
 		to := s.to

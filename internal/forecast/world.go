@@ -17,7 +17,7 @@ import (
 // enclosure puts a world between a workflow and all that it asks for.
 type enclosure struct {
 	interceptor.WorkerInterceptorBase
-	p *play
+	p *simulation
 }
 
 func (e *enclosure) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
@@ -26,7 +26,7 @@ func (e *enclosure) InterceptWorkflow(_ workflow.Context, next interceptor.Workf
 
 type entrance struct {
 	interceptor.WorkflowInboundInterceptorBase
-	p *play
+	p *simulation
 }
 
 func (e *entrance) Init(next interceptor.WorkflowOutboundInterceptor) error {
@@ -35,7 +35,7 @@ func (e *entrance) Init(next interceptor.WorkflowOutboundInterceptor) error {
 
 type world struct {
 	interceptor.WorkflowOutboundInterceptorBase
-	p *play
+	p *simulation
 }
 
 func (w *world) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
@@ -79,7 +79,7 @@ func (r ready) Get(_ workflow.Context, into any) error {
 	return json.Unmarshal(raw, into)
 }
 
-func (p *play) channel(ctx workflow.Context, name string) workflow.Channel {
+func (p *simulation) channel(ctx workflow.Context, name string) workflow.Channel {
 	if p.signals[name] == nil {
 		p.signals[name] = workflow.NewBufferedChannel(ctx, 1)
 	}
@@ -87,10 +87,10 @@ func (p *play) channel(ctx workflow.Context, name string) workflow.Channel {
 }
 
 // activity answers as the record says, and beyond it as when all goes well. What is not named here hinders nothing.
-func (p *play) activity(name string, args []any) (any, error) {
+func (p *simulation) activity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":
-		p.diary.write(args[1].([]procedure.Event)...)
+		p.timeline.write(args[1].([]procedure.Event)...)
 	case "Plan":
 		plan, err := p.Plan(p.request, args[0].(activities.PlanRequest))
 		plan = p.asSeated(args[0].(activities.PlanRequest), plan)
@@ -118,14 +118,14 @@ func (p *play) activity(name string, args []any) (any, error) {
 }
 
 // open is what the record says of the next attempt to open a case. One that it does not know yet succeeds.
-func (p *play) open(key string) procedure.Child {
+func (p *simulation) open(key string) procedure.Child {
 	earlier := p.attempts[key]
 	p.attempts[key]++
 	for _, e := range p.Events {
 		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
 			continue
 		}
-		if child := payload[procedure.Child](p.diary, e); child.Key == key {
+		if child := payload[procedure.Child](p.timeline, e); child.Key == key {
 			if earlier--; earlier < 0 {
 				return child
 			}
@@ -135,8 +135,8 @@ func (p *play) open(key string) procedure.Child {
 }
 
 // count is the next count that the record has, or one that fills all seats.
-func (p *play) count(o count.Opening) count.Judged {
-	earlier := p.diary.counts
+func (p *simulation) count(o count.Opening) count.Judged {
+	earlier := p.timeline.counts
 	if c := recorded(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
 		return count.Judged{Counted: *c}
 	}
@@ -144,7 +144,7 @@ func (p *play) count(o count.Opening) count.Judged {
 	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
 }
 
-func (p *play) suppose(text string) {
+func (p *simulation) suppose(text string) {
 	if text != "" && !slices.Contains(p.supposed, text) {
 		p.supposed = append(p.supposed, text)
 	}

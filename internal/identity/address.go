@@ -7,7 +7,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Address is where a home is, cut out of one text such as 示例花园1号楼1单元101室.
+// Address is the location of a home, parsed from one text such as 示例花园1号楼1单元101室.
 type Address struct {
 	Place         // without a Room: the text could not be cut
 	Bare   int    // how many numbers stand there without a word between them that says what they count: 3 of 1-1-101
@@ -76,14 +76,14 @@ func readAddress(text string) Address {
 	return a
 }
 
-// onFloor tells whether the number of a room begins with that of its floor.
+// onFloor reports whether the number of a room begins with that of its floor.
 func onFloor(floor, room string) bool {
 	floor, room = trimZeros(floor), trimZeros(strings.TrimRight(room, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 	return len(room) > 2 && room[:len(room)-2] == floor
 }
 
-// ReadAddresses cuts the addresses of one list. What all of them have before the building says nothing and is left out; what only some
-// have belongs to the name of the building: 东区1号楼.
+// ReadAddresses parses the addresses of one list. A prefix before the building that all share is dropped; one that
+// only some have becomes part of the building's name: 东区1号楼.
 func ReadAddresses(texts []string) []Address {
 	all := make([]Address, len(texts))
 	estates := map[string]bool{}

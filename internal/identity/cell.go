@@ -17,8 +17,8 @@ var (
 	loose       = regexp.MustCompile(`\s*[和与及&+]\s*|[\s\x{3000}\x{00A0}]+`)
 )
 
-// Parts cuts a cell at the marks that surely stand between two entries: ； 、 ， | \ and line breaks. What is missing between two marks is
-// an empty part; a mark at the end parts nothing.
+// Parts splits a cell at unambiguous separators: ； 、 ， | \ and line breaks. Two adjacent separators give an empty
+// part; a trailing one is ignored.
 func Parts(cell string) []string {
 	cell = strings.TrimSpace(strings.Map(halfWidth, cell))
 	if cell == "" {
@@ -44,7 +44,7 @@ func halfWidth(r rune) rune {
 	return r
 }
 
-// ReadNumbers reads a cell with the numbers of one or more people. A place that was left empty is the zero Number.
+// ReadNumbers parses a cell with the document numbers of one or more people. An empty entry is the zero Number.
 func ReadNumbers(cell string) (numbers []Number, why string) {
 	if !digits(cell, oldPlaces) && dated(cell) {
 		return nil, noNumber // a slash within a day parts no numbers
@@ -85,7 +85,7 @@ func readSpaced(words []string) ([]Number, string) {
 	return numbers, ""
 }
 
-// alike tells whether each word is a number by itself, like the others: 990101********0105 990101********0205.
+// alike reports whether each word is a number by itself, like the others: 990101********0105 990101********0205.
 func alike(words []string) bool {
 	shape := func(word string) string {
 		word = compact(word)
@@ -96,8 +96,9 @@ func alike(words []string) bool {
 	return len(first) >= 8 && !slices.ContainsFunc(words, func(w string) bool { return shape(w) != first })
 }
 
-// ReadNames reads a cell with the names of one or more people. known is how many there are, as their numbers or shares say; 0: nothing
-// says it. Where one cannot see either whether there are several, more has the names in case there are.
+// ReadNames parses a cell with the names of one or more people. known is how many there are according to their
+// numbers or shares, or 0 if unknown. If it is ambiguous whether the cell names several, more holds the alternative
+// split.
 func ReadNames(cell string, known int) (names, more []string) {
 	names = entries(cell)
 	if known > len(names) {

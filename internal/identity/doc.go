@@ -1,6 +1,6 @@
-// Package identity tells whether two people, or two homes, that were written down by different hands are the same. It knows nothing of
-// votes: whoever makes a list of people or homes compares them here.
+// Package identity decides whether two people, homes or organisations that were written down differently are the
+// same. It is independent of votes: any list of people or homes is compared here.
 //
-// A complete identity number says when somebody was born. It is compared first and hidden afterwards: what may be stored of a Number is
-// Shown, and a Digest under a secret Key, by which a later list finds the same person.
+// A complete identity number reveals the date of birth, so it is compared first and then masked. Only Number.Shown
+// may be stored, and a Digest under a secret Key, by which a later list finds the same person.
 package identity

@@ -7,11 +7,12 @@ import (
 	"encoding/binary"
 )
 
-// Key is the secret under which people are remembered. Identity numbers are few enough to try them all: without a key a digest would
-// hide nobody. Each list has a key of its own, so that two lists cannot be joined by their digests.
+// Key is the HMAC key for digests of people. Identity numbers are few enough to enumerate, so an unkeyed digest would
+// hide nothing. Each list has its own key, so that two lists cannot be linked by their digests.
 type Key [32]byte
 
-// Digest stands for the parts. The length before each part keeps "1", "23" from being "12", "3".
+// Digest returns the truncated HMAC-SHA256 of the parts. Each part is length-prefixed, so "1", "23" differs from
+// "12", "3".
 func (k Key) Digest(parts ...string) string {
 	mac := hmac.New(sha256.New, k[:])
 	for _, part := range parts {

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// FoldName is what names have in common that are written differently: without spaces, dots, dashes, apostrophes and brackets, in one
-// width and one case. It is for comparing; what is shown is the name as written.
+// FoldName normalizes a name for comparison: it removes spaces, dots, dashes, apostrophes and brackets, and folds
+// width and case. For display, use the name as written.
 func FoldName(name string) string {
 	folded := strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) || variant(r) {
@@ -22,7 +22,7 @@ func FoldName(name string) string {
 	return folded
 }
 
-// SameName tells whether two names are one, as people write it.
+// SameName reports whether two names are equal after FoldName.
 func SameName(a, b string) bool { return a == b || FoldName(a) == FoldName(b) }
 
 // variant tells of the characters that choose the shape of the one before.

@@ -77,7 +77,7 @@ func nearly(name string) (stored, wanted []string) {
 	return stored, wanted
 }
 
-// agrees tells whether no place that both numbers show is another.
+// agrees reports whether no place that both numbers show is another.
 func (n Number) agrees(other Number) bool {
 	both := n.known() & other.known()
 	return n.only(both) == other.only(both)

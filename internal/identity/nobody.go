@@ -13,10 +13,11 @@ var (
 	andOthers = regexp.MustCompile(`等[ ]?[0-9一二三四五六七八九十两几多]*[ ]?[人位户名]$`)
 )
 
-// Nobody tells of a text in a column of names that names nobody: 空置, 不详, a number.
+// Nobody reports whether a text in a column of names is a placeholder, not a name:
+// 空置, 不详, a number.
 func Nobody(name string) bool {
 	return nobody.MatchString(FoldName(name)) || name != "" && !strings.ContainsFunc(name, unicode.IsLetter)
 }
 
-// AndOthers tells of a name behind which others are meant too: 张三等2人.
+// AndOthers reports whether a name ends in "and others": 张三等2人.
 func AndOthers(name string) bool { return andOthers.MatchString(name) }

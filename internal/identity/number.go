@@ -23,7 +23,7 @@ const (
 // openDigits is how many digits a number may show: as many as a masked identity number.
 const openDigits = 10
 
-// Number is the number of a document as a list has it: complete, or with places that are hidden. The zero Number is none.
+// Number is a document number as a list has it: complete or partly masked. The zero Number means none.
 type Number struct {
 	text  string // «*» for each place that is not known
 	full  string // the whole number, where it is known
@@ -32,13 +32,13 @@ type Number struct {
 	card  bool          // an identity number, so that text has 18 places
 }
 
-// IsZero tells whether there is no number.
+// IsZero reports whether there is no number.
 func (n Number) IsZero() bool { return n.text == "" }
 
-// Shown is the number as it may be stored and shown: without the day of birth.
+// Shown returns the number as it may be stored and displayed, with the date of birth masked.
 func (n Number) Shown() string { return n.shown }
 
-// Hidden is the whole number where Shown leaves something out, else empty. It is for a Digest and never stored itself.
+// Hidden returns the full number if Shown masks part of it, else "". It is input for a Digest and must not be stored.
 func (n Number) Hidden() string {
 	if n.full == n.shown {
 		return ""
@@ -46,10 +46,10 @@ func (n Number) Hidden() string {
 	return n.full
 }
 
-// Complete tells whether every place is known.
+// Complete reports whether every digit is known.
 func (n Number) Complete() bool { return n.full != "" && n.full == n.text }
 
-// Of18 is the day on which the person is 18 years old (民法典第十七条), where the number tells.
+// Of18 returns the day on which the person turns 18 (民法典第十七条), if the number has the date of birth.
 func (n Number) Of18() (calendar.Date, bool) {
 	if n.born.IsZero() {
 		return calendar.Date{}, false
@@ -57,7 +57,7 @@ func (n Number) Of18() (calendar.Date, bool) {
 	return n.born.AddMonths(18 * 12), true
 }
 
-// Age is how many full years the person has lived on a day, where the number tells.
+// Age returns the person's age in full years on a day, if the number has the date of birth.
 func (n Number) Age(day calendar.Date) (int, bool) {
 	years := day.Year - n.born.Year
 	if n.born.AddMonths(12 * years).After(day) {
@@ -72,8 +72,8 @@ var (
 	hiddenRow = regexp.MustCompile(`X{2,}`)
 )
 
-// ReadNumber reads a text that has one number, whatever words and marks stand around or in it. why says in Chinese what is wrong. A text
-// without a number, such as 无, is the zero Number.
+// ReadNumber parses a text with one document number, ignoring words and punctuation around or in it. why is the
+// error, in Chinese. A text without a number, such as 无, gives the zero Number.
 func ReadNumber(text string) (n Number, why string) {
 	written := text
 	if strings.ContainsAny(text, "年./-．／－") { // a day may stand beside the number
@@ -212,7 +212,7 @@ func day(text string) calendar.Date {
 	return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}
 }
 
-// check is the last place of an identity number, reckoned from the 17 before.
+// check is the last place of an identity number, computed from the 17 before.
 func check(number string) string {
 	sum := 0
 	for i, r := range number {
@@ -224,7 +224,7 @@ func check(number string) string {
 // creditDigits are the digits of the numbers that companies and other bodies have (GB 32100), in their order.
 const creditDigits = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 
-// company tells whether 18 places may be the number of a company. No region begins with 91 to 93; what begins as a region does must
+// company reports whether 18 places may be the number of a company. No region begins with 91 to 93; what begins as a region does must
 // have the right check.
 func company(number string) bool {
 	if !strings.Contains("11 12 13 19 51 52 53 59 91 92 93", number[:2]) {

@@ -6,26 +6,29 @@ import (
 	"slices"
 )
 
-// Mention is a person as one row of a list names him.
+// Mention is a person as one row of a list names them.
 type Mention struct {
 	Name   string
 	Number Number
-	// Known is a Digest of the complete number, be it from this list or from an earlier one. Empty: nobody knows it.
+	// Known is the Digest of the complete number, from this list or an earlier one. It is empty if the number is
+	// unknown.
 	Known string
-	// Circle is what else joins people: within one, the same name is the same person unless the numbers contradict. Empty: nothing does.
+	// Circle is an optional grouping key: within a group, the same name is the same person unless the numbers
+	// contradict.
 	Circle string
 }
 
-// Doubt asks whether two mentions are one person.
+// Doubt is a pair of mentions that may be one person.
 type Doubt struct {
 	First, Second int // indexes of the mentions
-	// OneNumber: they have one complete number and two names, or two names that are nearly one and numbers of which as much is alike as a
-	// masked one shows. Otherwise they have one name, and numbers that may be one: too little of them is seen, or they fit several people.
+	// OneNumber is true if the names differ: the mentions have the same complete number, or similar names and numbers
+	// that agree in as many digits as a masked number shows. Otherwise they have the same name and numbers that may
+	// be the same: too few digits are visible, or they fit several people.
 	OneNumber bool
 }
 
-// Compare finds who is who. For each mention it returns the first one of the same person. A complete number decides alone; what nobody can
-// know, same is asked.
+// Compare deduplicates people: for each mention it returns the index of the first mention of the same person. A
+// complete number is decisive; same is called to resolve each ambiguous pair.
 func Compare(mentions []Mention, same func(Doubt) bool) []int {
 	c := comparison{mentions: mentions, same: same, first: make([]int, len(mentions))}
 	names := map[string][]int{}
@@ -200,7 +203,7 @@ func (n Number) known() uint64 {
 	return places
 }
 
-// sure tells whether so much of both numbers is known, and alike, that they are one: as much as a masked number shows.
+// sure reports whether so much of both numbers is known, and alike, that they are one: as much as a masked number shows.
 func (p person) sure(n Number) bool {
 	return bits.OnesCount64(p.number.known()&n.known()) >= openDigits
 }

@@ -10,18 +10,19 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Place is where a home is, as a list has it. Stair is the 单元; what a list does not have is empty.
+// Place is the location of a home as a list has it. Stair is the 单元. Parts that the list does not have are empty.
 type Place struct {
 	Building, Stair, Floor, Room string
 }
 
-// Key is the same text for the same home, however it is written: 1, 1, 1, 101 and 1号楼, 1单元, 一层, 0101室. Floor is not in it: see Level.
+// Key returns a normalized key that is equal for the same home, however it is written: 1, 1, 1, 101 and 1号楼, 1单元,
+// 一层, 0101室. It excludes Floor: see Level.
 func (p Place) Key() string {
 	building, stair, room := p.parts()
 	return strings.Join(slices.Concat(building, stair, room), " ")
 }
 
-// KeyWithoutStair is the same text for the homes of one building that differ by their stair alone.
+// KeyWithoutStair is Key without the stair.
 func (p Place) KeyWithoutStair() string {
 	building, _, room := p.parts()
 	return strings.Join(slices.Concat(building, room), " ")
@@ -47,7 +48,8 @@ func (p Place) parts() (building, stair, room []string) {
 	return building, stair, room
 }
 
-// Door is the room so that it tells the homes of a stair apart: 302 for 2 on the third floor, 3层东户 for 东户.
+// Door returns the room qualified by its floor, so that it is unique within a stair: 302 for 2 on the third floor,
+// 3层东户 for 东户.
 func (p Place) Door() string {
 	floor, known := level(p.Floor)
 	room := words(p.Room)
@@ -64,15 +66,15 @@ func (p Place) Door() string {
 	return p.Room
 }
 
-// Shorter is what a home may be called too, if some words say nothing.
+// Shorter is an alternative key of a home, with words removed that may be redundant.
 type Shorter struct {
 	Key      string
 	Building string // the words of the building that are left out: 示例花园 of 示例花园1号楼
 	Room     string // those of the room: 东 of 东101, or 2 of 2-201
 }
 
-// Shorter lists the other Keys of a home that is written with more words than others may be. Whether these say something, only a person
-// knows: 商铺101 may be another home than 101.
+// Shorter returns the alternative keys of a home whose address has extra words. Only a person can tell whether they
+// are significant: 商铺101 may be another home than 101.
 func (p Place) Shorter() []Shorter {
 	if plain(p.Building) && plain(p.Room) {
 		return nil
@@ -133,10 +135,10 @@ func leftOut(words, shorter []string) []string {
 	return out
 }
 
-// Level is the floor, if it is known; those below the ground are negative. Two homes of one Key may be on two floors.
+// Level returns the floor, if known; basements are negative. Two homes with one Key may be on different floors.
 func (p Place) Level() (int, bool) { return level(p.Floor) }
 
-// Order sorts places as somebody walks who goes from building to building, up each stair and from door to door. Numbers are numbers.
+// Order returns a sort key in walking order: by building, stair, floor and room, comparing numbers numerically.
 func (p Place) Order() string {
 	floor, known := level(p.Floor)
 	room := words(p.Room)
@@ -155,7 +157,7 @@ func (p Place) Order() string {
 	return b.String()
 }
 
-// Order sorts codes with numbers as numbers: 2-101 before 10-101.
+// Order returns a natural sort key for a code: 2-101 sorts before 10-101.
 func Order(code string) string {
 	var b strings.Builder
 	for _, word := range words(code) {

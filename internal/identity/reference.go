@@ -19,5 +19,5 @@ func FoldReference(text string) string {
 	return text
 }
 
-// SameReference tells whether two numbers of vouchers or contracts are the same.
+// SameReference reports whether two numbers of vouchers or contracts are the same.
 func SameReference(a, b string) bool { return FoldReference(a) == FoldReference(b) }

@@ -18,8 +18,8 @@ var (
 	mobile  = regexp.MustCompile(`^(?:(?:00)?86)?1[3-9][0-9]{9}$`)
 )
 
-// HasNumber tells whether a text has a complete identity number in it, whatever stands around it or parts its digits. It is for texts that
-// may have many digits of their own, such as the code of a home.
+// HasNumber reports whether a text contains a complete identity number, even with separators between its digits. It
+// suits texts that have many digits of their own, such as the code of a home.
 func HasNumber(text string) bool {
 	if !digits(text, oldPlaces) {
 		return false
@@ -44,7 +44,8 @@ func HasNumber(text string) bool {
 	return false
 }
 
-// Reveals tells whether a name has an identity number or a day of birth in it: more digits than a number may show, or a date.
+// Reveals reports whether a name contains an identity number or a date of birth: more digits than a masked number may
+// show, or a date.
 func Reveals(name string) bool {
 	if !digits(name, 6) {
 		return false
@@ -53,7 +54,7 @@ func Reveals(name string) bool {
 	return HasNumber(name) || birthday.MatchString(name) || maxDigits(name) >= bornTo-bornFrom
 }
 
-// ContactReveals tells the same of a text with telephone numbers.
+// ContactReveals is Reveals for a text that contains telephone numbers.
 func ContactReveals(contact string) bool {
 	if !digits(contact, 6) {
 		return false
@@ -76,7 +77,7 @@ func dated(text string) bool {
 	return birthday.MatchString(text) || someDay.MatchString(text)
 }
 
-// digits tells whether there are at least n: most texts have fewer and need no closer look.
+// digits reports whether there are at least n: most texts have fewer and need no closer look.
 func digits(text string, n int) bool {
 	for _, r := range text {
 		if unicode.IsNumber(r) {

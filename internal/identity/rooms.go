@@ -14,8 +14,8 @@ var (
 	nextRoom  = regexp.MustCompile(`^[A-Z]?[0-9]+[A-Z]?(?:室|号|号房|房)?$`)
 )
 
-// Rooms are the homes of which one was made, each by itself: 101 and 102 of 101/102, 101、02 or 101-102. There are none of a home that was
-// always one.
+// Rooms splits a merged home into its original homes: 101 and 102 for 101/102, 101、02 or 101-102. It returns nil for
+// a single home.
 func (p Place) Rooms() []Place {
 	if !strings.ContainsAny(p.Room, "/／、,，;；&＆+＋和与-－~～至") {
 		return nil

@@ -8,21 +8,22 @@ import (
 	"gongzhi/procedure"
 )
 
-// Codes of refusals.
+// Error codes.
 const (
 	CodeSheet = "indicators.sheet"
 	CodeMoved = "indicators.moved" // somebody else has changed the sheet meanwhile
 )
 
-// MaxIndicators bounds the queries that one look at a sheet takes.
+// MaxIndicators bounds the number of queries needed to compute a sheet.
 const MaxIndicators = 60
 
 func refuse(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
 }
 
-// Checked is a sheet as it is kept: without spaces around its words, and without what its sources do not use. CodeSheet says what is
-// wrong with it. A procedure that the catalogue lacks is no mistake: it may be published later.
+// Checked validates a sheet and returns it normalized: texts trimmed, and fields that a source does not use cleared.
+// Errors have the code CodeSheet. A procedure missing from the catalogue is allowed, because it may be published
+// later.
 func (s Sheet) Checked(catalog []procedure.Procedure) (Sheet, error) {
 	clean := Sheet{Version: s.Version}
 	systems, titles := map[string]bool{}, map[string]bool{}
@@ -71,7 +72,7 @@ func (s Source) bare(catalog []procedure.Procedure) Source {
 	return kept
 }
 
-// Procedure is that of a source, if the catalogue has it.
+// Procedure returns the source's procedure, if the catalogue has it.
 func (s Source) Procedure(catalog []procedure.Procedure) (procedure.Procedure, bool) {
 	i := slices.IndexFunc(catalog, func(p procedure.Procedure) bool { return p.Kind == s.Kind })
 	if i < 0 {

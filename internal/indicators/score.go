@@ -7,16 +7,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// Period is whole months: targets are reckoned by them.
+// Period is a range of whole months. Targets are prorated by month.
 type Period struct {
 	First  calendar.Date // of the first month
 	Months int
 }
 
-// MonthLayout is how a month is written.
+// MonthLayout is the time layout of a month.
 const MonthLayout = "2006-01"
 
-// ReadPeriod reads the first and the last month, of at most twelve. Without both it is the year of today.
+// ReadPeriod parses the first and last month of a period of at most twelve. If both are empty, it returns the current
+// year.
 func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	if from == "" && to == "" {
 		return Period{First: calendar.Date{Year: today.Year, Month: time.January, Day: 1}, Months: 12}, nil
@@ -30,10 +31,10 @@ func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	return Period{First: first, Months: months}, nil
 }
 
-// Last is the last day.
+// Last returns the last day.
 func (p Period) Last() calendar.Date { return p.First.AddMonths(p.Months).AddDays(-1) }
 
-// Question says about whom and when a source is counted.
+// Question selects the unit and the period for which a source is counted.
 type Question struct {
 	District string
 	Unit     string // with all below it
@@ -41,10 +42,10 @@ type Question struct {
 	Now      time.Time // case time: what is open and was due before is late
 }
 
-// Tally is how many things a source has looked at, and how many of them count.
+// Tally is the number of items that a source examined (Whole), and of those that count (Part).
 type Tally struct{ Part, Whole int }
 
-// Item is one thing that a source has looked at: a case, a task of one, or a row of a register.
+// Item is one thing that a source examined: a case, a task or a register row.
 type Item struct {
 	ID     string `json:"id" doc:"of the case, the task or the row"`
 	Counts bool   `json:"counts"`
@@ -55,14 +56,14 @@ type Item struct {
 	Note   string `json:"note" doc:"why it counts, or does not"`
 }
 
-// Listing chooses a page of the things behind a tally.
+// Listing selects a page of the items behind a tally.
 type Listing struct {
 	Counts *bool // nil: the whole
 	After  string
 	Limit  int
 }
 
-// Score (得分) is what an indicator comes to.
+// Score (得分) is the result of an indicator.
 type Score struct {
 	Part    int  `json:"part"`
 	Whole   int  `json:"whole" doc:"0: there is nothing to count. That is no data, and not no points"`
@@ -72,8 +73,8 @@ type Score struct {
 	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
 }
 
-// Score gives points in proportion to how much of the target is reached, and none for what goes beyond it. communities is how many the
-// unit has; one that has none is held to the target of one.
+// Score awards points in proportion to the share of the target reached, capped at the target. communities is the
+// unit's number of communities; a unit with none gets the target of one.
 func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	s := Score{Part: t.Part, Whole: t.Whole, Share: i.Source.Way.Share(), Target: i.Target}
 	if i.Each && !s.Share {
@@ -94,7 +95,7 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	return s
 }
 
-// Sum adds scores up. What has no data is neither gained nor lost.
+// Sum is a total of scores. Indicators without data are left out of both the points and the maximum.
 type Sum struct {
 	Tenths  int `json:"tenths"`
 	Of      int `json:"of" doc:"points that the indicators with data are worth"`
@@ -102,7 +103,7 @@ type Sum struct {
 	Without int `json:"without" doc:"how many indicators have no data"`
 }
 
-// Add takes one indicator into the sum.
+// Add adds one indicator's score.
 func (s *Sum) Add(i Indicator, score Score) {
 	s.Weight += i.Weight
 	if score.Whole == 0 {

@@ -1,5 +1,5 @@
-// Package indicators describes the indicator sheet of a district (指标: 体系, 指标, 来源, 得分) and reckons its points. Nobody reports a figure:
-// each is counted in the record when somebody looks. It is about units, and knows no person.
+// Package indicators defines a district's indicator sheet (指标: 体系, 指标, 来源, 得分) and computes its scores.
+// Nobody reports a figure: each is counted from the records on request. It measures units, never persons.
 package indicators
 
 import (
@@ -33,7 +33,7 @@ type Indicator struct {
 	Weight int    `json:"weight" minimum:"1" maximum:"100" doc:"points for reaching the target"`
 }
 
-// Way is how a source is counted.
+// Way is the method by which a source is counted.
 type Way string
 
 // The ways. Each looks at some things (the whole), of which some count (the part).
@@ -45,10 +45,10 @@ const (
 	States  Way = "states"  // of the same, the share of those in a state
 )
 
-// Share tells whether the part is held against the whole, and not against a number.
+// Share reports whether the result is a ratio of part to whole, as opposed to a count.
 func (w Way) Share() bool { return w == Timely || w == Answers || w == States }
 
-// OfRegister tells whether rows are counted, and not what happened in cases.
+// OfRegister reports whether rows are counted, and not what happened in cases.
 func (w Way) OfRegister() bool { return w == Rows || w == States }
 
 // Source (来源) says where an indicator is counted.
@@ -68,7 +68,8 @@ type Source struct {
 //go:embed default.json
 var defaults []byte
 
-// Default is the sheet of a district that has not made its own. Its procedures are the templates as that district would publish them.
+// Default returns the sheet of a district that has not saved its own. It refers to the template procedures as that
+// district would publish them.
 func Default(district string) Sheet {
 	var sheet Sheet
 	d := json.NewDecoder(bytes.NewReader(defaults))
@@ -86,7 +87,7 @@ func Default(district string) Sheet {
 	return sheet
 }
 
-// Find is the indicator of a title.
+// Find returns the indicator with a title.
 func (s Sheet) Find(title string) (Indicator, bool) {
 	for _, system := range s.Systems {
 		for _, one := range system.Indicators {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Text says what a source counts.
+// Text describes what a source counts, in Chinese.
 func (s Source) Text(catalog []procedure.Procedure) string {
 	p, _ := s.Procedure(catalog)
 	name := "「" + cmp.Or(p.Name, s.Name, string(s.Kind)) + "」"
@@ -48,7 +48,7 @@ func labels(stage procedure.Stage, answers []procedure.Answer, between string) s
 	return strings.Join(list, between)
 }
 
-// Changes says for the record of deeds what is otherwise in a sheet than in the one before: a line for each indicator.
+// Changes returns the differences between two sheets for the audit log, one per changed indicator.
 func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditChange {
 	was, first := before.lines(catalog)
 	is, second := after.lines(catalog)
@@ -74,7 +74,7 @@ func (s Sheet) lines(catalog []procedure.Procedure) (map[string]string, []string
 	return lines, titles
 }
 
-// TargetText is the target as it was set: 每个社区每年 4 件.
+// TargetText formats the target as it was set: 每个社区每年 4 件.
 func (i Indicator) TargetText() string {
 	each := ""
 	if i.Each {

@@ -1,5 +1,5 @@
-// Package noticedoc lays a notice out as it hangs on paper, by 党政机关公文格式 (GB/T 9704-2012): what of its text is a table or a list of names,
-// and the file that Word and WPS open.
+// Package noticedoc lays out a notice for print by 党政机关公文格式 (GB/T 9704-2012): it recognises tables and lists
+// of names in the text, and writes a .docx file for Word and WPS.
 package noticedoc
 
 import (
@@ -37,8 +37,8 @@ const (
 
 var heading = regexp.MustCompile(`^[一二三四五六七八九十]+、`)
 
-// Blocks reads the text of a notice. Texts are kept as people read them aloud; only their form says what is a table: lines that follow each
-// other as 项目：内容 without a full stop, and a line that is nothing but names between 、.
+// Blocks parses the text of a notice. Notices are stored as plain text, so structure is inferred: consecutive lines
+// of the form 项目：内容 without a full stop are a table, and a line of only names separated by 、 is a list.
 func Blocks(text string) []Block {
 	all := []Block{}
 	lines := strings.Split(strings.TrimSpace(closeUp(text)), "\n")

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 )
 
-// Sheet is a notice on paper.
+// Sheet is a notice laid out for print.
 type Sheet struct {
 	Series string // whose notices they are; it stands in red above the line. Empty: the title stands alone
 	No     string // 16, 2-1
@@ -38,8 +38,8 @@ const (
 	red          = "FF0000"
 )
 
-// Docx writes the notice as a file that Word and WPS open and edit. The package holds the fewest parts that both take for whole. There are
-// libraries that write such files; none that is kept up knows the grid of lines that the standard asks for.
+// Docx writes the notice as a .docx file that Word and WPS can edit, with the minimum of parts that both accept. No
+// maintained library supports the line grid that the standard requires.
 func Docx(s Sheet) ([]byte, error) {
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)

@@ -12,10 +12,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Form is how a webhook wants its messages.
+// Form is the payload format of a webhook.
 type Form string
 
-// The forms of webhooks.
+// The formats of webhooks.
 const (
 	Plain    Form = "plain"    // our own JSON, signed in a header
 	WeCom    Form = "wecom"    // 企业微信
@@ -23,8 +23,9 @@ const (
 	Feishu   Form = "feishu"   // 飞书
 )
 
-// PerMinute is how many messages a robot takes in a minute; 0: as many as there are. 钉钉 takes 20 and stays shut for ten minutes after
-// one more, 企业微信 takes 20; two are left for others who use the same robot. 飞书 takes more than anybody reads.
+// PerMinute returns a robot's rate limit in messages per minute, or 0 if there is none. 钉钉 accepts 20 and blocks
+// for ten minutes after one more; 企业微信 accepts 20; two are left for other senders to the same robot. The limit of
+// 飞书 is higher than anybody can read.
 func (f Form) PerMinute() int {
 	if f == Plain {
 		return 0
@@ -32,7 +33,7 @@ func (f Form) PerMinute() int {
 	return 18
 }
 
-// Choice is how a person wants to be told.
+// Choice is a user's notification preferences.
 type Choice struct {
 	Channels []Channel `json:"channels"` // outside of the platform; in-app is always on
 	Address  string    `json:"address,omitempty"`
@@ -44,11 +45,11 @@ type Choice struct {
 	From     string    `json:"from"` // 21:00, case time: when it becomes quiet
 	To       string    `json:"to"`   // 08:00
 	Digest   bool      `json:"digest"`
-	// Lost: address and secret of the robot cannot be opened any more, because the installation has another key.
+	// Lost means that the robot's address and secret cannot be decrypted, because the installation's key has changed.
 	Lost bool `json:"-"`
 }
 
-// Usual is the choice of whoever has not chosen.
+// Usual returns the default preferences.
 func Usual() Choice {
 	return Choice{Channels: []Channel{}, Quiet: true, From: "21:00", To: "08:00"}
 }
@@ -56,15 +57,15 @@ func Usual() Choice {
 // digestAt is when the daily digest is sent.
 const digestAt = "08:30"
 
-// Wants tells whether the person has chosen a channel.
+// Wants reports whether the person has chosen a channel.
 func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c.Channels, ch) }
 
-// InDigest tells whether a message waits for the daily digest: early reminders do, where the person wants one. In-app messages
-// are shown at once.
+// InDigest reports whether a message is deferred to the daily digest: early reminders are, if the user chose a
+// digest. In-app messages never are.
 func (c Choice) InDigest(k Kind, ch Channel) bool { return c.Digest && k == Early && ch != InApp }
 
-// Hold is the moment before which a message is not sent, given the time of cases. What is urgent, and what does not leave the
-// platform, is never held.
+// Hold returns the earliest case time at which a message may be sent, given quiet hours and the digest. Urgent and
+// in-app messages are never delayed.
 func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
 	if ch == InApp || k.Urgent() {
 		return now
@@ -79,7 +80,7 @@ func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
 	return at
 }
 
-// quiet tells whether it is quiet at a moment, and until when.
+// quiet reports whether it is quiet at a moment, and until when.
 func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
 	if !c.Quiet || c.From == c.To {
 		return at, false
@@ -110,7 +111,7 @@ func next(at time.Time, hhmm string) time.Time {
 	return day
 }
 
-// CodeChoice is the code of a refused choice.
+// CodeChoice is the error code for invalid preferences.
 const CodeChoice = "notify.choice"
 
 var (
@@ -118,7 +119,7 @@ var (
 	phonePattern = regexp.MustCompile(`^\+?[0-9]{5,15}$`)
 )
 
-// Check refuses a choice that cannot work.
+// Check validates the preferences.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(Outside(), ch) {

@@ -15,7 +15,7 @@ var told = map[procedure.EventType]bool{
 	procedure.TaskUrged: true, procedure.CaseCopied: true, procedure.CaseClosed: true,
 }
 
-// Told tells whether somebody is told of an event.
+// Told reports whether an event type causes a message.
 func Told(t procedure.EventType) bool { return told[t] }
 
 // rungs are the kinds of the ladder.
@@ -23,7 +23,8 @@ var rungs = map[procedure.Rung]Kind{
 	procedure.RungEarly: Early, procedure.RungYellow: Yellow, procedure.RungDue: Due, procedure.RungRed: Red, procedure.RungEscalate: Escalated,
 }
 
-// Of is the message of an event. task finds a task of the case as it is after the event. The event is one of those Told names.
+// Of returns the message for an event for which Told is true. task looks up a task of the case, in its state after
+// the event.
 func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
 	switch e.Type {

@@ -8,17 +8,17 @@ import (
 	"time"
 )
 
-// Tick is the moment of a run, and what the program can do.
+// Tick holds the current times and the configured channels for one run of the sender.
 type Tick struct {
-	Engine   time.Time // machine time: attempts, gaps
+	Engine   time.Time // engine time: attempts, backoff
 	Case     time.Time // quiet hours, digests, what screens show
 	Channels []Channel // that are set up
 }
 
-// Ready tells whether a channel is set up.
+// Ready reports whether a channel is configured.
 func (t Tick) Ready(c Channel) bool { return c == InApp || slices.Contains(t.Channels, c) }
 
-// Fanned is what one fan-out did.
+// Fanned holds the statistics of one fan-out.
 type Fanned struct {
 	Messages   int  `json:"messages"`
 	Deliveries int  `json:"deliveries"`
@@ -27,7 +27,7 @@ type Fanned struct {
 	Due        bool `json:"due"`    // there are deliveries to be sent now
 }
 
-// Result is how an attempt to send a delivery ended.
+// Result is the outcome of a delivery attempt.
 type Result struct {
 	ID       string
 	State    State // Sent, Failed, or Queued: it is tried again
@@ -38,16 +38,16 @@ type Result struct {
 	At       time.Time // case time
 }
 
-// ID names a delivery. The same message over the same channel to the same person has the same one.
+// ID returns the deterministic id of a delivery, derived from message, user and channel.
 func ID(source, user string, c Channel) string {
 	sum := sha256.Sum256([]byte(source + "\x00" + user + "\x00" + string(c)))
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:16]))
 }
 
-// Unconfigured is why a delivery fails whose channel is not set up.
+// Unconfigured returns the failure reason for a channel that is not configured.
 func Unconfigured(c Channel) string { return c.Title() + "渠道未配置" }
 
-// Fan makes the deliveries of a message to one person: in-app, and over each channel that the person has chosen.
+// Fan returns the deliveries of a message to one user: in-app, and one for each chosen channel.
 func Fan(m Message, p Person, c Choice, l Letter, t Tick) []Delivery {
 	var list []Delivery
 	for _, ch := range append([]Channel{InApp}, Outside()...) {
@@ -69,7 +69,7 @@ func Fan(m Message, p Person, c Choice, l Letter, t Tick) []Delivery {
 	return list
 }
 
-// Backlog is what waits to be sent, and what went wrong.
+// Backlog counts the pending and failed messages and deliveries.
 type Backlog struct {
 	Outbox   int        `json:"outbox" doc:"messages without deliveries yet"`
 	Oldest   *time.Time `json:"oldest,omitempty" doc:"case time of the oldest of them"`

@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// A letter is plain text. How it looks in each channel is made here, so that a name with markup stays text everywhere.
+// A Letter is plain text. Each channel's rendering and escaping is done here, so that markup in a name is never
+// interpreted.
 
-// HTML is the letter as the HTML part of a mail. link is where the case is; empty: none.
+// HTML renders the letter as the HTML part of an email. link is the case's URL and may be empty.
 func (l Letter) HTML(link string) string {
 	var b strings.Builder
 	b.WriteString("<p>" + strings.ReplaceAll(html.EscapeString(l.Text), "\n", "<br>\n") + "</p>\n")
@@ -17,7 +18,7 @@ func (l Letter) HTML(link string) string {
 	return b.String()
 }
 
-// PlainText is the letter as the text part of a mail.
+// PlainText renders the letter as the text part of an email.
 func (l Letter) PlainText(link string) string {
 	if link == "" {
 		return l.Text + "\n"
@@ -32,19 +33,19 @@ var markdownMarks = strings.NewReplacer(
 	"<", "＜", ">", "＞", "[", "［", "]", "］", "(", "（", ")", "）", "*", "＊", "_", "＿", "`", "｀", "#", "＃", "!", "！", "@", "＠", "~", "～", "|", "｜", "\\", "＼",
 )
 
-// longestMarkdown is in characters: 企业微信 takes 4096 bytes.
-const longestMarkdown = 1000
+// maxMarkdown is in characters: 企业微信 takes 4096 bytes.
+const maxMarkdown = 1000
 
-// Markdown is the letter as the text of a robot.
+// Markdown renders the letter as Markdown for a chat robot.
 func (l Letter) Markdown(link string) string {
-	text := "**" + markdownMarks.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markdownMarks.Replace(cut(l.Text, longestMarkdown)), "\n", "\n\n")
+	text := "**" + markdownMarks.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markdownMarks.Replace(cut(l.Text, maxMarkdown)), "\n", "\n\n")
 	if link != "" {
 		text += "\n\n[打开办件](" + link + ")"
 	}
 	return text
 }
 
-// Chat is the letter as the plain text of a robot.
+// Chat renders the letter as plain text for a chat robot.
 func (l Letter) Chat(link string) string {
 	text := markdownMarks.Replace(l.Subject) + "\n" + markdownMarks.Replace(l.Text)
 	if link != "" {
@@ -53,10 +54,10 @@ func (l Letter) Chat(link string) string {
 	return text + "\n"
 }
 
-// Short is the letter as a text message.
+// Short renders the letter as an SMS.
 func (l Letter) Short() string { return cut(strings.ReplaceAll(l.Text, "\n", " "), 300) }
 
-// DigestOf joins letters of early reminders to one person into one. w are the words of the digest.
+// DigestOf renders a user's early reminders as one letter. w is the digest's template.
 func DigestOf(w Words, p Person, list []Message) (Letter, error) {
 	f := Fields{Name: p.Name}
 	for _, m := range list {

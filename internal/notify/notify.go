@@ -1,8 +1,9 @@
-// Package notify says what is told to whom, when, and in which words (通知). It is pure: the store keeps messages and deliveries,
-// the package channel sends them.
+// Package notify decides who is notified of what, when, and with which text (通知). It is pure: the store keeps
+// messages and deliveries, and package channel sends them.
 //
-// A message is written to the outbox in the transaction that records its event. Later it is fanned out: one delivery for each
-// person and channel. A delivery is the proof of who was told what, when it left and when it was read.
+// A message is written to the outbox in the transaction that records its event (transactional outbox). Later it is
+// fanned out into one delivery per user and channel. A delivery is the evidence of who was told what, when it was
+// sent and when it was read.
 package notify
 
 import (
@@ -46,13 +47,13 @@ var titles = map[Kind]string{
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
 }
 
-// Title is the kind as the screen shows it.
+// Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// Known tells whether there is such a kind.
+// Known reports whether there is such a kind.
 func (k Kind) Known() bool { return titles[k] != "" }
 
-// Urgent kinds do not wait for the morning: a period is over.
+// Urgent reports whether a kind ignores quiet hours, because a deadline has passed.
 func (k Kind) Urgent() bool { return k == Red || k == Escalated }
 
 // Channel is a way to reach a person.
@@ -66,28 +67,28 @@ const (
 	SMS     Channel = "sms"     // 短信
 )
 
-// Outside lists the channels that leave the platform, in the order of the page. In-app is always on.
+// Outside returns the external channels, in display order. In-app is always on.
 func Outside() []Channel { return []Channel{Mail, Webhook, SMS} }
 
 var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook: "机器人", SMS: "短信"}
 
-// Title is the channel as the screen shows it.
+// Title returns the display name of the channel.
 func (c Channel) Title() string { return channelTitles[c] }
 
-// State is where a delivery is.
+// State is the state of a delivery.
 type State string
 
 // The states of a delivery.
 const (
 	Queued  State = "queued"
 	Sending State = "sending" // one sender has it
-	Sent    State = "sent"    // the next station has taken it over; in-app: it can be read
+	Sent    State = "sent"    // the receiving server has accepted it; in-app: it can be read
 	Failed  State = "failed"  // given up
 	Read    State = "read"
 	Dropped State = "dropped" // its task was done before it was sent
 )
 
-// Message is one line of the outbox: an event that somebody is told. It holds no opinions.
+// Message is one row of the outbox: an event to notify a holder of. It contains no opinions.
 type Message struct {
 	Source    string              `json:"source"` // the event, «XW-ZR-2026-014.7», or what else caused it: nobody is told of it twice
 	To        procedure.Holder    `json:"to"`
@@ -117,14 +118,14 @@ type Ending struct {
 	Day       string `json:"day"`
 }
 
-// Person is one who is told. For names the person whose post is looked after (代理).
+// Person is a recipient. For names the user whom the recipient represents (代理).
 type Person struct {
 	User string `json:"user"`
 	Name string `json:"name"`
 	For  string `json:"for,omitempty"`
 }
 
-// Letter is a message in words, for one person.
+// Letter is a message rendered for one recipient.
 type Letter struct {
 	Subject string `json:"subject"`
 	Text    string `json:"text"`
@@ -150,7 +151,8 @@ type Delivery struct {
 	ReadAt   *time.Time `json:"read_at,omitempty"` // case time
 	Letter
 	Message Message `json:"-"`
-	// Choice is what the person has chosen, as of the moment of sending. Claim is the sender that has the delivery.
+	// Choice is the recipient's preferences at the time of sending. Claim identifies the sender that holds the
+	// delivery.
 	Choice Choice `json:"-"`
 	Claim  string `json:"-"`
 }

@@ -5,23 +5,24 @@ import (
 	"time"
 )
 
-// How long a delivery is tried. The gaps double from firstGap to longestGap.
+// Retries use exponential backoff from minBackoff to maxBackoff.
 const (
-	firstGap   = 10 * time.Second
-	longestGap = 30 * time.Minute
+	minBackoff = 10 * time.Second
+	maxBackoff = 30 * time.Minute
 	// TryFor is how long after its first attempt a delivery is given up.
 	TryFor = 24 * time.Hour
 )
 
-// gap is how long to wait after so many attempts.
-func gap(attempts int) time.Duration {
+// backoff returns the delay after a number of attempts.
+func backoff(attempts int) time.Duration {
 	if attempts > 8 {
-		return longestGap
+		return maxBackoff
 	}
-	return min(firstGap<<max(attempts-1, 0), longestGap)
+	return min(minBackoff<<max(attempts-1, 0), maxBackoff)
 }
 
-// Settle says what becomes of a delivery after an attempt that ended with err, at a moment of engine time and of case time.
+// Settle returns the next state of a delivery after an attempt that ended with err. now is engine time and at is case
+// time.
 func Settle(d Delivery, err error, now, at time.Time) Result {
 	r := Result{ID: d.ID, State: Sent, Attempts: d.Attempts, Next: now, Held: d.Held, At: at}
 	if err == nil {
@@ -36,7 +37,7 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 	if errors.As(err, &postponed) {
 		r.Attempts-- // it was not tried
 	}
-	r.Next = now.Add(gap(r.Attempts))
+	r.Next = now.Add(backoff(r.Attempts))
 	if postponed != nil && !postponed.Until.IsZero() {
 		r.Next = postponed.Until
 	}
@@ -52,18 +53,18 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 	return r
 }
 
-// Hopeless is a failure that no repetition mends: an address that is refused, a channel that is not set up.
+// Hopeless is a permanent error that must not be retried, such as a rejected address or an unconfigured channel.
 type Hopeless struct{ Reason string }
 
-// Error is the reason, in Chinese.
+// Error returns the reason, in Chinese.
 func (e *Hopeless) Error() string { return e.Reason }
 
-// Postponed is no failure of the delivery itself: its station has just failed for another one, and was not asked again; or it takes no
-// more for now.
+// Postponed means that a delivery was not attempted: its server has just failed for another delivery, or is rate
+// limited.
 type Postponed struct {
 	Reason string
-	Until  time.Time // engine time of the next attempt; zero: after the usual gap
+	Until  time.Time // engine time of the next attempt; zero: after the usual backoff
 }
 
-// Error is the reason, in Chinese.
+// Error returns the reason, in Chinese.
 func (e *Postponed) Error() string { return e.Reason }

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Parcel is a letter with what its channel needs to know.
+// Parcel is a letter with the addressing data that its channel needs.
 type Parcel struct {
 	ID string // Message-ID and idempotency key: the same delivery always has the same
 	Letter
@@ -17,11 +17,12 @@ type Parcel struct {
 	Choice Choice
 }
 
-// Sender hands letters over to the next station of a channel.
+// Sender sends letters through one channel.
 type Sender interface {
-	// Send sends parcels of one station and returns one error for each: nil when the station has taken it over, a Hopeless when no
-	// repetition will help, a Postponed when it was not tried.
+	// Send sends parcels with the same Station and returns one error for each: nil if it was accepted, a Hopeless if
+	// a retry cannot help, a Postponed if it was not attempted.
 	Send(ctx context.Context, parcels []Parcel) []error
-	// Station names what parcels have in common when one that does not answer would hold up the others: a server.
+	// Station returns the key of a parcel's destination server. Parcels are grouped by it, so that an unresponsive
+	// server delays only its own.
 	Station(p Parcel) string
 }

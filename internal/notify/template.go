@@ -14,14 +14,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// Template is the words of a kind of message. It has actions of text/template: fields, if, and range over .Items.
+// Template is the text of a kind of message. It may use these text/template actions: fields, if, and range over
+// .Items.
 type Template struct {
 	Kind    Kind   `json:"kind"`
 	Subject string `json:"subject"`
 	Text    string `json:"text"`
 }
 
-// Edit is a template as an administrator has left it. One that was put back has no words: those of the program hold.
+// Edit is a template as an administrator saved it. One that was reset has no text, and the default applies.
 type Edit struct {
 	Template
 	By     string
@@ -29,7 +30,7 @@ type Edit struct {
 	At     time.Time // case time
 }
 
-// Fields is what a template may name.
+// Fields is the data that a template may use.
 type Fields struct {
 	Name     string // who is told
 	For      string // whose post is looked after (代理), or empty
@@ -81,28 +82,28 @@ var defaults = map[Kind][2]string{
 	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· {{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}，{{.Day}} 到期\n{{end}}"},
 }
 
-// Default is the template of a kind as the program brings it.
+// Default returns the built-in template of a kind.
 func Default(k Kind) Template {
 	d := defaults[k]
 	return Template{Kind: k, Subject: d[0], Text: d[1]}
 }
 
-// CodeTemplate is the code of a refused template.
+// CodeTemplate is the error code for an invalid template.
 const CodeTemplate = "notify.template"
 
 const (
-	longestSubject = 120  // characters of a subject
-	longestText    = 5000 // characters of a text
-	longestSource  = 4000 // characters of a template
+	maxSubject = 120  // characters of a subject
+	maxText    = 5000 // characters of a text
+	maxSource  = 4000 // characters of a template
 )
 
 // functions are those of text/template that cost nothing. printf could fill the memory.
 var functions = []string{"and", "or", "not", "eq", "ne", "lt", "le", "gt", "ge", "len"}
 
-// Words is a template that is ready to be used.
+// Words is a parsed template.
 type Words struct{ subject, text *template.Template }
 
-// Parse refuses a template that cannot be used: it is tried on samples of its kind.
+// Parse parses a template and validates it by rendering the samples of its kind.
 func (t Template) Parse() (Words, error) {
 	var w Words
 	if !t.Kind.Known() {
@@ -137,15 +138,16 @@ const (
 
 var partTitles = map[string]string{SubjectPart: "标题", TextPart: "正文"}
 
-// PartError is the refusal of a template for one of its parts.
+// PartError is a validation error in one part of a template.
 type PartError struct {
 	Part    string
 	Refusal *procedure.Error
 }
 
+// Error returns the text of the refusal.
 func (e *PartError) Error() string { return e.Refusal.Error() }
 
-// Unwrap gives the refusal.
+// Unwrap returns the refusal.
 func (e *PartError) Unwrap() error { return e.Refusal }
 
 func badTemplate(part, format string, args ...any) error {
@@ -156,8 +158,8 @@ func parsed(part, source string) (*template.Template, error) {
 	if strings.TrimSpace(source) == "" {
 		return nil, badTemplate(part, "没有写。")
 	}
-	if len([]rune(source)) > longestSource {
-		return nil, badTemplate(part, "至多 %d 字。", longestSource)
+	if len([]rune(source)) > maxSource {
+		return nil, badTemplate(part, "至多 %d 字。", maxSource)
 	}
 	t, err := template.New(partTitles[part]).Parse(source)
 	if err != nil {
@@ -263,7 +265,7 @@ func allowedPipe(p *parse.PipeNode) error {
 	return nil
 }
 
-// Write fills a template in. The result is plain text: each channel escapes it as it needs.
+// Write renders the template. The result is plain text, which each channel escapes as it needs.
 func (w Words) Write(f Fields) (Letter, error) {
 	var subject, text strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
@@ -272,7 +274,7 @@ func (w Words) Write(f Fields) (Letter, error) {
 	if err := w.text.Execute(&text, f); err != nil {
 		return Letter{}, badTemplate(TextPart, "不能填写：%s。", reason(err))
 	}
-	return Letter{Subject: cut(oneLine(subject.String()), longestSubject), Text: cut(strings.TrimSpace(text.String()), longestText)}, nil
+	return Letter{Subject: cut(oneLine(subject.String()), maxSubject), Text: cut(strings.TrimSpace(text.String()), maxText)}, nil
 }
 
 // oneLine keeps line ends and other control characters out of a subject: they would end a header.
@@ -287,7 +289,7 @@ func cut(s string, most int) string {
 	return s
 }
 
-// FieldsOf are the fields of a message to a person.
+// FieldsOf returns the template data of a message to a recipient.
 func FieldsOf(m Message, p Person) Fields {
 	var items []Fields
 	for _, e := range m.Ending {
@@ -299,8 +301,8 @@ func FieldsOf(m Message, p Person) Fields {
 	}
 }
 
-// Samples are what a template of a kind must be able to say: one with everything, one with as little as there can be, and a name
-// with markup.
+// Samples returns the data that a template of a kind must be able to render: complete, minimal, and with markup in
+// names.
 func Samples(k Kind) []Fields {
 	full := Fields{
 		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: written("2026-09-28"),

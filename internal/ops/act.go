@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// What happened to an incident, as its history names it.
+// The entry types of an incident's history.
 const (
 	Opened       = "opened"
 	Changed      = "changed"
@@ -21,7 +21,7 @@ const (
 	RemedyResult = "outcome" // what came of it
 )
 
-// Act is what somebody does with an incident itself: Acknowledge, Assign, Comment or Ended. Remedies act on its cases.
+// Act is a user's action on an incident itself: Acknowledge, Assign, Comment or Ended. Remedies act on its cases.
 type Act struct {
 	What    string
 	Version int64 // the one the incident was read with
@@ -34,14 +34,15 @@ type Act struct {
 	Cured   bool // of RemedyResult: something was done, whether it helps or not
 }
 
-// Codes of the refusals of acts.
+// Error codes of actions on incidents.
 const (
 	CodeStale = "incident.stale"
 	CodeOver  = "incident.over"
 	CodeKnown = "incident.known"
 )
 
-// Act says what an act makes of an incident. last is the newest line of its history: who came second is told what the first one did.
+// Act applies an action to an incident and returns the change. last is the newest history entry; on a version
+// conflict the error describes it.
 func (i Incident) Act(a Act, last Entry) (Change, error) {
 	switch {
 	case a.Version != i.Version:

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// BatchState is where a batch is.
+// BatchState is the state of a batch.
 type BatchState string
 
 // The states of a batch.
@@ -18,7 +18,7 @@ const (
 	BatchDone    BatchState = "done"
 )
 
-// ItemState is what has become of one case of a batch.
+// ItemState is the state of one case of a batch.
 type ItemState string
 
 // The states of an item.
@@ -30,7 +30,7 @@ const (
 	ItemFailed  ItemState = "failed"  // the program or the machine failed
 )
 
-// BatchItem is one case of a batch. Which cases these are is settled when the batch is made, and never changes.
+// BatchItem is one case of a batch. The set of cases is fixed when the batch is created.
 type BatchItem struct {
 	N      int64     `json:"n"`
 	Number string    `json:"case"`
@@ -43,7 +43,7 @@ type BatchItem struct {
 	Place  string    `json:"-"`              // the tasks that were open then: a case that has moved on since is left alone
 }
 
-// BatchCounts are the numbers of items.
+// BatchCounts counts a batch's items by state.
 type BatchCounts struct {
 	Total   int `json:"total"`
 	Planned int `json:"planned"`
@@ -96,7 +96,7 @@ type Batch struct {
 	Order         json.RawMessage `json:"-"`
 }
 
-// What happens to a batch, as its history names it.
+// The entry types of a batch's history.
 const (
 	BatchMade    = "made"
 	BatchConfirm = "confirmed"
@@ -106,7 +106,8 @@ const (
 	BatchEnd     = "done" // every item has its result
 )
 
-// BatchAct is what somebody does with a batch. Without By it is the program: it ends a batch, or stops one that cannot go on.
+// BatchAct is an action on a batch. If By is empty the program acts: it ends a batch, or stops one that cannot
+// continue.
 type BatchAct struct {
 	What    string
 	Version int64 // the one the batch was read with; not of the program
@@ -117,7 +118,7 @@ type BatchAct struct {
 	At      time.Time
 }
 
-// Codes of the refusals of acts on batches.
+// Error codes of actions on batches.
 const (
 	CodeBatchStale       = "batch.stale"
 	CodeBatchState       = "batch.state"
@@ -126,7 +127,7 @@ const (
 	CodeBatchSame        = "batch.same_person"
 )
 
-// Act says what an act makes of a batch.
+// Act applies an action to a batch and returns the new state.
 func (b Batch) Act(a BatchAct) (Batch, error) {
 	if a.By != "" && a.Version != b.Version {
 		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办", b.last(a.At))

@@ -10,7 +10,7 @@ import (
 
 // FailedChildren reads what ChildDetector needs.
 type FailedChildren interface {
-	// FailedChildTasks are the open tasks that ask what is to become of a linked case that failed.
+	// FailedChildTasks returns the open tasks that ask how to proceed after a linked case failed.
 	FailedChildTasks(ctx context.Context) ([]record.Task, error)
 }
 

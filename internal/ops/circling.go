@@ -15,7 +15,7 @@ type Circle struct {
 	Kind     procedure.Kind
 	Unit     string
 	UnitName string
-	Who      string // in whose court it is now
+	Who      string // who is responsible now
 	From, To string // stages
 	Times    int
 	Since    time.Time // the first time
@@ -23,7 +23,7 @@ type Circle struct {
 
 // Circles reads what CirclingDetector needs.
 type Circles interface {
-	// Circles are the pairs of stages of open cases between which the case was sent back at least so many times.
+	// Circles returns the pairs of stages between which an open case was sent back at least least times.
 	Circles(ctx context.Context, least int) ([]Circle, error)
 }
 

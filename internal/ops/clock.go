@@ -33,14 +33,15 @@ type Begun struct {
 // Displays reads what ClockDetector needs, of open cases.
 type Displays interface {
 	Calendars
-	// OpenDisplays are the notices that have a last day, in the order they were published.
+	// OpenDisplays returns the notices that have a last day, in the order they were published.
 	OpenDisplays(ctx context.Context) ([]Shown, error)
-	// Begun says which of some stages and clocks of a procedure have begun.
+	// Begun returns those of the named stages and clocks of a procedure that have begun.
 	Begun(ctx context.Context, kind procedure.Kind, names []string) ([]Begun, error)
 }
 
-// ClockDetector finds notices that were not published when the next step needed them, and notices displayed for less than they must be
-// (法定时限有误). A workflow that is right makes neither. What must be displayed a procedure declares, how long each notice says itself.
+// ClockDetector finds notices that were not published before the step that needs them, and notices displayed for less
+// than their minimum period (法定时限有误). A correct workflow causes neither. The procedure declares which notices
+// are required; each notice carries its own minimum.
 type ClockDetector struct {
 	Displays   Displays
 	Procedures func() []procedure.Procedure
@@ -49,7 +50,8 @@ type ClockDetector struct {
 // Kind implements Detector.
 func (ClockDetector) Kind() Kind { return Clock }
 
-// The facts of what is wrong with a notice: its code, what it is called, and for how many days it must be displayed from now on.
+// Keys of Finding.Facts for a defective notice: its code, its title, and for how many days it must be displayed from
+// now on.
 const (
 	FactNotice = "notice"
 	FactTitle  = "title"
@@ -102,7 +104,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 	return found, nil
 }
 
-// short tells whether a notice is on display for less than it must be. The day on which it was published does not count.
+// short reports whether a notice is on display for less than it must be. The day on which it was published does not count.
 func (n Shown) short(cal *calendar.Calendar, today calendar.Date) (Finding, bool, error) {
 	until, err := calendar.ParseDate(n.Until)
 	if err != nil {

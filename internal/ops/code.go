@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Failing finds cases whose workflow code fails. Those with the same cause are one finding.
+// Failing detects cases whose workflow code fails. Cases with the same cause form one
+// finding.
 type Failing struct {
 	Machine interface {
 		Problems(ctx context.Context) ([]record.Problem, error)

@@ -10,10 +10,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Differing finds cases that engine and record disagree about: open in one and not in the other. Few cases are compared one by one.
-// Of many the numbers are compared, and once every half hour the cases as well: one that is lost here and one that is lost there leave
-// the numbers equal. What is on the list is followed to its end one by one, and explains a difference of the numbers: as long as nothing is
-// added, a hundred thousand cases are not gone through for the sake of one.
+// Differing detects cases that are open in the engine but not in the store, or the reverse. With few open cases it
+// compares them one by one. With many it compares the counts, and the cases too every half hour, because one case
+// lost on each side leaves the counts equal. Cases already on the incident list are rechecked individually and
+// subtracted from the difference, so that one known case does not cause a scan of a hundred thousand.
 type Differing struct {
 	Machine interface {
 		Open(ctx context.Context) (int64, error)
@@ -23,15 +23,16 @@ type Differing struct {
 	Record interface {
 		CountOpen(ctx context.Context) (int64, error)
 		EachOpenCase(ctx context.Context, f func(record.Opened)) error
-		// Standing is the state of a case on record; empty if there is none.
+		// Standing returns the stored state of a case, or "" if there is none.
 		Standing(ctx context.Context, number string) (procedure.CaseState, error)
-		// StandingCauses are the causes of the incidents of a kind that are not over, or that somebody closed while their causes stood.
+		// StandingCauses returns the causes of the incidents of a kind that are unresolved, or were closed by hand
+		// while the cause persisted.
 		StandingCauses(ctx context.Context, kind Kind) ([]string, error)
 		Runs(ctx context.Context) ([]Run, error)
 	}
-	// Unconfirmed are cases that were filed a while ago and are not known to have begun; nil: none.
+	// Unconfirmed returns the cases that were filed a while ago and are not known to have started. It may be nil.
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
-	// Awaited tells whether the application of a case still waits for a worker; nil: none does.
+	// Awaited reports whether a case's filing still waits for a worker. It may be nil.
 	Awaited func(ctx context.Context, number string) (bool, error)
 	Titles  Titles
 	Case    func(engine time.Time) time.Time
@@ -49,11 +50,11 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
-	unborn, err := d.unborn(ctx)
+	unrecorded, err := d.unrecorded(ctx)
 	if err != nil {
 		return nil, err
 	}
-	found = append(found, unborn...)
+	found = append(found, unrecorded...)
 	engine, err := d.Machine.Open(ctx)
 	if err != nil {
 		return nil, err
@@ -128,7 +129,7 @@ const (
 	thoroughEvery = 30 * time.Minute
 )
 
-// thorough tells whether the cases are compared although nothing says that they differ.
+// thorough reports whether the cases are compared although nothing says that they differ.
 func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (bool, error) {
 	if open <= fewOpen {
 		return true, nil
@@ -143,7 +144,8 @@ func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (boo
 	return !looked, nil
 }
 
-// FactCase is the fact that names the case of a finding. Where its row is lost, nothing else on the list does.
+// FactCase is the key of Finding.Facts that holds the case number. If the case's row is lost, nothing else in the
+// incident names it.
 const FactCase = "case"
 
 // settling is how old a case must be before engine and record are expected to agree about it.

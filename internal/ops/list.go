@@ -7,22 +7,22 @@ import (
 	"gongzhi/procedure"
 )
 
-// Filter chooses incidents. Zero values do not filter, but for State.
+// Filter selects incidents. Zero values do not filter, except State.
 type Filter struct {
 	Kind     Kind
 	State    State  // empty: those that are not over; All: every one
 	Unit     string // subtree of this unit code
 	Assignee string // user
-	Case     string // number of a case that stands still
+	Case     string // number of a blocked case
 	Text     string // part of the sentence, of the cause, or of the one it is assigned to
 	After    string // cursor
 	Limit    int    // 1..200; 0 means 50
 }
 
-// All is the state of a filter that chooses incidents whatever their state.
+// All is the Filter.State that selects incidents in any state.
 const All State = "all"
 
-// Counts are the numbers of the list: what is not over.
+// Counts summarises the unresolved incidents.
 type Counts struct {
 	Total  int         `json:"total"`
 	States []StateSum  `json:"states"`
@@ -31,27 +31,27 @@ type Counts struct {
 	Trend  []DayCount  `json:"trend"` // the last days, oldest first
 }
 
-// StateSum is how many are in a state.
+// StateSum is the number of incidents in a state.
 type StateSum struct {
 	State State `json:"state"`
 	Count int   `json:"count"`
 }
 
-// KindCount is how many there are of a kind.
+// KindCount is the number of incidents of a kind.
 type KindCount struct {
 	Kind  Kind   `json:"kind"`
 	Title string `json:"title"`
 	Count int    `json:"count"`
 }
 
-// UnitCount is how many are in the court of a unit.
+// UnitCount is the number of incidents for which a unit is responsible.
 type UnitCount struct {
 	Unit  string `json:"unit"`
 	Name  string `json:"name"`
 	Count int    `json:"count"`
 }
 
-// DayCount is what came and what went on a civil day.
+// DayCount is the number of incidents opened and resolved on a civil day.
 type DayCount struct {
 	Day    string `json:"day"`
 	Opened int    `json:"opened"`
@@ -61,7 +61,7 @@ type DayCount struct {
 // TrendDays is how many days a trend shows.
 const TrendDays = 14
 
-// View is a filter of a page that somebody keeps under a name. Whoever has its id may open it, only its owner changes it.
+// View is a saved, named filter of a page. Anybody with its id may open it; only its owner may change it.
 type View struct {
 	ID       string    `json:"id"`
 	User     string    `json:"user"`
@@ -72,10 +72,10 @@ type View struct {
 	Saved    time.Time `json:"saved"`
 }
 
-// Compare puts the unit with the most first.
+// Compare orders units by descending count.
 func (u UnitCount) Compare(v UnitCount) int {
 	return cmp.Or(cmp.Compare(v.Count, u.Count), cmp.Compare(u.Unit, v.Unit))
 }
 
-// ChangeType is the type under which the feed of changes says that the list of incidents is not what it was. It belongs to no case.
+// ChangeType is the type of change feed entries that signal a change of the incident list. They belong to no case.
 const ChangeType procedure.EventType = "incidents.changed"

@@ -24,12 +24,12 @@ type Vote struct {
 
 // Votes reads what LostDetector needs.
 type Votes interface {
-	// OpenVotes are the votes that take ballots.
+	// OpenVotes returns the votes that accept ballots.
 	OpenVotes(ctx context.Context) ([]Vote, error)
 }
 
-// LostDetector finds votes that surely cannot pass any more (表决已不可能通过). It says only that it is certain, never how anybody
-// voted, and keeps quiet about votes whose running results are hidden.
+// LostDetector finds votes that can no longer pass (表决已不可能通过). It reports only that fact, never how anybody
+// voted, and skips votes whose running results are hidden.
 type LostDetector struct {
 	Votes Votes
 }

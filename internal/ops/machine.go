@@ -8,7 +8,7 @@ import (
 // technicians is in whose court the trouble of machines is.
 const technicians = "运维"
 
-// Titles names cases for the list. Cases that are not on record are left out.
+// Titles looks up the titles of cases. Cases that are not stored are omitted.
 type Titles interface {
 	CaseTitles(ctx context.Context, numbers []string) (map[string]string, error)
 }

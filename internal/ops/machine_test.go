@@ -182,7 +182,7 @@ func TestDeserted(t *testing.T) {
 		}
 		require.Len(t, found, 1, name)
 		require.Equal(t, c.want, found[0].Sentence.Text, name)
-		require.GreaterOrEqual(t, morning.Sub(found[0].Since), patiences[NoWorker].before, "it is on the list at once")
+		require.GreaterOrEqual(t, morning.Sub(found[0].Since), debounces[NoWorker].before, "it is on the list at once")
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Change is one incident as a sweep leaves it, with what is to be added to its history.
+// Change is the new state of an incident, with the entries to append to its history.
 type Change struct {
 	Incident Incident
 	New      bool
@@ -14,10 +14,10 @@ type Change struct {
 	History  []Entry
 }
 
-// Merge compares what is found now with the incidents of one kind that are not over, are quiet, or ended within flap, and returns
-// those that change. It is the only place that decides when an incident begins and ends.
+// Merge reconciles the current findings with the known incidents of one kind (unresolved, quiet, or resolved within
+// flap) and returns the changes. It alone decides when an incident opens and resolves.
 func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change {
-	wait := patiences[kind]
+	wait := debounces[kind]
 	byCause := map[string]Incident{}
 	for _, i := range known {
 		if old, twice := byCause[i.Cause]; !twice || old.State == Resolved && !old.Quiet {

@@ -7,20 +7,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// Unreachable finds that the engine does not answer. It looks first: the other detectors of the machine would only wait for it, and fail.
+// Unreachable detects that the engine does not respond. It runs first, because the other engine detectors would only
+// time out.
 type Unreachable struct {
 	Ping func(ctx context.Context) error
 }
 
-// answersWithin is long enough for an engine that is only busy.
-const answersWithin = 8 * time.Second
+// pingTimeout is long enough for an engine that is only busy.
+const pingTimeout = 8 * time.Second
 
 // Kind implements Detector.
 func (Unreachable) Kind() Kind { return NoEngine }
 
 // Detect implements Detector.
 func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
-	asking, cancel := context.WithTimeout(ctx, answersWithin)
+	asking, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
 	err := u.Ping(asking)
 	if err == nil || ctx.Err() != nil {

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Deserted finds task queues whose work nobody takes.
+// Deserted detects task queues that no worker polls, or whose backlog is too
+// old.
 type Deserted struct {
 	Queues func(ctx context.Context) ([]record.Queue, error)
 	Engine func() time.Time // engine time

@@ -1,7 +1,7 @@
-// Package ops finds work that does not move, whatever the reason, and keeps one list of it (运行监控). A detector looks for one
-// kind of trouble; a sweep runs all detectors and folds what they find into incidents, one per cause.
+// Package ops detects stuck work, whatever the reason, and keeps one list of incidents (运行监控). A detector looks
+// for one kind of problem; a sweep runs all detectors and merges their findings into incidents, one per cause.
 //
-// Every time is case time, as everywhere on the screens: what the engine reports is mapped before it gets here.
+// All times are case time, as on every screen: times from the engine are converted before they get here.
 package ops
 
 import (
@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Kind is a kind of trouble.
+// Kind is a kind of incident.
 type Kind string
 
 // The kinds, the most harmful first: this is the order of the list.
@@ -42,20 +42,20 @@ var titles = map[Kind]string{
 	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
 }
 
-// Title is the kind as the screen shows it.
+// Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// OfMachine tells whether the machine itself is in trouble, and not people with their work.
+// OfMachine reports whether the kind is a technical failure, as opposed to a delay by people.
 func (k Kind) OfMachine() bool {
 	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying
 }
 
-// patience is how long trouble of a kind must last before it is an incident, and how long it must be gone before the incident is
-// resolved: without it a cause that comes and goes would fill the list.
-type patience struct{ before, after time.Duration }
+// debounce is how long a problem must last before it opens an incident, and how long it must be absent before the
+// incident resolves. Without it a flapping cause would fill the list.
+type debounce struct{ before, after time.Duration }
 
-// Trouble of people is dated by the law and comes and goes by itself; what a machine does may be over in the next second.
-var patiences = map[Kind]patience{
+// Problems caused by people follow legal deadlines and need no debounce; a technical failure may be over in a second.
+var debounces = map[Kind]debounce{
 	Code:     {after: time.Minute},
 	NoWorker: {before: 20 * time.Second, after: 30 * time.Second},
 	Retrying: {before: 20 * time.Second, after: 30 * time.Second},
@@ -67,32 +67,32 @@ var patiences = map[Kind]patience{
 // flap is how long after its end an incident is opened again rather than a new one made for the same cause.
 const flap = 10 * time.Minute
 
-// Finding is what one detector sees of one cause.
+// Finding is one cause as a detector reports it.
 type Finding struct {
 	Cause    string             `json:"cause"`           // stable as long as the cause is: a task, a fingerprint of an error, a queue
 	Sentence procedure.Sentence `json:"sentence"`        // what is wrong
 	Since    time.Time          `json:"since"`           // zero, of a finding: since it was first seen
-	Court    string             `json:"court"`           // in whose court: 〈单位/岗位〉, 运维
+	Court    string             `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
 	Unit     string             `json:"unit,omitempty"`  // code of that unit
 	Basis    procedure.Basis    `json:"basis,omitzero"`  // the article that is breached
 	Facts    map[string]string  `json:"facts,omitempty"` // what remedies need: task, queue, activity, the last error
 	Cases    []Affected         `json:"cases,omitempty"`
 }
 
-// Affected is a case that stands still for a cause.
+// Affected is a case that a cause blocks.
 type Affected struct {
 	Number string `json:"number"`
 	Title  string `json:"title,omitempty"`
-	Task   string `json:"task,omitempty"` // the task that stands still, if it is one
+	Task   string `json:"task,omitempty"` // the blocked task, if any
 }
 
-// Detector looks for one kind of trouble. It returns all there is at the moment, or an error: never a part.
+// Detector finds one kind of problem. Detect returns all current findings or an error, never a partial result.
 type Detector interface {
 	Kind() Kind
 	Detect(ctx context.Context, now time.Time) ([]Finding, error)
 }
 
-// State is where an incident is.
+// State is the state of an incident.
 type State string
 
 // The states of an incident.
@@ -103,7 +103,7 @@ const (
 	Resolved     State = "resolved"
 )
 
-// Incident is one cause of standstill, with everything that was done about it.
+// Incident is one cause of stuck work, with its handling state.
 type Incident struct {
 	ID       string     `json:"id"`
 	Kind     Kind       `json:"kind"`
@@ -119,7 +119,8 @@ type Incident struct {
 	Cured    *time.Time `json:"cured,omitempty"` // when a remedy was last carried out on any of its cases
 	Times    int        `json:"times"`           // how often it has been opened
 	Count    int        `json:"count"`           // cases it holds up
-	// Quiet: a person closed it while its cause stood. It stays closed until the cause has gone, or holds up more cases.
+	// Quiet means that a user closed it while its cause persisted. It stays closed until the cause is gone or blocks
+	// more cases.
 	Quiet bool `json:"quiet,omitempty"`
 	Finding
 }

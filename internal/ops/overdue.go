@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Calendars gives the working days in force; the empty version is the current one.
+// Calendars returns a version of the working-day calendar. The empty version means the current one.
 type Calendars interface {
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 }
@@ -18,15 +18,16 @@ type Calendars interface {
 // LateTasks reads what OverdueDetector needs.
 type LateTasks interface {
 	Calendars
-	// LateTasks are the open tasks whose deadline has passed. One that waits for a signer or a helper is not in its holder's court.
+	// LateTasks returns the open tasks whose deadline has passed, except those that wait for an added signer or a
+	// helper.
 	LateTasks(ctx context.Context, now time.Time) ([]record.Task, error)
 }
 
 // Stages finds a stage of a procedure by its stable name.
 type Stages func(kind procedure.Kind, name string) (procedure.Stage, bool)
 
-// OverdueDetector finds people who are late (超期未办). It goes by the dates, not by the card: a case whose workflow does not run
-// gets none.
+// OverdueDetector finds overdue tasks (超期未办). It uses the dates, not the card, because a case whose workflow is
+// stuck gets no card.
 type OverdueDetector struct {
 	Tasks  LateTasks
 	Stages Stages

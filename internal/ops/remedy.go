@@ -8,10 +8,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Remedy is one way of setting going again what stands still (处置).
+// Remedy is an operator's action to unblock stuck work (处置).
 type Remedy string
 
-// The remedies. The first ones are actions on the cases, and are checked and recorded as these; the others work on the machine.
+// The remedies. Those up to Republish are actions on cases, checked and recorded like any other; the rest are
+// technical repairs.
 const (
 	Urge      Remedy = "urge"
 	Reassign  Remedy = "reassign"
@@ -63,8 +64,8 @@ var remedies = map[Remedy]remedy{
 	Redeliver: {"重新发送", "没有送达的通知再发一次；地址或渠道要先更正。", "", false, "重发要过十几秒才有结果，请看下一次检测（每分钟一次）。"},
 }
 
-// kit lists the remedies of each kind, the first one first.
-var kit = map[Kind][]Remedy{
+// remediesByKind lists the remedies of each kind, the first one first.
+var remediesByKind = map[Kind][]Remedy{
 	Overdue:  {Urge, Reassign, Escalate, Extend, SendBack, Continue},
 	Unmanned: {Reassign, Escalate, SendBack},
 	Silent:   {Resume, Urge, Escalate},
@@ -79,29 +80,30 @@ var kit = map[Kind][]Remedy{
 	Undelivered: {Redeliver},
 }
 
-// Remedies are the remedies of a kind. A kind may have none: then nothing here can help, only the person in whose court it is.
-func (k Kind) Remedies() []Remedy { return kit[k] }
+// Remedies returns the remedies for a kind of incident. If there are none, only the responsible person can resolve
+// it.
+func (k Kind) Remedies() []Remedy { return remediesByKind[k] }
 
-// Label is the remedy as a button.
+// Label returns the text of the remedy's button.
 func (c Remedy) Label() string { return remedies[c].label }
 
-// Next says what will happen.
+// Next describes the remedy's effect.
 func (c Remedy) Next() string { return remedies[c].next }
 
-// Action is the action on a case that the remedy is; ok is false where it works on the machine.
+// Action returns the case action that the remedy performs. ok is false for a technical repair.
 func (c Remedy) Action() (a procedure.Action, ok bool) {
 	return remedies[c].action, remedies[c].action != ""
 }
 
-// OfCase tells whether the remedy acts on the case as a whole, and not on one of its tasks.
+// OfCase reports whether the remedy acts on the case as a whole, and not on one of its tasks.
 func (c Remedy) OfCase() bool {
 	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) || remedies[c].action == ""
 }
 
-// Second tells whether a second person must confirm: what it does cannot be undone.
+// Second reports whether the remedy is irreversible and so needs a second person's approval.
 func (c Remedy) Second() bool { return remedies[c].second }
 
-// ProposalState is where a proposal is.
+// ProposalState is the state of a proposal.
 type ProposalState string
 
 // The states of a proposal.
@@ -111,7 +113,7 @@ const (
 	Declined  ProposalState = "declined"
 )
 
-// Proposal is what waits for a second person (复核): a remedy, or what is done about one of the three officers
+// Proposal is a request that awaits a second person's approval (复核): a remedy, or a change to a separated role
 // (record.Watched).
 type Proposal struct {
 	ID       string          `json:"id"`

@@ -12,10 +12,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Repeating finds activities that fail again and again. The workers note them; nothing else in the engine lists them.
+// Repeating detects activities that keep failing. The workers record the failures, because the engine has no list of
+// them.
 type Repeating struct {
 	Faults interface {
-		// Faults lists the activities that have failed at least so many times in a row and have not come to an end.
+		// Faults lists the pending activities with at least the given number of consecutive failures.
 		Faults(ctx context.Context, attempts int32) ([]record.Fault, error)
 		ClearFault(ctx context.Context, number, run, activity string) error
 	}
@@ -40,7 +41,7 @@ var activities = map[string]string{
 	"ClosePoll": "关闭表决", "CountPoll": "计票", "FinishPoll": "确认结果", "VoidPoll": "表决作废",
 }
 
-// ActivityTitle says what an activity does; one without a title keeps its name.
+// ActivityTitle returns the display name of an activity, or its name if it has none.
 func ActivityTitle(name string) string { return cmp.Or(activities[name], name) }
 
 // Detect implements Detector.
@@ -107,7 +108,8 @@ func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
 	return true, d.Faults.ClearFault(ctx, f.Case, f.Run, f.Activity)
 }
 
-// Fingerprint is what errors of one cause have in common: the text without what names a single case or connection.
+// Fingerprint normalizes an error text by removing what identifies a single case or connection, so that errors with
+// one cause group together.
 func Fingerprint(text string) string {
 	var b strings.Builder
 	digits := false

@@ -18,7 +18,7 @@ type CaseWait struct {
 	Unit  string // that filed the case: who may ask the outside body
 }
 
-// CaseClock is a clock that stands, with its case.
+// CaseClock is a paused clock with its case.
 type CaseClock struct {
 	record.Deadline
 	Title    string
@@ -29,13 +29,13 @@ type CaseClock struct {
 // HeldWaits reads what SilentDetector needs, of open cases.
 type HeldWaits interface {
 	Calendars
-	// HeldWaits are the open waits that somebody has in hand.
+	// HeldWaits returns the open waits for which somebody is responsible.
 	HeldWaits(ctx context.Context) ([]CaseWait, error)
 	PausedClocks(ctx context.Context) ([]CaseClock, error)
 }
 
-// SilentDetector finds bodies that do not answer and whom no deadline of ours binds (外部未回复): waits in an outside court, and
-// clocks that stand until somebody outside has done something (专家评审、勘验检查、听证、调解、补正).
+// SilentDetector finds outside bodies that do not respond and that none of our deadlines binds (外部未回复): waits on
+// an outside body, and clocks paused until it acts (专家评审、勘验检查、听证、调解、补正).
 type SilentDetector struct {
 	Waits HeldWaits
 }
@@ -74,7 +74,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 		})
 	}
 	for _, c := range clocks {
-		from := standsSince(c.Deadline.Deadline)
+		from := pausedSince(c.Deadline.Deadline)
 		if n := since(calendar.DateOf(from)); n >= silentAfter {
 			found = append(found, standing(c, from, n))
 		}
@@ -98,8 +98,8 @@ func standing(c CaseClock, from time.Time, n int) Finding {
 	return f
 }
 
-// standsSince is when the pause began that has not ended.
-func standsSince(d calendar.Deadline) time.Time {
+// pausedSince is when the pause began that has not ended.
+func pausedSince(d calendar.Deadline) time.Time {
 	for _, p := range d.Pauses {
 		if p.To == nil {
 			return p.From

@@ -12,8 +12,9 @@ import (
 
 // Keeper stores incidents.
 type Keeper interface {
-	// Fold reads the incidents of a kind that are not over, or ended after a moment, hands them to f and stores what f returns,
-	// all in one transaction that keeps every other fold of the kind waiting. It gives new incidents their ids, and stores the run.
+	// Fold reads the incidents of a kind that are unresolved or ended after endedAfter, passes them to f and stores
+	// the changes, in one transaction that excludes other folds of the kind. It assigns ids to new incidents and
+	// stores the run.
 	Fold(ctx context.Context, kind Kind, endedAfter time.Time, run Run, f func(known []Incident) []Change) error
 }
 
@@ -26,11 +27,11 @@ type Sweep struct {
 	Logger    *slog.Logger
 }
 
-// budget is how long one detector may take.
-const budget = 20 * time.Second
+// detectorTimeout limits the run of one detector.
+const detectorTimeout = 20 * time.Second
 
-// Run lets every detector look once. The failure of one does not keep the others from looking: it is an incident itself, and what
-// it found before stands, because nothing is known about it.
+// Run runs every detector once. A failing detector does not stop the others: the failure becomes an incident, and its
+// earlier incidents stay unchanged, because nothing is known about them.
 func (s *Sweep) Run(ctx context.Context) error {
 	now, err := s.Now(ctx)
 	if err != nil {
@@ -73,7 +74,7 @@ func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Tim
 
 // look turns a panic into an error: a detector must not take the others with it.
 func (s *Sweep) look(ctx context.Context, d Detector, now time.Time) (found []Finding, err error) {
-	ctx, cancel := context.WithTimeout(ctx, budget)
+	ctx, cancel := context.WithTimeout(ctx, detectorTimeout)
 	defer cancel()
 	defer func() {
 		if p := recover(); p != nil {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// FailedDelivery is a reminder that did not reach its person and is not tried again.
+// FailedDelivery is a reminder that failed permanently.
 type FailedDelivery struct {
 	ID       string
 	Case     string
@@ -23,7 +23,8 @@ type FailedDelivery struct {
 
 // FailedDeliveries reads what UndeliveredDetector needs.
 type FailedDeliveries interface {
-	// FailedDeliveries are the deliveries of open cases that have failed for good and were neither repeated by another way nor read.
+	// FailedDeliveries returns the permanently failed deliveries of open cases that were neither delivered through
+	// another channel nor read.
 	FailedDeliveries(ctx context.Context) ([]FailedDelivery, error)
 }
 

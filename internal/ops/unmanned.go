@@ -20,13 +20,13 @@ type UnmannedTask struct {
 
 // UnmannedTasks reads what UnmannedDetector needs.
 type UnmannedTasks interface {
-	// UnmannedTasks are the open tasks whose post nobody with an open account holds on a civil day, and those handed by name to
-	// somebody who has no post any more, or whose account is disabled, and those whose holders are all recused.
+	// UnmannedTasks returns the open tasks that nobody can act on, on a civil day: no enabled account holds the post,
+	// the named holder has no post or a disabled account, or all holders are recused.
 	UnmannedTasks(ctx context.Context, day string) ([]UnmannedTask, error)
 }
 
-// UnmannedDetector finds posts with open tasks and without anybody (无人可办). It looks at the posts of today: an appointment mends
-// it at once, and a vacancy that comes about later shows as one that was there when the task opened.
+// UnmannedDetector finds vacant posts with open tasks (无人可办). It uses today's posts, so an appointment resolves
+// the incident at once, and a later vacancy is found like one that existed when the task opened.
 type UnmannedDetector struct {
 	Tasks UnmannedTasks
 }
@@ -47,7 +47,7 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		if t.Holder.User != "" {
 			cause = "user/" + t.Holder.User
 		}
-		if t.AllRecused { // the post is held: it is a matter of this case alone
+		if t.AllRecused { // the post is held: only this case is affected
 			cause = "recused/" + t.ID
 		}
 		if posts[cause] == nil {

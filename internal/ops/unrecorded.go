@@ -7,9 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// unborn finds cases that the engine has ended before anything of them was on record. Their applications are kept and sent again, and the
-// engine refuses each time: it has had a case of this number.
-func (d Differing) unborn(ctx context.Context) ([]Finding, error) {
+// unrecorded finds cases whose workflow ended before any event was recorded. Their filings are kept and resent, and
+// the engine refuses each time, because the workflow id was already used.
+func (d Differing) unrecorded(ctx context.Context) ([]Finding, error) {
 	if d.Unconfirmed == nil {
 		return nil, nil
 	}

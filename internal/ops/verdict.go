@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Outcome is what can be said of a remedy once the detectors were asked to look.
+// Outcome is the effect of a remedy, as the detectors see it afterwards.
 type Outcome string
 
 // The outcomes.
@@ -18,44 +18,44 @@ const (
 	Waiting Outcome = "waiting" // the cause is not seen, but not for long enough: it may come back
 	Stands  Outcome = "stands"  // the cause is still seen
 	Closed  Outcome = "closed"  // somebody closed the incident meanwhile: nobody looks for its cause any more
-	Unknown Outcome = "unknown" // the detector has not looked
+	Unknown Outcome = "unknown" // the detector has not run
 )
 
-// Look is what is known after a remedy.
+// Look holds the observations after a remedy.
 type Look struct {
 	Remedy Remedy
 	Done   int      // cases to which it was done
 	Before Incident // as it was when the remedy was ordered
 	After  Incident // as it is now
-	Swept  bool     // the detectors have looked since
+	Swept  bool     // the detectors have run since
 	Run    Run      // the last run of the detector of this kind
-	// Other is another incident of the kind that holds up the same: an activity that fails for a new reason is no longer this
-	// incident, and the case stands still all the same.
+	// Other is another incident of the same kind that blocks the same work: an activity that fails for a new reason
+	// is a new incident, but the case is still stuck.
 	Other *Incident
 }
 
-// Verdict is the outcome in words.
+// Verdict is an outcome with its explanation.
 type Verdict struct {
 	Outcome Outcome
 	Text    string
 	Until   *time.Time // of Waiting: case time at which a cause that is not seen until then is over
 }
 
-// Judge says what a remedy has come to, and never more than what was looked at shows.
+// Judge returns the outcome of a remedy. It claims no more than the observations show.
 func (l Look) Judge() Verdict {
 	switch {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
-		return Verdict{Outcome: Stands, Text: l.entry() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
+		return Verdict{Outcome: Stands, Text: l.doneClause() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
 	case l.After.State == Resolved:
 		return l.over()
 	case !l.Swept:
-		return Verdict{Outcome: Unknown, Text: l.entry() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
+		return Verdict{Outcome: Unknown, Text: l.doneClause() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
 	case l.Run.Error != "":
-		return Verdict{Outcome: Unknown, Text: l.entry() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
+		return Verdict{Outcome: Unknown, Text: l.doneClause() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
 	case l.After.Missing != nil:
 		return l.waiting()
 	}
-	text := l.entry() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
+	text := l.doneClause() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
 	if l.After.Count < l.Before.Count {
 		text += fmt.Sprintf("受影响的办件由 %d 件减为 %d 件。", l.Before.Count, l.After.Count)
 	}
@@ -69,7 +69,7 @@ func (l Look) Judge() Verdict {
 func (l Look) over() Verdict {
 	switch {
 	case l.After.Quiet:
-		return Verdict{Outcome: Closed, Text: l.entry() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
+		return Verdict{Outcome: Closed, Text: l.doneClause() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
 	case l.Done == 0:
 		return Verdict{Outcome: Gone, Text: "没有一件办成；原因已经不在，不是这次处置的结果。"}
 	case l.Before.Missing != nil:
@@ -80,8 +80,8 @@ func (l Look) over() Verdict {
 
 func (l Look) waiting() Verdict {
 	since := *l.After.Missing
-	until := since.Add(patiences[l.After.Kind].after)
-	text := l.entry() + "原因从 " + second(since) + " 起检测不到"
+	until := since.Add(debounces[l.After.Kind].after)
+	text := l.doneClause() + "原因从 " + second(since) + " 起检测不到"
 	if l.Before.Missing != nil {
 		text += "（在这次处置以前）"
 	}
@@ -89,8 +89,8 @@ func (l Look) waiting() Verdict {
 		Text: text + "；可能再来，" + second(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。"}
 }
 
-// deed is the half sentence about what was done.
-func (l Look) entry() string {
+// doneClause returns the opening clause that says what was done.
+func (l Look) doneClause() string {
 	if l.Done == 0 {
 		return "没有一件办成；"
 	}

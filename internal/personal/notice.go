@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// Audience is whom a notice tells what becomes of his data (个人信息告知).
+// Audience is the group that a privacy notice (个人信息告知) addresses.
 type Audience string
 
 // The audiences, who read their notice before they choose, register or sign in.
@@ -18,7 +18,7 @@ const (
 	Official Audience = "official"
 )
 
-// Notice is one version of what an audience is told.
+// Notice is one version of a privacy notice.
 type Notice struct {
 	Version int    `json:"version" doc:"from 1; sent back with what somebody does after reading it"`
 	Text    string `json:"text"`
@@ -36,12 +36,12 @@ var texts = sync.OnceValue(func() map[Audience][]string {
 	return all
 })
 
-// Newest is what an audience is told today.
+// Newest returns the current privacy notice of an audience.
 func Newest(a Audience) Notice {
 	return Told(a, len(texts()[a]))
 }
 
-// Told is a version of what an audience was told; the zero value where there is none such.
+// Told returns a version of an audience's privacy notice, or the zero value if there is none.
 func Told(a Audience, version int) Notice {
 	if version < 1 || version > len(texts()[a]) {
 		return Notice{}

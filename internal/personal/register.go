@@ -1,5 +1,6 @@
-// Package personal is the register of personal data (个人信息): which column of the database says what about whom, what for, who reads it,
-// how long it is kept and how it is protected. A column that is not in it fails the tests of the store.
+// Package personal is the inventory of personal data (个人信息): which database column holds what about whom, for
+// what purpose, who reads it, how long it is kept and how it is protected. The store's tests fail for a column that
+// it does not list.
 package personal
 
 import (
@@ -14,10 +15,11 @@ import (
 //go:embed register.json
 var data []byte
 
-// Register says of every column whether it is about persons.
+// Register classifies every column as personal data or not.
 type Register struct {
 	Sets []Set `json:"sets"`
-	// None are the columns of a table, or the fields of a document in a column, that say nothing about a person: names with spaces between.
+	// None lists the columns of a table, or the fields of a document in a column, that hold no personal data, as
+	// space-separated names.
 	None map[string]string `json:"none"`
 }
 
@@ -31,7 +33,7 @@ type Set struct {
 	Readers   string `json:"readers"`
 	Kept      string `json:"kept"`
 	Protected string `json:"protected"`
-	// Fields say what a column holds, «users.name», or a field of the document in a column, «poll_persons.body/names».
+	// Fields describes each column ("users.name") or field of a document in a column ("poll_persons.body/names").
 	Fields map[string]string `json:"fields"`
 }
 
@@ -44,7 +46,7 @@ func Load() (Register, error) {
 	return r, nil
 }
 
-// Entries are all columns and fields that the register names. One that it names twice is there twice.
+// Entries returns all columns and fields that the register names, including duplicates.
 func (r Register) Entries() []string {
 	var all []string
 	for _, s := range r.Sets {

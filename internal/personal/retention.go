@@ -8,16 +8,16 @@ import (
 	"gongzhi/calendar"
 )
 
-// Part is what is erased of a roll at one time.
+// Part is a group of a roll's fields that are erased together.
 type Part string
 
-// The parts, in the order in which they go.
+// The parts, in the order in which they are erased.
 const (
 	Phones Part = "phones" // only the roll of a vote has any
 	Names  Part = "names"  // with homes, identity numbers, objections and pictures of ballots
 )
 
-// Title is the part as a screen names it.
+// Title returns the display name of the part.
 func (p Part) Title() string {
 	if p == Phones {
 		return "联系电话"
@@ -25,14 +25,15 @@ func (p Part) Title() string {
 	return "姓名、住址和证件号码"
 }
 
-// Grace is how many days lie between the announcement that a period is over and the erasure. An upgrade, a shorter period or a clock that is
-// wrong for a night destroys nothing: the auditor reads of it first, and can hold the roll.
+// Grace is the number of days between announcing that a retention period is over and the erasure. An upgrade, a
+// shortened period or a clock that is wrong for a night therefore destroys nothing: the auditor sees the announcement
+// first, and can place a hold.
 const Grace = 30
 
-// Periods are the days for which the parts of a roll are kept after its case has ended (保存期限). 0: for ever.
+// Periods are the retention periods (保存期限) of the parts of a roll, in days after its case ends. 0 means for ever.
 type Periods struct{ Phones, Names int }
 
-// Days is the period of a part. Telephones go with the names at the latest.
+// Days returns the retention period of a part. Telephone numbers are erased no later than names.
 func (p Periods) Days(part Part) int {
 	if part == Phones && p.Phones > 0 && (p.Names == 0 || p.Phones < p.Names) {
 		return p.Phones
@@ -40,7 +41,7 @@ func (p Periods) Days(part Part) int {
 	return p.Names
 }
 
-// Notice is what residents are told today, with the periods of this installation.
+// Notice returns the residents' current privacy notice, with this installation's periods.
 func (p Periods) Notice() Notice {
 	n := Newest(Resident)
 	n.Text += fmt.Sprintf("办结以后，电话%s，姓名和住址%s。", keptFor(p.Days(Phones)), keptFor(p.Names))
@@ -57,20 +58,20 @@ func keptFor(days int) string {
 	return fmt.Sprintf("保存 %d 天", days)
 }
 
-// Erasure is how one part of one roll stands. The zero time: not yet.
+// Erasure is the retention state of one part of one roll. A zero time means not yet.
 type Erasure struct {
 	Part                     Part
 	Ended, Announced, Erased time.Time // Ended: the case
 }
 
-// Hold keeps a roll beyond its periods, as for a lawsuit (暂缓删除).
+// Hold is a legal hold (暂缓删除): it keeps a roll beyond its periods, for example for a lawsuit.
 type Hold struct {
 	By  string    `json:"by"`
 	Why string    `json:"why"`
 	At  time.Time `json:"at"`
 }
 
-// Sentence says what has become of a part, or will.
+// Sentence describes when a part was or will be erased.
 func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	days := p.Days(e.Part)
 	switch {
@@ -93,10 +94,10 @@ func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	return "保存期满，" + calendar.DateOf(e.Announced).AddDays(Grace).Long() + "以后删除"
 }
 
-// Store knows how the rolls stand.
+// Store keeps the retention state of rolls.
 type Store interface {
-	// Erasures are the parts of the roll of a case, and who holds it. A case without a roll has none.
+	// Erasures returns the state of each part of a case's roll, and its hold. A case without a roll has none.
 	Erasures(ctx context.Context, number string) ([]Erasure, *Hold, error)
-	// HoldRoll holds a roll, or lets it go; its grace then begins anew.
+	// HoldRoll places or releases a hold. After a release the grace period starts again.
 	HoldRoll(ctx context.Context, number string, held bool, h Hold) error
 }

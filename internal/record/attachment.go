@@ -21,18 +21,19 @@ type Attachment struct {
 	At     time.Time `json:"at"`
 }
 
-// Codes of the refusals of files (附件). They are stable: the API hands them on.
+// Error codes for attachments (附件). They are stable and part of the API.
 const (
 	CodeAttachment = "attachment.not_found"
 	CodeAttached   = "attachment.used"
 )
 
-// NoFile refuses a file that is not there, or that somebody else uploaded: to the one who names it that is the same.
+// NoFile returns the error for an attachment that does not exist or that another user uploaded. The caller cannot
+// tell which.
 func NoFile(id string) error {
 	return procedure.Errorf(procedure.Invalid, CodeAttachment, "附件 %.80s 不存在，请重新上传", id)
 }
 
-// UsedFile refuses a file of another case: it would open that file to strangers.
+// UsedFile returns the error for an attachment of another case. Reusing it would expose it to this case's readers.
 func UsedFile(id string) error {
 	return procedure.Errorf(procedure.Conflict, CodeAttached, "附件 %.80s 已用于另一办件，请重新上传", id)
 }

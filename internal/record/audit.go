@@ -8,10 +8,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// AuditKind is what a deed is about.
+// AuditKind is the category of an audit entry.
 type AuditKind string
 
-// The kinds of deeds.
+// The kinds of audit entries.
 const (
 	AuditAccount    AuditKind = "account"
 	AuditPost       AuditKind = "post"
@@ -22,7 +22,7 @@ const (
 	AuditTerm       AuditKind = "term"
 	AuditDelegation AuditKind = "delegation"
 	AuditSignIn     AuditKind = "sign_in" // also one that was refused
-	AuditRefusal    AuditKind = "refusal" // somebody asked for what he may not do
+	AuditRefusal    AuditKind = "refusal" // a denied request
 	AuditOperation  AuditKind = "operation"
 	AuditSupplier   AuditKind = "supplier"
 	AuditRoll       AuditKind = "roll"       // somebody has seen who is on a roll
@@ -39,10 +39,11 @@ var auditTitles = map[AuditKind]string{
 	AuditSupplier: "供应商", AuditRoll: "查阅名单", AuditRetention: "保存期限", AuditExport: "导出档案", AuditDefinition: "事项设计", AuditIndicators: "指标",
 }
 
-// Title is the kind as a screen shows it.
+// Title returns the display name of the kind.
 func (k AuditKind) Title() string { return auditTitles[k] }
 
-// AuditEntry is one line of the record of what is done outside of cases (管理记录). It only grows, and each line carries the hash of the one before.
+// AuditEntry is one entry of the audit log (管理记录), which records what is done outside cases. The log is
+// append-only and hash-chained.
 type AuditEntry struct {
 	Seq     int64           `json:"seq"`
 	At      time.Time       `json:"at" doc:"case time"`
@@ -58,17 +59,17 @@ type AuditEntry struct {
 	Area    string          `json:"-"` // path of the unit that it concerns; Everywhere; empty: that of whoever did it
 }
 
-// AuditChange is one thing that is otherwise than before. No password and no secret is ever in it.
+// AuditChange is one changed field with its old and new value. It never holds a password or a secret.
 type AuditChange struct {
 	Name   string `json:"name"`
 	Before string `json:"before"`
 	After  string `json:"after"`
 }
 
-// Everywhere is the area of what all units share: the calendar, the words of messages.
+// Everywhere is the area of settings that all units share: the calendar and the message templates.
 const Everywhere = "/"
 
-// AuditFilter selects deeds. What is empty limits nothing.
+// AuditFilter selects audit entries. Zero values do not filter.
 type AuditFilter struct {
 	Area   string // a path: what concerns the units below it, or all
 	Person string // in the login or the name of whoever did it
@@ -81,30 +82,30 @@ type AuditFilter struct {
 	Limit  int
 }
 
-// AuditActor is who does something outside of cases, for the record.
+// AuditActor identifies the caller in an audit entry.
 type AuditActor struct {
 	By      procedure.Actor
 	Post    string
 	Address string
-	Area    string // path of the units that his post stands for
+	Area    string // path of the subtree that the post covers
 	At      time.Time
 }
 
 type auditActorKey struct{}
 
-// WithAuditActor makes known who does what is done in a context. The store writes a deed for whatever is done there.
+// WithAuditActor returns a context that carries the caller. The store writes an audit entry for changes made with it.
 func WithAuditActor(ctx context.Context, d AuditActor) context.Context {
 	return context.WithValue(ctx, auditActorKey{}, d)
 }
 
-// AuditActorOf is who does what is done in a context; false: the program itself.
+// AuditActorOf returns the context's caller. It returns false if the program itself acts.
 func AuditActorOf(ctx context.Context) (AuditActor, bool) {
 	d, known := ctx.Value(auditActorKey{}).(AuditActor)
 	return d, known
 }
 
-// AreaOf is the path of the units over which an administrator has a say whose post is in a unit: its district, or everything where the unit
-// belongs to no district.
+// AreaOf returns the path of the subtree that an administrator in a unit governs: the unit's district, or the whole
+// tree if it belongs to none.
 func AreaOf(u Unit) string {
 	if u.District != "" {
 		if before, _, ok := strings.Cut(u.Path, "/"+u.District+"/"); ok {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// CommandState is where a command is on its way.
+// CommandState is the processing state of a command.
 type CommandState string
 
 // The states of a command.
@@ -24,11 +24,13 @@ type Command struct {
 	Fields  json.RawMessage   `json:"fields,omitempty"`
 	Files   []string          `json:"files,omitempty"`
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
-	// Request is the digest of method, path and body: the same key with another request is a conflict.
+	// Request is the digest of method, path and body. Reusing an idempotency key for a different
+	// request is a conflict.
 	Request string       `json:"-"`
 	State   CommandState `json:"state"`
 	Seq     int64        `json:"seq,omitempty"` // last event recorded because of it
-	// What the sender of a refused command was answered: a repeat is answered the same.
+	// Refusal, Code and Reason are the response to a refused command, replayed when the request is
+	// repeated.
 	Refusal  procedure.Refusal `json:"refusal,omitempty"`
 	Code     string            `json:"code,omitempty"`
 	Reason   string            `json:"reason,omitempty"`
@@ -37,7 +39,8 @@ type Command struct {
 	Attempts int               `json:"attempts"`
 }
 
-// CommandEnd is how a pending command ended: done, or refused with what its sender was answered.
+// CommandEnd is the outcome of a pending command: done, or refused with the response that its sender
+// got.
 type CommandEnd struct {
 	State   CommandState
 	Refusal procedure.Refusal
@@ -46,7 +49,7 @@ type CommandEnd struct {
 	Kept    string
 }
 
-// Refused is the end of a command that its case refused.
+// Refused returns the outcome of a command that its case refused.
 func Refused(e *procedure.Error) CommandEnd {
 	return CommandEnd{State: CommandRefused, Refusal: e.Kind, Code: e.Code, Reason: procedure.FullStop(e.Message)}
 }

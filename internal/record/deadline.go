@@ -27,8 +27,8 @@ type RunningDeadline struct {
 	CaseTitle string
 }
 
-// By reckons the deadline by another calendar. moves tells whether it would end on another day. What was announced to the public, and
-// a day that the matter itself names, never does.
+// By recomputes the deadline with another calendar. moves reports whether it would end on another day. A deadline
+// announced to the public never moves, nor does a date that the case itself names.
 func (d RunningDeadline) By(cal *calendar.Calendar) (next calendar.Deadline, moves bool, err error) {
 	if procedure.Announced(d.Clock) || d.Deadline.Deadline.Rule.Period.N == 0 {
 		return d.Deadline.Deadline, false, nil

@@ -6,20 +6,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// Definition is a procedure that a district writes as data (事项定义), with what is being done to it.
+// Definition is a procedure that a district defines as data (事项定义), with its draft and review state.
 type Definition struct {
 	Kind     procedure.Kind
 	District string
-	Revision int64  // grows with every change: one that stands on an older one is refused
+	Revision int64  // grows with every change: a change to an older revision is refused
 	Draft    []byte // what is not published yet; nil: nothing
 	Version  int    // the one in force; 0: none
 	Retired  bool
-	// Who wants the draft published, while it waits for a second person (复核), and why that one has sent it back.
+	// Proposer and ProposerName identify who asked to publish the draft, while it awaits review (复核).
+	// Declined is the reviewer's reason for sending it back.
 	Proposer, ProposerName string
 	Declined               string
 }
 
-// DefinitionVersion is a text that was published. It never changes.
+// DefinitionVersion is a published, immutable version of a definition.
 type DefinitionVersion struct {
 	Version   int       `json:"version"`
 	By        string    `json:"by"`
@@ -29,7 +30,7 @@ type DefinitionVersion struct {
 	Text      []byte    `json:"-"`
 }
 
-// StaleDefinition refuses a change that somebody else has come before.
+// StaleDefinition returns the error for a change based on an outdated revision.
 func StaleDefinition() error {
 	return procedure.Errorf(procedure.Conflict, "definition.stale", "这个事项刚刚在别处改过，请刷新以后再看。")
 }

@@ -7,20 +7,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// The columns of 期限看板 that are no day. A task is in one column only.
+// The columns of the deadline board (期限看板) that are not days. Each task is in exactly
+// one column.
 const (
 	DueOverdue = "overdue" // the deadline has passed
 	DueLater   = "later"   // beyond the last day shown
-	DuePaused  = "paused"  // its clock stands
+	DuePaused  = "paused"  // its clock is paused
 	DueUndated = "undated" // it has no deadline
 )
 
-// DueFilter chooses open tasks by when they fall due.
+// DueFilter selects open tasks by their deadline.
 type DueFilter struct {
 	Now    time.Time // case time
 	Last   string    // the last day shown
-	Unit   string    // in the court of this unit, or of one below it
-	Holder string    // in the court of this unit itself
+	Unit   string    // held by this unit or one below it
+	Holder string    // held by this unit itself
 	Column string    // of a page: a day, or a column that is none
 	After  string    // cursor
 	Limit  int
@@ -35,13 +36,13 @@ type DueCell struct {
 	Red    int
 }
 
-// What a spell is of.
+// The values of SpellSum.What. A spell is the duration of a task or a wait.
 const (
 	SpellTask = "task" // a task, from when it was opened until it was answered
 	SpellWait = "wait" // a wait for somebody outside
 )
 
-// SpellFilter chooses what ended in a period. Both days are inclusive.
+// SpellFilter selects the tasks and waits that ended in a period. Both days are inclusive.
 type SpellFilter struct {
 	From calendar.Date
 	To   calendar.Date
@@ -49,14 +50,15 @@ type SpellFilter struct {
 	Unit string         // subtree of this unit code; empty: all
 }
 
-// SpellSum is how many tasks or waits of the same kind took the same number of working days.
+// SpellSum is a histogram bucket: how many tasks or waits of one kind took the same number
+// of working days.
 type SpellSum struct {
 	What     string
 	Kind     procedure.Kind
 	Stage    string // of tasks
 	Unit     string
 	Court    string // of waits: who was waited for
-	Days     int    // working days, without those on which the clock stood
+	Days     int    // working days, without those on which the clock was paused
 	Count    int
 	Dated    int // had a deadline
 	Late     int

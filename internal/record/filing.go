@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Filing is what was filed, as it is in force: the form stays in the database, the workflow knows its number only.
+// Filing is the current version of a case's application. The form stays in the database; the workflow has only the
+// case number.
 type Filing struct {
 	Case        string          `json:"case"`
 	Form        json.RawMessage `json:"form"`
@@ -17,7 +18,7 @@ type Filing struct {
 	Versions    []FormVersion   `json:"versions,omitempty"` // where it was corrected: all, from the first
 }
 
-// FormVersion is one wording of an application: the first as filed, the others as corrected (补正).
+// FormVersion is one version of an application: the first as filed, the others as corrected (补正).
 type FormVersion struct {
 	Version  int             `json:"version"`
 	Form     json.RawMessage `json:"form"`

@@ -19,7 +19,8 @@ type ListVersion struct {
 	Items     []procedure.ListItem `json:"items,omitempty"`
 }
 
-// Brought tells whether a district has a list of its own. What cases admitted is none: it says nothing about other work.
+// Brought reports whether the list has imported items. Items admitted by cases alone do not make a list, because they
+// say nothing about other work.
 func (v ListVersion) Brought() bool {
 	return slices.ContainsFunc(v.Items, func(i procedure.ListItem) bool { return i.Case == "" })
 }

@@ -6,25 +6,26 @@ import (
 	"gongzhi/procedure"
 )
 
-// What the machine says of itself. Moments are engine time until the detectors map them.
+// The types in this file describe the state of the workflow engine. Times are engine
+// time until the detectors convert them.
 
-// Problem is a case whose workflow code fails: it stands still until the code is mended.
+// Problem is a case whose workflow task fails. It is stuck until the code is fixed.
 type Problem struct {
 	Case  string `json:"case"`
 	Cause string `json:"cause"` // as the engine names it: NonDeterministicError
 }
 
-// Queue is how the work of one task queue is taken.
+// Queue holds the statistics of one task queue.
 type Queue struct {
 	Name    string        `json:"name"`
 	Title   string        `json:"title"` // 办件, 例行
 	Workers int           `json:"workers"`
-	Seen    *time.Time    `json:"seen,omitempty"` // when a worker last asked for work
+	Seen    *time.Time    `json:"seen,omitempty"` // the last poll by a worker
 	Backlog int64         `json:"backlog"`
 	Oldest  time.Duration `json:"oldest"` // age of the oldest work that nobody has taken
 }
 
-// Fault is an activity of a case that fails again and again, as its worker has noted it.
+// Fault is a repeatedly failing activity of a case, as recorded by its worker.
 type Fault struct {
 	Case     string    `json:"case"`
 	Run      string    `json:"run"`
@@ -36,13 +37,13 @@ type Fault struct {
 	Last     time.Time `json:"last"`
 }
 
-// Opened says since when the engine, or the record, has an open case.
+// Opened is a case that is open in the engine or in the store, with its start time.
 type Opened struct {
 	Case  string
 	Since time.Time
 }
 
-// Inside is what the engine knows of one case, for those who operate it.
+// Inside is the state of a case's workflow in the engine, shown to operators.
 type Inside struct {
 	Workflow string       `json:"workflow"`
 	Run      string       `json:"run"`
@@ -54,7 +55,7 @@ type Inside struct {
 	Pending  []Unfinished `json:"pending"`
 }
 
-// Unfinished is an activity that has not come to an end.
+// Unfinished is a pending activity.
 type Unfinished struct {
 	ID      string     `json:"id"`
 	Type    string     `json:"type"`
@@ -66,10 +67,10 @@ type Unfinished struct {
 	Since   time.Time  `json:"since"`
 }
 
-// Hand is who mends something in the machine, and why.
+// Hand identifies who requests a repair in the engine, and why.
 type Hand struct {
 	Actor  procedure.Actor
 	Reason string
-	ID     string    // of the request: the same twice is done once
+	ID     string    // idempotency key of the request
 	At     time.Time // case time
 }

@@ -21,23 +21,23 @@ type Notice struct {
 	Until      string    `json:"until,omitempty"`       // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"`  // last day on which one may object; empty: nobody is asked to
 	What       string    `json:"what,omitempty"`        // code of the kind of notice within its procedure
-	// How it is headed on paper; empty: with its title. See procedure.Posted.
+	// Series, No and Subject form the printed heading. If they are empty, the title is used. See procedure.Posted.
 	Series  string `json:"series,omitempty"`
 	No      string `json:"no,omitempty"`
 	Subject string `json:"subject,omitempty"`
 	Local   bool   `json:"local,omitempty"` // the public page hides given names
-	// Least is how long it must be on display, by Basis; nil: no rule says.
+	// Least is the minimum display period, required by Basis. It is nil if no rule sets one.
 	Least *calendar.Period `json:"least,omitempty"`
 	Basis procedure.Basis  `json:"basis,omitzero"`
 	// Kind is the procedure of the case; it is read with the notice, and empty where there is no case.
 	Kind procedure.Kind `json:"kind,omitempty"`
 }
 
-// MayObject tells whether objections are still taken on a day.
+// MayObject reports whether objections are still taken on a day.
 func (n Notice) MayObject(today string) bool { return n.Objections >= today }
 
-// Open tells whether a notice still matters on a day: it is displayed and, if it announces a list, that list is in force, or
-// one may still object.
+// Open reports whether a notice is current on a day: it is on display and any list that it announces is in force, or
+// objections are still accepted.
 func (n Notice) Open(today string) bool {
 	return n.ReplacedBy == "" && (n.Until == "" || n.Until >= today) || n.MayObject(today)
 }
@@ -48,7 +48,7 @@ const (
 	NoticeCase = "case" // any other notice of a case
 )
 
-// NoticeFilter chooses notices. Zero values do not filter.
+// NoticeFilter selects notices. Zero values do not filter.
 type NoticeFilter struct {
 	Kind     string // NoticeList, NoticeCase
 	District string

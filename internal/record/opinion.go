@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// OpinionKept tells a person that what was written with a refused action is not lost.
+// OpinionKept tells the user that the text sent with a refused action was saved.
 const OpinionKept = "您填写的意见已保存为草稿。"
 
-// HasWords tells whether the person wrote something that would be lost.
+// HasWords reports whether the command has user input that a refusal would lose.
 func (c Command) HasWords() bool { return strings.TrimSpace(c.Opinion) != "" || len(c.Fields) > 0 }
 
-// OpinionDraft is what a person wrote with an action on a case, as a draft. There is one for each task and person, however often
-// the action is refused; task is the title of the task, empty for an action on the case itself.
+// OpinionDraft returns the text sent with an action as a draft. There is one draft per task and user, however often
+// the action is refused. task is the task's title, empty for an action on the case.
 func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	form, err := json.Marshal(struct {
 		Case    string          `json:"case"`
@@ -37,7 +37,7 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	}, nil
 }
 
-// OpinionDraftID names the draft of a person about a task, or about a case.
+// OpinionDraftID returns the id of a user's draft for a task or a case.
 func OpinionDraftID(user, about string) string {
 	sum := sha256.Sum256([]byte(user + "\x00" + about))
 	return "opinion-" + hex.EncodeToString(sum[:12])

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Unit is a node of the tree.
+// Unit is a node of the organisation tree.
 type Unit struct {
 	Code     string          `json:"code"`
 	Name     string          `json:"name"`
@@ -30,7 +30,8 @@ type Post struct {
 	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`
 }
 
-// Watched is what an administrator does about one of the three officers (procedure.Separated) before a second person has confirmed it.
+// Watched is an administrator's change to a post or account of a separated role (procedure.Separated), pending a
+// second person's approval.
 type Watched struct {
 	Post     *Post  `json:"post,omitempty"`     // to be given
 	User     string `json:"user,omitempty"`     // whose account it is about otherwise
@@ -38,7 +39,7 @@ type Watched struct {
 	Factor   bool   `json:"factor,omitempty"`   // the second factor is taken away
 }
 
-// Subject is the login of whom it is about.
+// Subject returns the login of the affected user.
 func (w Watched) Subject() string {
 	if w.Post != nil {
 		return w.Post.User
@@ -57,7 +58,7 @@ type User struct {
 	PasswordGiven bool      `json:"-"` // somebody else has set the password
 }
 
-// Factor is the second factor of a person (动态口令). Secrets are in base32.
+// Factor is a user's TOTP second factor (动态口令). Secrets are in base32.
 type Factor struct {
 	Secret     string    // empty: there is none
 	Prepared   string    // one that counts once a code of it has come
@@ -66,24 +67,24 @@ type Factor struct {
 	Recoveries int       // how many recovery codes are left
 }
 
-// On tells whether a second factor is asked for when the person signs in.
+// On reports whether signing in requires the second factor.
 func (f Factor) On() bool { return f.Secret != "" || f.Lost }
 
-// UserFilter selects accounts. What is empty limits nothing.
+// UserFilter selects accounts. Zero values do not filter.
 type UserFilter struct {
 	Text  string // in the login or the name; or each of its words there, or in the unit and the name of one post
 	ID    string // exactly this login
 	Unit  string // with a post there
-	Area  string // whom administrators look after whose post stands for this path: those with a post there on Day or later, and those without any whose last one was there
+	Area  string // the users of the subtree with this path: those with a post there on Day or later, and those without any whose last one was there
 	Day   string // of Area
 	InUse bool   // without accounts that are shut
 	After string // the login that the page before ended with
 	Limit int    // 0: all
 }
 
-// PeopleFilter selects people to whom something can be given. What is empty limits nothing.
+// PeopleFilter selects users to whom a task can be assigned. Zero values do not filter.
 type PeopleFilter struct {
-	Text   string // each of its words stands in the name, the login, or the unit and the name of one post
+	Text   string // each of its words occurs in the name, the login, or the unit and the name of one post
 	Role   procedure.Role
 	Levels []procedure.Level // of the unit of the post
 	Day    string            // on which the post is held
@@ -91,7 +92,7 @@ type PeopleFilter struct {
 	Limit  int
 }
 
-// UserChange changes an account; what is nil stays as it is, whoever else changes it meanwhile.
+// UserChange is a partial update of an account. Nil fields are not written, so concurrent changes to them survive.
 type UserChange struct {
 	Name         *string
 	Disabled     *bool
@@ -99,7 +100,7 @@ type UserChange struct {
 	Given        bool // the password is set by somebody else
 }
 
-// UnitChange changes a unit; what is nil stays as it is.
+// UnitChange is a partial update of a unit. Nil fields are not written.
 type UnitChange struct {
 	Name     *string
 	Disabled *bool

@@ -8,11 +8,11 @@ type Page[T any] struct {
 	Next  string `json:"next,omitempty"` // empty: the last page
 }
 
-// Scope limits what a reader sees: what any of its grants lets one see. An empty scope sees nothing.
+// Scope is what a reader may see: the union of its grants. An empty scope sees nothing.
 type Scope []Grant
 
-// Grant is what the posts of one person let one see: one's own, or those of a delegator (委托授权), for the delegated
-// procedures only.
+// Grant is the visibility that one user's posts give: the reader's own, or a delegator's (委托授权), limited to
+// the delegated procedures.
 type Grant struct {
 	Kinds      []procedure.Kind   // cases of these procedures only; empty: of all
 	Everything bool               // every case
@@ -22,7 +22,7 @@ type Grant struct {
 	DeputyIn   []string           // of a delegation: the deputy's own communities; cases that are kept from them are left out
 }
 
-// CaseFilter chooses cases. Zero values do not filter.
+// CaseFilter selects cases. Zero values do not filter.
 type CaseFilter struct {
 	Kind    procedure.Kind
 	Kinds   []procedure.Kind // one of these; none: all
@@ -38,7 +38,7 @@ type CaseFilter struct {
 	Limit   int    // 1..200; 0 means 50
 }
 
-// TaskBox is one box of the 工作台.
+// TaskBox is a tab of the workbench (工作台).
 type TaskBox string
 
 // The boxes.
@@ -48,7 +48,7 @@ const (
 	BoxOverdue TaskBox = "overdue" // 超期
 )
 
-// TaskFilter chooses tasks.
+// TaskFilter selects tasks.
 type TaskFilter struct {
 	Box   TaskBox
 	Case  string
@@ -61,7 +61,7 @@ type TaskFilter struct {
 	Limit int
 }
 
-// Counts are the numbers of the 工作台.
+// Counts are the counters of the workbench (工作台).
 type Counts struct {
 	Todo    int `json:"todo"`
 	Today   int `json:"today"` // due today

@@ -1,5 +1,6 @@
-// Package record holds the rows that the store returns and the API serves: folded from events, or kept beside them.
-// It is pure. JSON names are part of the API; times are RFC 3339 in case time, days are civil days (2026-09-28).
+// Package record defines the rows that the store returns and the API serves: projections of events, and data stored
+// beside them. It is pure. JSON names are part of the API; times are RFC 3339 in case time, days are civil days
+// (2026-09-28).
 package record
 
 import (
@@ -42,7 +43,7 @@ type Case struct {
 	Parent    string               `json:"parent,omitempty"` // number of the case that opened it
 }
 
-// Filer is who filed the case, in which unit and post.
+// Filer returns who filed the case, with unit and role.
 func (c Case) Filer() procedure.Actor {
 	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole}
 }
@@ -54,14 +55,14 @@ type Family struct {
 	Siblings []Case `json:"siblings"`         // other children of the same parent
 }
 
-// Wait is one labelled wait of a case that no task stands for.
+// Wait is a labelled wait of a case that is not a task.
 type Wait struct {
 	Case    string          `json:"case"`
 	Wait    string          `json:"wait"`
 	What    string          `json:"what,omitempty"` // code of what it is for
 	For     string          `json:"for"`
 	Court   string          `json:"court"`
-	Outside bool            `json:"outside,omitempty"` // of anybody's hands: it is no delay
+	Outside bool            `json:"outside,omitempty"` // outside anybody's control: it is not a delay
 	Basis   procedure.Basis `json:"basis"`
 	Since   time.Time       `json:"since"`
 	Until   *time.Time      `json:"until,omitempty"`
@@ -79,8 +80,8 @@ type Stage struct {
 	Text    string     `json:"text,omitempty"`
 }
 
-// Desk is a case with what decides who may do what in it: its tasks in the order they were opened, its stages in the order they
-// were entered.
+// Desk is a case with the rows that permission checks need: its tasks in the order they were opened, and its stages
+// in the order they were entered.
 type Desk struct {
 	Case   Case
 	Tasks  []Task
@@ -88,10 +89,10 @@ type Desk struct {
 	Waits  []Wait // read only for a procedure with amendments
 }
 
-// CodeGap refuses events before which others are missing.
+// CodeGap is the error code for appending events when earlier ones are missing.
 const CodeGap = "record.gap"
 
-// Change is one line of the feed behind the live view.
+// Change is one entry of the change feed behind the live stream.
 type Change struct {
 	ID   int64               `json:"id"`
 	Case string              `json:"case"`

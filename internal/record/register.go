@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Register is a table that cases fill (台账), as far as they have filled it.
+// Register is a table (台账) whose rows are written by cases.
 type Register struct {
 	Title   string           `json:"title"`
 	Columns []RegisterColumn `json:"columns" doc:"in the order in which cases brought them; the first names the row"`
@@ -28,7 +28,7 @@ type RegisterCell struct {
 	Value json.RawMessage `json:"value"`
 }
 
-// RegisterRow is what all cases of a unit have written under one name.
+// RegisterRow merges what the cases of a unit have written under one name.
 type RegisterRow struct {
 	ID      string
 	Unit    string
@@ -38,7 +38,7 @@ type RegisterRow struct {
 	Entries []RegisterEntry // the oldest first
 }
 
-// RegisterEntry is what one case did to a row.
+// RegisterEntry is the change that one case made to a row.
 type RegisterEntry struct {
 	Case      string
 	CaseTitle string // empty where the reader may not see the case
@@ -48,7 +48,7 @@ type RegisterEntry struct {
 	Replaced  [][2]RegisterCell // values that it wrote over, each with the new one
 }
 
-// RegisterFilter chooses rows of one register of a district.
+// RegisterFilter selects rows of one register of a district.
 type RegisterFilter struct {
 	District string
 	Register string
@@ -60,5 +60,5 @@ type RegisterFilter struct {
 	Limit    int
 }
 
-// Typed is a text as registers compare it: people type one name in either width, and with spaces or without.
+// Typed normalizes a name for comparison in registers. It applies Searched and removes all spaces.
 func Typed(text string) string { return strings.Join(strings.Fields(Searched(text)), "") }

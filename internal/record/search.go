@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// Searched is a text as searches compare it: letters small, and what a Chinese keyboard types in full width in half width.
+// Searched normalizes a text for search: lower case, and full-width characters converted to half width.
 func Searched(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Snapshot is where a case stands as its rows tell it: the rules of who may do what look at it. Clocks are those of the case; without them
-// nothing is known of them.
+// Snapshot builds the state that permission checks read from a case's rows. clocks are the case's deadlines; without
+// them the snapshot has no clocks.
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	k := d.Case
 	snapshot := procedure.Snapshot{
@@ -38,28 +38,28 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		}
 	}
 	for _, c := range clocks {
-		snapshot.Clocks = append(snapshot.Clocks, c.dial(slices.Contains(halted, c.Clock)))
+		snapshot.Clocks = append(snapshot.Clocks, c.clockSnapshot(slices.Contains(halted, c.Clock)))
 	}
 	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
 	snapshot.Passed = func(t procedure.TaskSnapshot) bool { return d.passed(snapshot.Tasks, t) }
 	return snapshot
 }
 
-// dial is a clock as the rules look at it; held: the procedure makes it stand still, whoever else does.
-func (c Deadline) dial(held bool) procedure.ClockSnapshot {
+// clockSnapshot returns the clock as permission checks read it. held means that the procedure itself pauses it.
+func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 	return procedure.ClockSnapshot{
 		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,
 		Stopped: c.State == "stopped", Stands: c.State == "paused",
 		ByHand: c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
-		Fixed:  procedure.Announced(c.Clock) || c.Deadline.Rule.Period.N == 0, // without a period its day was named by the matter
+		Fixed:  procedure.Announced(c.Clock) || c.Deadline.Rule.Period.N == 0, // without a period its day was named by the case
 	}
 }
 
-// Unfinished tells whether somebody still has to act on a task.
+// Unfinished reports whether somebody still has to act on a task.
 func (t Task) Unfinished() bool { return t.State == TaskOpen || t.State == TaskBlocked }
 
 // taskSnapshots are the tasks of the case as the rules look at them.
-func (d Desk) taskSnapshots(of procedure.Procedure, dials []procedure.ClockSnapshot) []procedure.TaskSnapshot {
+func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.ClockSnapshot) []procedure.TaskSnapshot {
 	type round struct {
 		stage, lane string
 		n           int
@@ -79,19 +79,19 @@ func (d Desk) taskSnapshots(of procedure.Procedure, dials []procedure.ClockSnaps
 		for t.State == TaskDone && t.Added == "" && again[r] {
 			r.n++
 		}
-		turn := t.turn(of, entered[r])
+		turn := t.taskSnapshot(of, entered[r])
 		if turn.Back = t.Returns; t.Returns == nil {
 			turn.Back = d.before(t.Stage)
 		}
-		if i := slices.IndexFunc(dials, func(k procedure.ClockSnapshot) bool { return k.Name == t.Clock && !k.Stopped }); t.Clock != "" && i >= 0 {
-			turn.Clock = &dials[i]
+		if i := slices.IndexFunc(clockSnapshots, func(k procedure.ClockSnapshot) bool { return k.Name == t.Clock && !k.Stopped }); t.Clock != "" && i >= 0 {
+			turn.Clock = &clockSnapshots[i]
 		}
 		turns = append(turns, turn)
 	}
 	return turns
 }
 
-func (t Task) turn(of procedure.Procedure, round int64) procedure.TaskSnapshot {
+func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSnapshot {
 	stage, known := of.Stage(t.Stage)
 	stage.Sign = t.Sign
 	u := procedure.TaskSnapshot{
@@ -128,7 +128,7 @@ func (d Desk) before(stage string) []string {
 	return names
 }
 
-// passed tells whether the case has gone past the step that followed a round: somebody was asked after all of a later round was over.
+// passed reports whether the case has gone past the step that followed a round: somebody was asked after all of a later round was over.
 // Rounds that run side by side do not pass each other.
 func (d Desk) passed(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {

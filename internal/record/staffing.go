@@ -1,6 +1,6 @@
 package record
 
-// Staffing is what is changed of units, accounts and posts in one step: all of it, or nothing.
+// Staffing is an atomic change to units, accounts and posts.
 type Staffing struct {
 	Units  []Unit            // new ones, parents first
 	Users  []User            // new ones

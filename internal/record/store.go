@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// StartCase is what the store needs to take a filing in: it gives the case its number.
+// StartCase is a filing as the store receives it. The store assigns the case number.
 type StartCase struct {
 	Command Command // Action start, with a Filing that has no number yet
 	Prefix  string  // of the procedure: ZR in XW-ZR-2026-014
@@ -14,7 +14,7 @@ type StartCase struct {
 	Files   []string
 }
 
-// Verification is what a check of one case's record found.
+// Verification is the result of verifying a case's hash chain.
 type Verification struct {
 	Case   string  `json:"case"`
 	Events int64   `json:"events"`
@@ -22,16 +22,16 @@ type Verification struct {
 	Broken []Break `json:"broken"`
 }
 
-// Whole tells whether nothing was found.
+// Whole reports whether the record is intact.
 func (v Verification) Whole() bool { return len(v.Broken) == 0 }
 
-// Break is one place where a record was changed after it was made.
+// Break is a point at which a record was altered after it was written.
 type Break struct {
 	Seq int64  `json:"seq"` // 0: the record as a whole
 	Why string `json:"why"` // 中文
 }
 
-// Rebuilt is what a rebuild of the projections did.
+// Rebuilt holds the statistics of a rebuild of the projections.
 type Rebuilt struct {
 	Cases  int64         `json:"cases"`
 	Events int64         `json:"events"`

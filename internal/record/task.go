@@ -68,7 +68,7 @@ type Task struct {
 	Seq         int64                `json:"seq"` // event that changed it last
 	Handed      *Handed              `json:"handed,omitempty"`
 	Disputed    []string             `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
-	Returns     []string             `json:"returns,omitzero"`   // stages to which the matter can be sent back from here; nil: not known
+	Returns     []string             `json:"returns,omitzero"`   // stages to which the case can be sent back from here; nil: not known
 	Lane        string               `json:"lane,omitempty"`     // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not known
 
 	Seat       *procedure.Holder  `json:"seat,omitempty"`        // the post whose task it is, where the holder is another
@@ -78,17 +78,18 @@ type Task struct {
 	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is his own then
 }
 
-// Post is the post to which the stage gave the task, whoever has been handed it since.
+// Post returns the post to which the stage assigned the task, whoever holds the task now.
 func (t Task) Post() procedure.Holder { return *cmp.Or(t.Seat, t.Owner, &t.Holder) }
 
-// Handed is how a task came to its holder from another person, and what that person asked of him.
+// Handed records who passed a task to its holder, how, and with what request.
 type Handed struct {
 	By   string           `json:"by"`
 	How  procedure.Action `json:"how"` // add_before, add_after, transfer, delegate; answer: a helper gives it back with his advice
 	Text string           `json:"text"`
 }
 
-// Asks is what the holder is asked to do, as it completes «现在等 …». An extra signer and a helper give an opinion; they do not decide.
+// Asks returns what the holder is asked to do, as it completes «现在等 …». An extra signer and a helper give an
+// opinion; they do not decide.
 func (t Task) Asks() string {
 	if t.Added != "" || t.Owner != nil {
 		return procedure.AsksOpinion
@@ -96,7 +97,7 @@ func (t Task) Asks() string {
 	return t.Does
 }
 
-// Answers are what may be said to a task now: its own options, or a helper's advice.
+// Answers returns the answers that the task accepts now: its own options, or a helper's advice.
 func (t Task) Answers() []procedure.Option {
 	if t.Owner != nil {
 		return procedure.HelperOptions()

@@ -10,10 +10,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Case is a record, with what lies beside it.
+// Case is a case's events with the related data that the checks need.
 type Case struct {
 	Events []procedure.Event
-	// Judges tells whether a stage decides on the application.
+	// Judges reports whether a stage decides on the application.
 	Judges func(stage string) bool
 	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name. It may be nil.
 	SealedPrices func(round int) map[string][]int64

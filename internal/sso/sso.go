@@ -1,5 +1,5 @@
-// Package sso asks a city's OpenID Connect provider (统一身份认证) who somebody is: the authorisation code flow with PKCE, and sign-out in
-// both directions. What he may do is not asked.
+// Package sso is the OpenID Connect client for a city's identity provider (统一身份认证): the authorisation code flow
+// with PKCE, and logout in both directions. It authenticates only; permissions do not come from the provider.
 package sso
 
 import (
@@ -21,7 +21,7 @@ import (
 	"golang.org/x/sync/singleflight"
 )
 
-// Config is what the provider and the installation have agreed on.
+// Config is the client's registration with the provider.
 type Config struct {
 	Issuer           string
 	ClientID, Secret string
@@ -30,17 +30,18 @@ type Config struct {
 	Create           string // for whom a missing account is made: "yes" or claim=value; empty: for nobody
 }
 
-// Provider is asked anew for each sign-in, and never at the start: the program works while it is down.
+// Provider is an OpenID Connect provider. Discovery runs at each sign-in and never at startup, so the program works
+// while the provider is down.
 type Provider struct {
 	Config
 	client *http.Client
 	asking singleflight.Group
 }
 
-// ErrDown is the cause when the provider does not say how it is spoken to.
+// ErrDown is the cause when discovery fails.
 var ErrDown = errors.New("the identity provider does not answer")
 
-// New checks the settings.
+// New validates the configuration and returns a Provider.
 func New(c Config) (*Provider, error) {
 	u, err := url.Parse(c.Issuer)
 	claim, value, _ := strings.Cut(c.Create, "=")
@@ -69,7 +70,8 @@ func (p *Provider) discover() (*oidc.Provider, error) {
 	return found.(*oidc.Provider), nil
 }
 
-// Attempt is one sign-in. The browser's tab keeps its secret, and no server keeps anything: any of them can finish it.
+// Attempt is one sign-in. Its secret is kept in the browser tab and no server keeps state, so any server can finish
+// it.
 type Attempt struct {
 	Secret string // random; state, nonce and verifier come from it
 	Back   string // where the provider sends the browser
@@ -86,7 +88,7 @@ func (p *Provider) flow(at *oidc.Provider, a Attempt) *oauth2.Config {
 		Scopes: append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...)}
 }
 
-// Begin gives the address at which the person signs in.
+// Begin returns the provider's authorisation URL.
 func (p *Provider) Begin(a Attempt) (string, error) {
 	at, err := p.discover()
 	if err != nil {
@@ -99,7 +101,7 @@ func (p *Provider) Begin(a Attempt) (string, error) {
 	return p.flow(at, a).AuthCodeURL(a.derive("state"), options...), nil
 }
 
-// Identity is whom the provider vouches for.
+// Identity is a user whom the provider has authenticated.
 type Identity struct {
 	Issuer, Subject string
 	Session         string // the provider's own, if it tells
@@ -109,7 +111,7 @@ type Identity struct {
 	Token           string    // shown to it when he leaves
 }
 
-// Finish takes what the browser has brought back.
+// Finish checks the state, exchanges the authorisation code and verifies the ID token.
 func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (Identity, error) {
 	if state != a.derive("state") {
 		return Identity{}, errors.New("the answer is for another attempt")
@@ -160,7 +162,7 @@ func (c claims) meet(rule string) bool {
 	return rule == "yes" || value != "" && (c.text(name) == value || slices.Contains(list, any(value)))
 }
 
-// Leave gives the address at which the provider signs somebody out; empty if it has none.
+// Leave returns the provider's logout URL, or "" if it has none.
 func (p *Provider) Leave(token, back string) (string, error) {
 	at, err := p.discover()
 	if err != nil {
@@ -182,7 +184,7 @@ func (p *Provider) Leave(token, back string) (string, error) {
 	return u.String(), nil
 }
 
-// Left reads the provider's word that somebody has signed out there (back-channel logout). It names a subject, a session or both.
+// Left verifies a back-channel logout token. The result names a subject, a session or both.
 func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	at, err := p.discover()
 	if err != nil {

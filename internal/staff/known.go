@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Known is what there is already.
+// Known holds the existing units and users against which an import is checked.
 type Known struct {
 	Units map[string]record.Unit // all, by code
 	Users map[string]record.User // all, by login, with their posts
@@ -15,13 +15,13 @@ type Known struct {
 	Today string
 }
 
-// Directory has the units and the people.
+// Directory lists units and users.
 type Directory interface {
 	Units(context.Context) ([]record.Unit, error)
 	Users(context.Context, record.UserFilter) ([]record.User, error)
 }
 
-// Know reads what there is, for somebody who governs an area.
+// Know loads the existing units and users for an administrator of an area.
 func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
 	k := Known{Units: map[string]record.Unit{}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: area, Today: today}
 	units, err := d.Units(ctx)

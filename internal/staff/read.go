@@ -16,7 +16,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// StaffFault is a cell that must be mended.
+// StaffFault is a validation error in one cell.
 type StaffFault struct {
 	Sheet  string `json:"sheet,omitempty"`
 	Row    int    `json:"row"`
@@ -25,7 +25,7 @@ type StaffFault struct {
 	Why    string `json:"why"`
 }
 
-// Report is what a table would add.
+// Report is what importing a table would add.
 type Report struct {
 	record.Staffing
 	Same      int // posts that are there already
@@ -42,7 +42,8 @@ type reader struct {
 	Report
 }
 
-// Read reads a file. Answers are those to the questions of an earlier reading.
+// Read parses and validates a file. answers resolve the questions of an earlier
+// Report.
 func Read(name string, content []byte, answers map[string]string, known Known) (Report, error) {
 	t, err := table.Read(name, content, spec(), answers)
 	if err != nil {

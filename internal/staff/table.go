@@ -1,5 +1,5 @@
-// Package staff reads one table of units, people and posts, and says what it would add. It changes nothing that is there, so that the same
-// table can be brought again.
+// Package staff parses a table of units, people and posts and returns what importing it would add. It never changes
+// existing entries, so importing the same table again is idempotent.
 package staff
 
 import (
@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// MaxBytes is how large a file may be.
+// MaxBytes is the maximum size of a file.
 const MaxBytes = 5 << 20
 
 // The columns, in the order of the spec.
@@ -44,7 +44,7 @@ var levels = map[string]procedure.Level{
 	"街道": procedure.Street, "镇": procedure.Street, "社区": procedure.Community,
 }
 
-// Template is the table to fill in.
+// Template returns the empty table to fill in.
 func Template() ([]byte, error) {
 	var roles []string
 	for _, r := range procedure.Roles() {

@@ -8,24 +8,24 @@ import (
 	"time"
 )
 
-// Check is something that must answer before a program can work.
+// Check is a readiness check.
 type Check struct {
 	Name string
 	Ask  func(ctx context.Context) error
 }
 
-// askWithin is how long a check may take.
-const askWithin = 2 * time.Second
+// checkTimeout limits one check.
+const checkTimeout = 2 * time.Second
 
-// Handler serves /metrics, /healthz and /readyz. It is for machines that watch, and is served on a listener of its own: what it shows
-// is nobody else's business.
+// Handler serves /metrics, /healthz and /readyz. It is for monitoring systems and runs on its own listener, because
+// its data is not public.
 func (m *Measures) Handler(log *slog.Logger, checks ...Check) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", m.handler())
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { health(w, http.StatusOK, "ok") })
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
 		for _, c := range checks {
-			ctx, cancel := context.WithTimeout(r.Context(), askWithin)
+			ctx, cancel := context.WithTimeout(r.Context(), checkTimeout)
 			err := c.Ask(ctx)
 			cancel()
 			if err != nil {

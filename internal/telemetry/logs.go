@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Logs wraps the handler of a program's log. It masks what looks like a mobile number, an identity number or a personal code of a
-// vote: nobody logs these on purpose, but the text of an error may quote what came in. m counts the lines; nil counts none.
+// Logs wraps a log handler so that it masks mobile numbers, identity numbers and personal voting codes. Nobody logs
+// these on purpose, but an error text may quote input. m, if not nil, counts the lines.
 func Logs(h slog.Handler, m *Measures) slog.Handler {
 	return masking{h, m}
 }

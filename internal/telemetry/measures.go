@@ -11,7 +11,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// Measures is what a program can be asked for by Prometheus. Labels come from closed sets: routes and not paths, kinds and not cases.
+// Measures holds a program's Prometheus metrics. Labels have bounded cardinality: routes, not paths; kinds, not
+// cases.
 type Measures struct {
 	registry *prometheus.Registry
 	requests *prometheus.CounterVec
@@ -22,7 +23,7 @@ type Measures struct {
 // requestBuckets are finest around 200 ms, in which a page must answer, and end with the time limit of a request.
 var requestBuckets = []float64{.005, .01, .025, .05, .1, .15, .2, .3, .5, 1, 2.5, 5, 10, 30}
 
-// NewMeasures makes the measures of a program, those of Go and of the process among them.
+// NewMeasures returns the metrics of a program, including those of the Go runtime and the process.
 func NewMeasures() *Measures {
 	m := &Measures{
 		registry: prometheus.NewRegistry(),
@@ -39,10 +40,10 @@ func NewMeasures() *Measures {
 	return m
 }
 
-// Registry takes further measures.
+// Registry returns the registry, for adding further metrics.
 func (m *Measures) Registry() *prometheus.Registry { return m.registry }
 
-// Answered counts an answered request. route is a pattern of ours; a stream has no duration.
+// Answered records a completed request. route is a route pattern. A stream's duration is not recorded.
 func (m *Measures) Answered(method, route string, status int, took time.Duration, stream bool) {
 	method = known(method)
 	m.requests.WithLabelValues(method, route, strconv.Itoa(status)).Inc()
@@ -60,18 +61,18 @@ func known(method string) string {
 	return "other"
 }
 
-// Pool shows the connections of a database.
+// Pool exports the statistics of a database connection pool.
 func (m *Measures) Pool(name string, pool *sql.DB) error {
 	return m.registry.Register(collectors.NewDBStatsCollector(pool, name))
 }
 
 // Scrapes at the same time are refused beyond scrapers: each reads the database when what was read is no longer fresh.
 const (
-	scrapers     = 4
-	scrapeWithin = 10 * time.Second
+	scrapers      = 4
+	scrapeTimeout = 10 * time.Second
 )
 
 func (m *Measures) handler() http.Handler {
 	return promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
-		ErrorHandling: promhttp.ContinueOnError, MaxRequestsInFlight: scrapers, Timeout: scrapeWithin})
+		ErrorHandling: promhttp.ContinueOnError, MaxRequestsInFlight: scrapers, Timeout: scrapeTimeout})
 }

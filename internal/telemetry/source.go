@@ -8,7 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Gauge is a measure that is read when somebody asks for it.
+// Gauge describes a metric that is read at scrape time.
 type Gauge struct {
 	Name, Help string
 	Label      string // the name of its one label; empty: none
@@ -18,21 +18,21 @@ type Gauge struct {
 type Source struct {
 	Name   string
 	Gauges []Gauge
-	// Read says what the gauges are now. Several programs may be asked every few seconds each: it costs a few short queries and does
-	// not grow with the number of cases.
+	// Read reports the current values through say. Several programs may each be scraped every few seconds, so it must
+	// cost a few short queries, independent of the number of cases.
 	Read func(ctx context.Context, say func(name, label string, value float64)) error
 }
 
-// What was read stays true for freshFor; a source that does not answer within readWithin is down, and its gauges are absent: an old
+// What was read stays true for freshFor; a source that does not answer within readTimeout is down, and its gauges are absent: an old
 // number would look like a good one.
 const (
-	freshFor   = 10 * time.Second
-	readWithin = 3 * time.Second
+	freshFor    = 10 * time.Second
+	readTimeout = 3 * time.Second
 )
 
 var sourceUp = prometheus.NewDesc("gongzhi_source_up", "1 if the gauges of a source could be read.", []string{"source"}, nil)
 
-// Watch shows the gauges of a source. now is the clock by which readings age.
+// Watch exports the gauges of a source. now is the clock by which cached readings expire.
 func (m *Measures) Watch(s Source, now func() time.Time) error {
 	w := &watched{source: s, now: now, descs: map[string]*prometheus.Desc{}}
 	for _, g := range s.Gauges {
@@ -76,7 +76,7 @@ func (w *watched) readings() []prometheus.Metric {
 	if age := now.Sub(w.read); w.last != nil && age >= 0 && age < freshFor {
 		return w.last
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), readWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
 	defer cancel()
 	var list []prometheus.Metric
 	up := 1.0

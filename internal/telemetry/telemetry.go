@@ -1,5 +1,5 @@
-// Package telemetry is what a program says about itself: measures for Prometheus, traces for OpenTelemetry, logs without personal
-// data, and whether it is ready. It knows neither procedures nor the store: what it shows is handed to it.
+// Package telemetry provides Prometheus metrics, OpenTelemetry traces, logs without personal data, and readiness
+// probes. It depends on neither the procedures nor the store: its sources are passed in.
 package telemetry
 
 import (
@@ -17,8 +17,8 @@ import (
 // Case is the attribute that names the case a span belongs to. No span carries anything of a person.
 const Case = attribute.Key("gongzhi.case")
 
-// Tracing sends spans to where the variables of OpenTelemetry say (OTEL_EXPORTER_OTLP_ENDPOINT), over gRPC, which is in the program
-// anyway. Without an address there are no traces: the provider is nil, and nobody begins a span.
+// Tracing returns a provider that exports spans to OTEL_EXPORTER_OTLP_ENDPOINT over gRPC, which the program links
+// anyway. Without an endpoint it returns nil, and no spans are started.
 func Tracing(ctx context.Context, getenv func(string) string, service string) (*sdktrace.TracerProvider, error) {
 	address := cmp.Or(getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"), getenv("OTEL_EXPORTER_OTLP_ENDPOINT"))
 	if address == "" || getenv("OTEL_SDK_DISABLED") == "true" {
@@ -40,8 +40,8 @@ func Tracing(ctx context.Context, getenv func(string) string, service string) (*
 	return sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(CaseOfParent{}), sdktrace.WithBatcher(exporter), sdktrace.WithResource(about)), nil
 }
 
-// CaseOfParent names the case of a span on every span below it in the same program, down to the statements: whoever looks for a
-// case finds them without the trace around them.
+// CaseOfParent is a span processor that copies the case attribute to every child span in the process, down to SQL
+// statements, so that a search by case finds them directly.
 type CaseOfParent struct{}
 
 // OnStart implements sdktrace.SpanProcessor. A span that names a case itself keeps it.

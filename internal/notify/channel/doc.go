@@ -1,2 +1,3 @@
-// Package channel sends letters out of the platform: mail, webhooks, text messages.
+// Package channel implements the external notification channels: email, webhooks
+// and SMS.
 package channel

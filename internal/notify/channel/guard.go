@@ -13,16 +13,16 @@ import (
 	"time"
 )
 
-// Allowed says where webhooks may go. A host is allowed by its name; what the name stands for is looked at again when the
-// connection is made, so that no name leads into the inner network.
+// Allowed is the allowlist of webhook destinations, which prevents SSRF. A host is allowed by name; its resolved
+// address is checked again at connect time, so that no name can lead into the internal network.
 type Allowed struct {
 	hosts    map[string]bool // host, or host:port
 	plain    map[string]bool // of those: over http
 	networks []netip.Prefix  // inner addresses that may be reached none the less
 }
 
-// ParseAllowed reads «robot.example.cn, http://10.1.2.3:8080, 10.1.2.0/24»: hosts (over https unless they begin with http://), and
-// inner networks that may be reached. Empty: webhooks go nowhere.
+// ParseAllowed parses a list such as "robot.example.cn, http://10.1.2.3:8080, 10.1.2.0/24": hosts (https unless they
+// begin with http://), and internal networks that may be reached. An empty list allows nothing.
 func ParseAllowed(text string) (Allowed, error) {
 	a := Allowed{hosts: map[string]bool{}, plain: map[string]bool{}}
 	for part := range strings.SplitSeq(text, ",") {
@@ -47,10 +47,10 @@ func ParseAllowed(text string) (Allowed, error) {
 	return a, nil
 }
 
-// Any tells whether there is anywhere to go.
+// Any reports whether any host is allowed.
 func (a Allowed) Any() bool { return len(a.hosts) > 0 }
 
-// Check refuses an address that is not on the list.
+// Check returns an error for a URL that is not on the allowlist.
 func (a Allowed) Check(address string) error {
 	u, err := url.Parse(address)
 	if err != nil {
@@ -93,7 +93,7 @@ var special = func() []netip.Prefix {
 // metadata is where clouds keep the secrets of a machine. No list opens it.
 var metadata = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
 
-// reach tells whether an address may be connected to.
+// reach reports whether an address may be connected to.
 func (a Allowed) reach(ip netip.Addr) bool {
 	ip = ip.Unmap().WithZone("")
 	for _, m := range metadata {
@@ -129,15 +129,15 @@ func (a Allowed) control(_, address string, _ syscall.RawConn) error {
 // client makes connections that reach no inner address, follow no redirect and use no proxy: a proxy would make the connection in
 // our place.
 func (a Allowed) client(resolver *net.Resolver) *http.Client {
-	dialer := &net.Dialer{Timeout: requestLimit, Control: a.control, Resolver: resolver}
+	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.control, Resolver: resolver}
 	return &http.Client{
-		Timeout:       requestLimit,
+		Timeout:       requestTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		Transport: &http.Transport{
 			DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 				return dialer.DialContext(ctx, network, address)
 			},
-			TLSHandshakeTimeout: requestLimit, ResponseHeaderTimeout: requestLimit, MaxResponseHeaderBytes: 32 << 10,
+			TLSHandshakeTimeout: requestTimeout, ResponseHeaderTimeout: requestTimeout, MaxResponseHeaderBytes: 32 << 10,
 			MaxIdleConnsPerHost: 1, IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true,
 		},
 	}

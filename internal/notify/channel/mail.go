@@ -18,9 +18,9 @@ import (
 	"gongzhi/internal/notify"
 )
 
-const mailLimit = 20 * time.Second
+const mailTimeout = 20 * time.Second
 
-// MailConfig is the mail server.
+// MailConfig is the configuration of the SMTP server.
 type MailConfig struct {
 	Address  string // host:port
 	User     string // empty: no authentication
@@ -30,7 +30,7 @@ type MailConfig struct {
 	Hello    string // the name with which we greet; empty: gongzhi. and the domain of From
 	// Trust holds the certificates to trust; nil: those of the machine.
 	Trust *tls.Config
-	// Limit bounds each step with the server; 0: 20 seconds.
+	// Limit is the timeout of each SMTP step. The default is 20 seconds.
 	Limit time.Duration
 }
 
@@ -43,7 +43,7 @@ type Mail struct {
 	now     func() time.Time
 }
 
-// NewMail checks the configuration. Nothing is connected yet.
+// NewMail validates the configuration. It does not connect.
 func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	host, text, err := net.SplitHostPort(c.Address)
 	port, err2 := strconv.Atoi(text)
@@ -55,7 +55,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 		return nil, fmt.Errorf("发件人「%s」无效", c.From)
 	}
 	m := &Mail{host: host, from: from, domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:], now: now}
-	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailLimit)), mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain))}
+	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailTimeout)), mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain))}
 	switch c.TLS {
 	case "", "starttls":
 		m.options = append(m.options, mail.WithTLSPolicy(mail.TLSMandatory))
@@ -186,7 +186,7 @@ var tooFast = regexp.MustCompile(`(?i)(frequency|rate) limit`)
 // unavailable is the answer of a server that ends the connection.
 const unavailable = 421
 
-// endedBefore tells whether the connection was over before the server had heard anything of the mail.
+// endedBefore reports whether the connection was over before the server had heard anything of the mail.
 func endedBefore(err error) bool {
 	var refused *mail.SendError
 	if !errors.As(err, &refused) {

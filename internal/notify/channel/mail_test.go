@@ -218,7 +218,7 @@ func TestMailHangs(t *testing.T) {
 	require.NoError(t, err)
 	began := time.Now()
 	require.ErrorContains(t, m.Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})[0], "邮件服务器没有回答")
-	require.Less(t, time.Since(began), mailLimit/2)
+	require.Less(t, time.Since(began), mailTimeout/2)
 }
 
 func TestMailConfig(t *testing.T) {

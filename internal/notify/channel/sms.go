@@ -11,7 +11,8 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// FileSMS writes text messages to a file, one JSON object a line, for whatever sends them: a gateway differs from place to place.
+// FileSMS appends text messages to a file as JSON Lines, for an external sender to pick up, because SMS gateways
+// differ from place to place.
 type FileSMS struct {
 	path string
 	now  func() time.Time
@@ -32,7 +33,7 @@ type line struct {
 // Station implements notify.Sender: there is one file.
 func (*FileSMS) Station(notify.Parcel) string { return "file" }
 
-// Send implements notify.Sender: the messages are on the disk when it returns.
+// Send implements notify.Sender: the messages are durable when it returns.
 func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	var text []byte
 	for _, p := range parcels {

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	// requestLimit bounds one request.
-	requestLimit = 5 * time.Second
+	// requestTimeout bounds one request.
+	requestTimeout = 5 * time.Second
 	// maxAnswer is how much of an answer is read.
 	maxAnswer = 16 << 10
 )
@@ -35,14 +35,15 @@ const (
 	headerKey       = "Idempotency-Key"
 )
 
-// Webhook posts to the robot of a person's choice.
+// Webhook posts messages to each user's chat robot.
 type Webhook struct {
 	allowed Allowed
 	client  *http.Client
 	now     func() time.Time
 }
 
-// NewWebhook makes a channel that reaches only what is allowed. now is the machine's time: robots check how old a signature is.
+// NewWebhook returns a channel restricted to an allowlist. now is real time, because robots check the age of a
+// signature.
 func NewWebhook(a Allowed, now func() time.Time) *Webhook {
 	return &Webhook{allowed: a, client: a.client(nil), now: now}
 }

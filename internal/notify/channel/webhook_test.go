@@ -185,7 +185,7 @@ func TestWebhookHangs(t *testing.T) {
 	defer cancel()
 	began := time.Now()
 	require.ErrorContains(t, open(t, s.URL).Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "没有回答")
-	require.Less(t, time.Since(began), requestLimit)
+	require.Less(t, time.Since(began), requestTimeout)
 	require.Equal(t, 5*time.Second, open(t, s.URL).client.Timeout, "without a limit of the caller")
 }
 

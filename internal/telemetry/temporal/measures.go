@@ -9,8 +9,8 @@ import (
 	"go.temporal.io/sdk/client"
 )
 
-// Measures shows the measures of the engine's library under the names that its manual gives them: «temporal_request_total»,
-// «temporal_request_latency_seconds».
+// Measures returns a handler that exports the Temporal SDK's metrics under their documented names, such as
+// temporal_request_total and temporal_request_latency_seconds.
 func Measures(registry prometheus.Registerer) client.MetricsHandler {
 	return handler{meters: &meters{registry: registry}}
 }

@@ -1,5 +1,5 @@
-// Package temporal makes the engine's library take part in what a program says about itself: it carries traces through workflows,
-// and shows the library's own measures.
+// Package temporal connects the Temporal SDK to the program's telemetry: it propagates traces through workflows and
+// exports the SDK's metrics.
 package temporal
 
 import (
@@ -24,9 +24,9 @@ import (
 	"gongzhi/internal/telemetry"
 )
 
-// Tracing makes the interceptor of a client and of its workers. A trace goes from the caller through the update of a workflow to the
-// activities that the update causes. Nothing is begun while a history is replayed, and nothing spans the life of a workflow, which
-// is months: what a timer causes begins a trace of its own.
+// Tracing returns the tracing interceptor of a client and its workers. A trace runs from the caller through a
+// workflow update to the activities that it causes. No span starts during replay, and none covers a workflow's
+// lifetime of months: work caused by a timer starts a new trace.
 func Tracing(p trace.TracerProvider) interceptor.Interceptor {
 	return &tracing{tracer: p.Tracer("gongzhi/temporal")}
 }

@@ -49,7 +49,7 @@ function Sheet({ board, station }: { board: ElectionBoard; station: string }) {
   const day = board.ballots.find((b) => !b.result)?.day ?? board.day;
   const recall = votedOn(board).some((c) => c.office === "recalled");
   return (
-    <article className="sheet paper count-paper">
+    <article className="sheet count-paper">
       <h1>计票单</h1>
       <p className="count-paper-about">
         {board.case.title} · {longDay(day)} · 投票站：{station || "＿＿＿＿＿＿＿＿"}

@@ -35,7 +35,7 @@ export function Component() {
           all.length === 0 ? (
             <EmptyState title="名单上没有人" hint="导入选民名单以后再打印。" />
           ) : (
-            <main className="sheet paper">
+            <main className="sheet">
               <h1>选民名单</h1>
               <p className="roll-print-about">
                 {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期以前向选举委员会提出。

@@ -6,7 +6,7 @@ const signs = ["pointerdown", "keydown", "wheel", "touchmove"];
 
 let touched = Date.now();
 
-/** Notes when somebody touches the page. */
+/** Records the time of each user input on the page. */
 export function watchForPerson(page: EventTarget): void {
   for (const sign of signs) {
     page.addEventListener(sign, touch, { capture: true, passive: true });
@@ -18,12 +18,12 @@ function touch() {
 }
 
 /**
- * The header of requests that the page makes by itself: lists that are asked for again at intervals, or after a change. They do not
- * count as use, so that whoever has gone away is signed out although the page is open.
+ * The header that marks background requests, such as polling and refetches. They do not extend the session, so an idle
+ * user is signed out even while the page is open.
  */
 export const unattended = "X-Gongzhi-Unattended";
 
-/** Tells whether nobody has touched the page for a while. */
+/** Whether there has been no user input for a minute. */
 export function isUnattended(): boolean {
   return Date.now() - touched > attendedFor;
 }

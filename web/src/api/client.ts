@@ -10,7 +10,7 @@ const keyHeader = "Idempotency-Key";
 type Listener = () => void;
 const lost = new Set<Listener>();
 
-/** Calls back whenever the server says that nobody is signed in any more. */
+/** Calls the listener whenever the server answers 401. Returns a function that unsubscribes. */
 export function onSessionLost(listener: Listener): () => void {
   lost.add(listener);
   return () => lost.delete(listener);
@@ -40,27 +40,27 @@ const middleware: Middleware = {
   },
 };
 
-/** The one client of the API. Every refusal is thrown as an ApiError. */
+/** The API client. Every error response is thrown as an ApiError. */
 export const api = createClient<paths>({ baseUrl: "", credentials: "same-origin", fetch: provingFetch });
 api.use(middleware);
 
-/** The header that makes a repeated request harmless. */
+/** The Idempotency-Key header for a given key. */
 export function idempotent(key: string): { [keyHeader]: string } {
   return { [keyHeader]: key };
 }
 
-/** The header of a write that is not worth repeating by hand. */
+/** The Idempotency-Key header with a new key, for a write that the user does not retry. */
 export function once(): { [keyHeader]: string } {
   return idempotent(newKey());
 }
 
-/** Unwraps the answer of a request whose failure is thrown. */
+/** Returns the body of a response; the client throws on failure. */
 export async function data<T>(request: Promise<{ data?: T }>): Promise<T> {
   const answer = await request;
   return answer.data as T;
 }
 
-/** The same for an answer with free JSON in it, forms and their schemas, which T names more closely than the document. */
+/** Like `data`, for a response with free-form JSON (forms and their schemas) that T types more precisely than OpenAPI does. */
 export function freeData<T>(request: Promise<{ data?: unknown }>): Promise<T> {
   return data(request) as Promise<T>;
 }

@@ -10,8 +10,8 @@ interface Sent {
 const pollEvery = 1500;
 
 /**
- * Follows an action to its end. A 202 means that the engine has not answered yet: the command is stored and will be
- * repeated by the server, so the console only asks how it stands.
+ * Polls a command until it is accepted, and throws if it is refused. After a 202 the command is stored and the server
+ * retries it, so the console only polls its state.
  */
 export async function settled<T extends Sent>(result: T, onPending?: () => void): Promise<T> {
   let state: string = result.state;

@@ -13,7 +13,7 @@ interface Problem {
   errors?: { path?: string; location?: string; code?: string; message?: string }[] | null;
 }
 
-/** A refusal or a failure, ready to be shown: what happened, what is kept, what to do. */
+/** A refused or failed request, with a message for the user. */
 export class ApiError extends Error {
   constructor(
     readonly status: number,
@@ -71,7 +71,7 @@ export function networkError(): ApiError {
   return new ApiError(0, "network", "网络不通，还不知道操作是否已经送达。填写的内容仍在，请稍后重试，不会重复提交。");
 }
 
-/** Any thrown value as one Chinese sentence. */
+/** The Chinese message to show for any thrown value. */
 export function sentenceOf(error: unknown): string {
   return error instanceof ApiError ? error.sentence : "页面出现问题，请刷新后重试。";
 }

@@ -1,4 +1,4 @@
-// The names under which answers are kept; live changes invalidate them by their first words.
+/** Query keys. Live updates invalidate them by prefix. */
 export const keys = {
   me: ["me"] as const,
   clock: ["clock"] as const,

@@ -1,7 +1,7 @@
 /** How many rows a list gives at once, at most. */
 const page = 200;
 
-/** All rows of a list that says of a page shorter than its limit that it is the last. */
+/** Fetches all pages of a list. A page shorter than the limit is the last one. */
 export async function everyRow<T>(
   read: (query: { after?: string; limit: number }) => Promise<T[]>,
   idOf: (row: T) => string,

@@ -1,4 +1,4 @@
-/** What somebody shows again who he is with: whoever has a second factor gives a code of it. */
+/** How a user re-authenticates: with a one-time code if a second factor is set up, otherwise with the password. */
 export type Proof = "code" | "password";
 
 /** Asks the person; false: the person would rather not. */
@@ -6,15 +6,15 @@ type Ask = (proof: Proof) => Promise<boolean>;
 
 const asking = new Set<Ask>();
 
-/** Says how to ask a person who is signed in for a proof. */
+/** Registers the prompt for re-authentication. Returns a function that removes it. */
 export function onProofNeeded(ask: Ask): () => void {
   asking.add(ask);
   return () => asking.delete(ask);
 }
 
 /**
- * Sends a request. Where the server wants to know again who one is, because what is asked for cannot be undone, the person is asked, and
- * the request is sent once more as it was, under the same key.
+ * Sends a request. If the server requires re-authentication for an irreversible action, it prompts the user and resends
+ * the request with the same idempotency key.
  */
 export async function provingFetch(request: Request): Promise<Response> {
   const again = request.method === "GET" ? undefined : request.clone();

@@ -95,7 +95,7 @@ export type Turnout = S["TurnoutView"];
 export type Attendance = S["Attendance"];
 export type TableVoter = S["TableVoter"];
 
-// Contracts on services.
+// Service contracts.
 export type Contract = S["ContractView"];
 export type ContractEntry = S["ContractEntry"];
 export type ContractMilestone = S["ContractMilestone"];
@@ -104,7 +104,7 @@ export type ContractSchedule = S["ContractSchedule"];
 export type ContractStage = S["ContractStage"];
 export type ContractTerms = S["ContractTerms"];
 
-// What stands still, and messages.
+// Operations and notifications.
 export type Affected = S["OpsAffected"];
 export type Batch = S["BatchView"];
 export type BatchItem = S["OpsBatchItem"];
@@ -139,7 +139,7 @@ export type Run = S["RunView"];
 export type SavedView = S["OpsView"];
 export type Trouble = S["Trouble"];
 
-// Figures.
+// Reports.
 export type DueBoard = S["DueBoardView"];
 export type DueCell = S["DueCell"];
 export type DueTask = S["DueTask"];

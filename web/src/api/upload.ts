@@ -2,7 +2,7 @@ import { newKey } from "../lib/ids";
 import { ApiError, networkError } from "./errors";
 import type { Attachment } from "./types";
 
-/** Uploads one file and tells how far it is; fetch cannot report the progress of an upload. */
+/** Uploads one file and reports progress, which fetch cannot do. */
 export function upload(file: File, onProgress: (percent: number) => void, signal?: AbortSignal): Promise<Attachment> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
@@ -37,7 +37,7 @@ export function attachmentUrl(id: string): string {
   return `/api/v1/attachments/${encodeURIComponent(id)}`;
 }
 
-/** The body of a request that brings a file. */
+/** Builds a multipart request body. */
 export function formOf(fields: Record<string, string | Blob>): FormData {
   const form = new FormData();
   for (const [name, value] of Object.entries(fields)) {

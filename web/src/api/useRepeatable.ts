@@ -3,8 +3,8 @@ import { newKey } from "../lib/ids";
 import { idempotent } from "./client";
 
 /**
- * The header of a write that a person may send again: the same content keeps its key until it is answered, so that one repeated after
- * a broken line is never carried out twice; another content gets a new key.
+ * Provides the Idempotency-Key header for a write that the user may retry. The same content keeps its key until a
+ * response arrives, so a retry after a network failure takes effect once. Changed content gets a new key.
  */
 export function useRepeatable() {
   const sent = useRef({ content: "", key: "" });

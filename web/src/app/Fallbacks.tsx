@@ -24,7 +24,7 @@ export function NotFoundPage() {
   );
 }
 
-/** Shown instead of a page whose every part would be refused. */
+/** Shown instead of a page that the user's role may not open. */
 export function ClosedPage() {
   return (
     <Result
@@ -39,7 +39,7 @@ export function ClosedPage() {
   );
 }
 
-/** Shown when a page fails; after an upgrade the old page may ask for files that are gone, and a reload mends that. */
+/** Shown when a page throws. After an upgrade, an open tab may request chunks that no longer exist; a reload fixes that. */
 export function CrashPage() {
   const error = useRouteError();
   console.error(error);

@@ -5,7 +5,7 @@ import { NavLink, useLocation } from "react-router";
 import type { MenuEntry } from "./feature";
 import { isAt } from "./menu";
 
-/** The last entry of a phone's bottom bar: a sheet with every page of the menu that the bar has no room for. */
+/** The last entry of the bottom bar on phones. It opens a drawer with the menu entries that do not fit. */
 export function More({ entries }: { entries: MenuEntry[] }) {
   const [open, setOpen] = useState(false);
   const { pathname } = useLocation();

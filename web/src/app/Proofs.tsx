@@ -8,7 +8,7 @@ interface Asked {
   answer: (shown: boolean) => void;
 }
 
-/** Asks somebody who is about to do what cannot be undone to show again who he is. */
+/** Shows the re-authentication dialog when the server requires it for an irreversible action. */
 export function Proofs() {
   const [asked, setAsked] = useState<Asked>();
   useEffect(() => onProofNeeded((proof) => new Promise((answer) => setAsked({ proof, answer }))), []);

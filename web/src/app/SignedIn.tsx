@@ -10,7 +10,7 @@ import { expired, MeContext, useMeQuery, useOtherTabs } from "./session";
 
 const FirstPage = lazy(() => import("../features/account/FirstPage"));
 
-/** Lets only a signed-in person through and keeps the view up to date. */
+/** The route guard: redirects to the login page without a session, and subscribes to live updates with one. */
 export function SignedIn() {
   const me = useMeQuery();
   const location = useLocation();

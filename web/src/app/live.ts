@@ -7,8 +7,8 @@ const gather = 400;
 const pollEvery = 20_000;
 
 /**
- * Follows the server's stream of changes. Changes are gathered for a moment, because one decision makes several events;
- * while the stream is down the lists are asked for again at intervals.
+ * Subscribes to the server's change stream. Changes are batched briefly, because one decision emits several events.
+ * While the stream is down, it polls.
  */
 export function useLive(enabled: boolean): void {
   const client = useQueryClient();
@@ -77,7 +77,7 @@ function parse(event: MessageEvent): { case?: string } | undefined {
   }
 }
 
-/** Asks again for everything a change of some cases may show in; no case named means any. */
+/** Invalidates the queries that a change of the given cases may affect. An empty list means all cases. */
 export function refresh(client: QueryClient, cases: string[]): void {
   for (const queryKey of [
     keys.counts,

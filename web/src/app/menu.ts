@@ -37,20 +37,20 @@ export function menuOf(me: Me): MenuEntry[] {
   return entries.filter((e) => me.menu.includes(e.key));
 }
 
-/** Whether a page belongs to an entry. */
+/** Whether a path is at or below a menu entry. */
 export function isAt(entry: MenuEntry, pathname: string): boolean {
   return pathname === entry.to || pathname.startsWith(`${entry.to}/`);
 }
 
-/** Whether a page belongs to an entry that only some roles have, and this one has not: everything on it would be refused. */
+/** Whether a path is below a restricted menu entry that the user lacks. */
 export function isClosed(me: Me, pathname: string): boolean {
   const closed = (e: MenuEntry) => ["ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
   return entries.some((e) => closed(e) && isAt(e, pathname));
 }
 
 /**
- * The four entries of the bottom bar of a phone, the others are behind 更多; the page that only this role has, the last one, is always
- * among them. A fifth one takes the place that 更多 would.
+ * The entries of the bottom bar on phones: all if there are at most five, otherwise four, with the rest behind 更多. The
+ * role's own page (admin or ops) is always included.
  */
 export function bottomOf(menu: MenuEntry[]): MenuEntry[] {
   if (menu.length <= 5) {

@@ -6,7 +6,7 @@ import { keys } from "../api/keys";
 import { dayOf, tellYear } from "../lib/dates";
 import { useMe } from "./session";
 
-/** The platform's clock; a demonstration runs on a virtual one. Undefined in production. */
+/** Loads the platform's clock, which is virtual in a demonstration. There is none in production. */
 export function useClock() {
   const me = useMe();
   return useQuery({
@@ -27,7 +27,7 @@ export function useClock() {
   });
 }
 
-/** The time of the platform, which is never the time of this machine: its clock may be wrong, or the time virtual. */
+/** The platform's current time. The browser's clock may be wrong, and a demonstration's time is virtual. */
 export function useNow(): Date {
   const me = useMe();
   const clock = useClock().data;

@@ -6,7 +6,7 @@ import { keys } from "../api/keys";
 import type { Me } from "../api/types";
 import { onOtherTab, tellOtherTabs } from "./tabs";
 
-/** What the sign-in page is told when somebody was signed in until just now. */
+/** The navigation state that tells the login page that the session has just expired. */
 export const expired = "expired";
 
 export function useMeQuery() {
@@ -15,7 +15,7 @@ export function useMeQuery() {
 
 export const MeContext = createContext<Me | undefined>(undefined);
 
-/** Who is signed in; only below SignedIn. */
+/** The signed-in user. Usable only below SignedIn. */
 export function useMe(): Me {
   const me = useContext(MeContext);
   if (!me) {
@@ -46,8 +46,8 @@ export function useSwitchPost() {
 }
 
 /**
- * When another tab has changed the session: forgets what was shown to the person of before, and asks who is signed in now.
- * Returns how often that has happened, so that nothing that was open or half-written then stays on the page.
+ * Clears cached data and reloads the user when another tab changes the session. Returns the number of such changes, for
+ * use as a key that resets open forms.
  */
 export function useOtherTabs(): number {
   const client = useQueryClient();

@@ -12,8 +12,8 @@ interface Ears {
 }
 
 /**
- * Keeps a stream open until the returned function is called. A browser opens it again by itself after a broken line, but not after an
- * answer such as 502, 503 or 429: then this does, after a pause that grows, and is never quite the same for all who wait for a server.
+ * Keeps an event stream open until the returned function is called. Browsers reconnect after a network failure but not
+ * after a 502, 503 or 429; then this reconnects, with backoff and jitter.
  */
 export function keepOpen(open: () => EventSource, ears: Ears, random = Math.random): () => void {
   let source: EventSource;
@@ -46,8 +46,8 @@ export function keepOpen(open: () => EventSource, ears: Ears, random = Math.rand
 }
 
 /**
- * Runs something only while the page is seen. Without HTTP/2 a browser has six connections to a site for all its tabs, and a stream in
- * each would leave none.
+ * Runs `start` only while the page is visible. Without HTTP/2, all tabs share six connections to a site, and one stream
+ * per tab would use them up.
  */
 export function whileSeen(page: Document, start: (again: boolean) => () => void): () => void {
   let end = page.hidden ? undefined : start(false);

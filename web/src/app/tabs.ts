@@ -12,20 +12,23 @@ function tabs(): BroadcastChannel {
   return channel;
 }
 
-/** How often another tab has changed the session since this page was loaded: what was typed before belongs to whoever typed it. */
+/**
+ * How often another tab has changed the session since this page loaded. Input typed before a change belongs to the
+ * previous user.
+ */
 export function changesByOthers(): number {
   return changes;
 }
 
 /**
- * Tells the other tabs that the session has changed. All share one: whoever signs in or changes the post in one of them would otherwise
- * go on acting in the others as somebody whose desk they no longer show.
+ * Broadcasts that the session has changed. Tabs share one session, so after a sign-in or a change of post the others
+ * would otherwise show one user and act as another.
  */
 export function tellOtherTabs(): void {
   tabs().postMessage("changed");
 }
 
-/** Calls back when another tab has changed the session, until the returned function is called. */
+/** Calls back when another tab changes the session. Returns a function that unsubscribes. */
 export function onOtherTab(changed: () => void): () => void {
   tabs().addEventListener("message", changed);
   return () => tabs().removeEventListener("message", changed);

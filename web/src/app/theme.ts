@@ -1,6 +1,6 @@
 import type { ThemeConfig } from "antd";
 
-/** The one accent, amber for 黄牌 and what needs care, red for 红牌 and what destroys. */
+/** The palette: one accent, amber for 黄牌 and warnings, red for 红牌 and destructive actions. */
 export const colors = {
   accent: "#12565c",
   amber: "#8a5a00",

@@ -6,7 +6,7 @@ import "./pictures.css";
 /** Up to this many bodies have their names beside their dots. */
 const named = 12;
 
-/** Who has answered: one dot for each body, communities by their streets. */
+/** Shows each unit's answer as a dot, with communities grouped by street. */
 export function AnswerDots({ of: h }: { of: Hearing }) {
   const units = new Map(useUnits().data?.map((u) => [u.code, u]));
   const streets = new Map<string, Task[]>();

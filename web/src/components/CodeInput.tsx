@@ -8,7 +8,7 @@ interface Props {
   recovery?: boolean;
 }
 
-/** The field for a code of the second factor. */
+/** The input for a one-time code of the second factor. */
 export function CodeInput({ name, autoFocus, size, recovery = true }: Props) {
   return (
     <Form.Item

@@ -9,7 +9,7 @@ interface Props {
   onChoose: (key: string) => void;
 }
 
-/** Counts side by side, with what is late hatched. Each column has its numbers in words, and is a button. */
+/** A bar chart of counts, with the overdue part hatched. Each bar is a button labelled with its numbers. */
 export function Columns({ title, unit, of, chosen, onChoose }: Props) {
   const most = Math.max(1, ...of.map((c) => c.all));
   return (

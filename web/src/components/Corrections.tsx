@@ -10,7 +10,7 @@ interface Props {
   last?: boolean;
 }
 
-/** What was changed in the application after it was returned, before and after. The first wording stays on record. */
+/** Shows the old and new values of the fields that were changed after an application was returned. */
 export function Corrections({ filing, last }: Props) {
   const unitName = useUnitName();
   const versions = filing.versions ?? [];

@@ -19,7 +19,7 @@ interface Props<V> {
   children: ReactNode;
 }
 
-/** A dialog that makes something new. What was filled in stays when it is refused. */
+/** A dialog with a form that creates a record. The input is kept if the server refuses it. */
 export function CreateModal<V>({
   open,
   onClose,

@@ -15,7 +15,7 @@ interface Props {
   onChange?: (day: string) => void;
 }
 
-/** A civil day: 2026-09-28; empty: none. */
+/** A date picker whose value is a date such as 2026-09-28, or empty. */
 export function DayInput({ id, label, value, min, disabled = false, onChange }: Props) {
   const today = useToday();
   const cells = useDayCells();

@@ -6,7 +6,7 @@ import { sentenceOf } from "../api/errors";
 import type { Question } from "../api/types";
 import { type Answers, Questions } from "./Questions";
 
-/** A table as it was read with the answers of whoever brought it. Nothing of it is stored yet. */
+/** An uploaded spreadsheet with the user's answers and the server's report on it. Nothing is stored yet. */
 export interface Brought<R> {
   file: File;
   answers: Answers;
@@ -27,7 +27,10 @@ interface Props<R> {
   children: (brought: Brought<R>) => ReactNode;
 }
 
-/** Reads a table, asks what only people can tell, and shows what it would become; it is stored only when somebody has looked and agreed. */
+/**
+ * Uploads a spreadsheet for a dry run, asks about ambiguities and shows the report. The import is stored only after the
+ * user confirms it.
+ */
 export function FileImport<R extends { questions: Question[] }>({
   title,
   hint,
@@ -106,7 +109,7 @@ export interface Bad {
   why: string;
 }
 
-/** The cells of a table that cannot be used, each with its place and the reason. */
+/** Lists the invalid cells of a spreadsheet with their position and the reason. */
 export function BadCells({ caption, cells }: { caption: string; cells: Bad[] }) {
   return (
     <div className="table-scroll">

@@ -20,7 +20,7 @@ interface Read {
   fingerprint: string;
 }
 
-/** A roll as it is stored, with what the person who brings it has said. */
+/** The file, answers and options that a roll import sends. */
 export interface Import {
   file: File;
   answers: Answers;
@@ -29,7 +29,7 @@ export interface Import {
   header: ReturnType<typeof idempotent>;
 }
 
-/** The form in which both rolls are sent. */
+/** The multipart body of a roll import, for polls and elections. */
 export const importForm = (v: Import) =>
   formOf({
     file: v.file,
@@ -52,7 +52,7 @@ interface Props extends Brought<Read> {
   store: UseMutationResult<{ version: number }, Error, Import>;
 }
 
-/** What the file of a roll would make, and the button that stores it. */
+/** Shows the dry-run report of a roll import and the button that stores it. */
 export function ImportReport(p: Props) {
   const { file, answers, report, first, unit, store, onDone } = p;
   const { message } = App.useApp();

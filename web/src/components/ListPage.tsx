@@ -23,7 +23,7 @@ interface Props<T> {
   below?: ReactNode;
 }
 
-/** A list with its filters, which live in the address: what it is, the rows page by page, and what to do when there are none. */
+/** The layout of a list page: heading, filters kept in the URL, paginated rows and an empty state. */
 export function ListPage<T>({ title, hint, actions, filters, pages, empty, widen, children, above, below }: Props<T>) {
   const [search, set] = useFilters();
   const names = [...search.keys()];

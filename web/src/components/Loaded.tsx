@@ -3,7 +3,7 @@ import { Button, Skeleton } from "antd";
 import type { ReactNode } from "react";
 import { ApiError, sentenceOf } from "../api/errors";
 
-/** What would be here, and what to do. */
+/** The placeholder of an empty list, with a hint on what to do. */
 export function EmptyState({ title, hint, action }: { title: string; hint?: ReactNode; action?: ReactNode }) {
   return (
     <div className="empty">
@@ -41,7 +41,7 @@ interface Asked<T> {
   refetch: () => unknown;
 }
 
-/** The three states of everything that is asked for: skeleton, error with retry, content. */
+/** Renders a query's state: a skeleton, an error with a retry button, or the content. */
 export function Loaded<T>({
   query,
   children,

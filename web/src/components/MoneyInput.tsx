@@ -10,7 +10,7 @@ interface Props extends Omit<InputProps, "value" | "onChange"> {
   unread?: string;
 }
 
-/** Yuan with two decimals on screen, whole fen outside. */
+/** An input that shows yuan with two decimals; its value is an integer in fen. */
 export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Props) {
   const [text, setText] = useState(value === undefined ? unread : formatYuan(value));
   const parsed = text ? parseYuan(text) : undefined;

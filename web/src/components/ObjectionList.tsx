@@ -6,7 +6,7 @@ import { moment } from "../lib/dates";
 import { Field } from "./Field";
 import { EmptyState } from "./Loaded";
 
-/** What somebody says against a list or a result, and what became of it. */
+/** An objection to a roll or a result, with its answer. */
 export interface Objecting {
   id: string;
   who: string;
@@ -41,7 +41,7 @@ interface Props {
   answer: (id: string, body: { answer: string; upheld: boolean }) => Promise<unknown>;
 }
 
-/** Objections with their answers. Residents have no account: what they say is noted at the counter. */
+/** Lists objections with their answers. Residents have no account, so a clerk enters their objections. */
 export function ObjectionList({ id, title, empty, hint, example, items, may, add, answer }: Props): ReactNode {
   const [adding, setAdding] = useState(false);
   return (

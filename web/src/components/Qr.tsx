@@ -7,7 +7,7 @@ interface Props {
   className?: string;
 }
 
-/** A QR code drawn as one path: sharp on every screen and on paper. */
+/** A QR code as one SVG path, sharp on screen and in print. */
 export function Qr({ text, label, className }: Props) {
   const { size, path } = useMemo(() => drawQr(text), [text]);
   return (

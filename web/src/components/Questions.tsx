@@ -2,7 +2,7 @@ import { Alert, Button, Radio, Select } from "antd";
 import { useId, useState } from "react";
 import type { Question } from "../api/types";
 
-/** The answers to questions, by their ids. */
+/** Answers by question id. */
 export type Answers = Record<string, string>;
 
 interface Props {
@@ -14,7 +14,7 @@ interface Props {
   onAnswered: (answers: Answers) => void;
 }
 
-/** What only the person who brought a table can tell, asked before the report on it counts. */
+/** Asks the questions about an uploaded spreadsheet that must be answered before it can be imported. */
 export function Questions({ questions, busy, onChange, onAnswered }: Props) {
   const [chosen, setChosen] = useState<Answers>({});
   const choose = (id: string, value: string) => {

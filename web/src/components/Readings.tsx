@@ -3,7 +3,7 @@ import { moment } from "../lib/dates";
 
 const shown = 8;
 
-/** Who has seen who is on a roll, and who has printed it. */
+/** The access log of a roll: who viewed or printed it. */
 export function Readings({ of }: { of: Reading[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="readings-title">

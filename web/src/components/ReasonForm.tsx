@@ -25,7 +25,7 @@ interface Props {
   children?: ReactNode;
 }
 
-/** Something that needs a reason: what is missing is said when one tries, and what was filled in stays when it is refused. */
+/** A form for an action that requires a reason. It validates on submit and keeps the input if the server refuses it. */
 export function ReasonForm({ label = "理由", optional, className = "ops-form", ...p }: Props) {
   const [tried, setTried] = useState(false);
   const send = async () => {

@@ -6,7 +6,7 @@ import { keys } from "../api/keys";
 import { moment } from "../lib/dates";
 import { ReasonForm } from "./ReasonForm";
 
-/** Until when the people on the roll of a case are kept. The auditor can hold it beyond that. */
+/** Shows the retention period of the personal data on a roll. An auditor can place a hold on it. */
 export function Retention({ number }: { number: string }) {
   const client = useQueryClient();
   const queryKey = keys.case(number, "retention");

@@ -11,7 +11,7 @@ interface Props {
   size?: "large";
 }
 
-/** A search field that asks once the typing has stopped for a moment. */
+/** A debounced search input. */
 export function SearchField({ value, onSearch, placeholder, label, width = 240, size }: Props) {
   const [text, setText] = useState(value);
   useEffect(() => setText(value), [value]);

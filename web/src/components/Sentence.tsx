@@ -16,7 +16,7 @@ function toneOf(tone: string): Tone {
   return tone in icons ? (tone as Tone) : "normal";
 }
 
-/** The state of a case or task as a person would say it; the words come from the server, in one wording everywhere. */
+/** Shows the status sentence of a case or task. The server writes it, so the wording is the same everywhere. */
 export function Sentence({ of, large }: { of: SentenceData; large?: boolean }) {
   const tone = toneOf(of.tone);
   const parts = of.parts?.length ? of.parts : [{ text: of.text }];

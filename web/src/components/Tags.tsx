@@ -3,7 +3,7 @@ import { useToday } from "../app/now";
 import { hourOf, shortDay } from "../lib/dates";
 import { holderTitle } from "../lib/names";
 
-/** 黄牌 or 红牌, in words as well as in colour. */
+/** Shows 黄牌 or 红牌 as text and colour. */
 export function CardTag({ card }: { card?: string }) {
   if (card === "red") {
     return <span className="tag tag-red">红牌</span>;
@@ -22,7 +22,7 @@ interface DueProps {
   paused?: boolean;
 }
 
-/** What is left of a deadline, in the words of the server: the phrase first, then the day with its weekday. */
+/** Shows the time left until a deadline, as worded by the server, and the due date with its weekday. */
 export function DueTag({ day, due, left, card, paused }: DueProps) {
   const year = useToday().slice(0, 4);
   if (paused) {
@@ -47,7 +47,7 @@ interface HolderLike {
   user_name?: string;
 }
 
-/** In whose court something is. Whoever acts for somebody else must see for whom: he answers in the name of that office. */
+/** Shows who holds a task, and on whose behalf if it is delegated. */
 export function HolderTag({ holder, mine, acting }: { holder: HolderLike; mine?: boolean; acting?: string }) {
   return (
     <span className="holder">
@@ -58,12 +58,12 @@ export function HolderTag({ holder, mine, acting }: { holder: HolderLike; mine?:
   );
 }
 
-/** 代 魏街（望潮街道）: on whose behalf one acts. */
+/** Shows on whose behalf the user acts: 代 魏街（望潮街道）. */
 export function ActingTag({ who }: { who: string }) {
   return <span className="tag tag-yellow">代 {who}</span>;
 }
 
-/** The state of a case, in the words of its procedure where they are at hand. */
+/** Shows the state of a case, with its procedure's label if one is given. */
 export function StateTag({ state, name }: { state: string; name?: string }) {
   const [text, colour] = states[state] ?? [state, "grey"];
   return <span className={`tag tag-${colour}`}>{name ?? text}</span>;
@@ -84,5 +84,5 @@ const words = {
 
 export const caseStates = Object.keys(words) as (keyof typeof words)[];
 
-/** The words and the colour of a state. */
+/** The label and colour of each state. */
 export const states: Record<string, [string, string]> = words;

@@ -14,7 +14,7 @@ interface Props {
   levels?: string[];
 }
 
-/** Chooses one unit from the tree, found by typing a part of its name. */
+/** Selects one unit from the tree, searchable by name. */
 export function UnitSelect({
   value,
   onChange,

@@ -22,7 +22,7 @@ interface Props {
 
 let serial = 0;
 
-/** Attachments: chosen or dropped, with progress, and with the reason when one is refused. */
+/** Uploads attachments by file picker or drop, showing progress and errors. */
 export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
   const input = useRef<HTMLInputElement>(null);
   const done = useRef(value);

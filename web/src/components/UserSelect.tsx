@@ -8,7 +8,7 @@ interface Props {
   without?: string;
 }
 
-/** Chooses a person, found by name, unit or post. */
+/** Selects a user, searchable by name, unit or post. */
 export function UserSelect({ id, value, onChange, without }: Props) {
   const { people, search, field } = usePeople();
   return (

@@ -14,7 +14,7 @@ export function useCase(number: string) {
 
 const limit = 200;
 
-/** The whole record of a case: it is read to the end, page by page. */
+/** Loads all events of a case, page by page. */
 export function useEvents(number: string) {
   const query = useInfiniteQuery({
     queryKey: keys.case(number, "events"),

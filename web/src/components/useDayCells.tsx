@@ -2,7 +2,7 @@ import type { DatePickerProps } from "antd";
 import dayjs from "dayjs";
 import { useCalendars } from "../app/now";
 
-/** The cells of a date picker with the days off in grey, and 休 and 班 where the year's arrangement differs from the week. */
+/** Renders date picker cells with days off in grey, and 休 or 班 where the holiday calendar overrides the weekday. */
 export function useDayCells(): DatePickerProps["cellRender"] {
   const years = useCalendars().data?.years;
   return (date, { type, originNode }) => {

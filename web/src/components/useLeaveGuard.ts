@@ -3,8 +3,8 @@ import { useEffect } from "react";
 import { useBlocker } from "react-router";
 
 /**
- * Asks before something that was typed and not kept is left behind, inside the console and by closing the page. A page that saves by
- * itself does so first, and asks only when that fails.
+ * Asks for confirmation before the user navigates away or closes the tab with unsaved input. With `save`, it saves
+ * first and asks only if that fails.
  */
 export function useLeaveGuard(dirty: boolean, save?: () => Promise<unknown>) {
   const { modal } = App.useApp();

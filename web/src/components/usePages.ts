@@ -2,7 +2,7 @@ import { type QueryKey, useInfiniteQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { Page } from "../api/types";
 
-/** What is printed is asked for once: each time is put on record. */
+/** Query options for printouts: no refetching, because each request is audited. */
 export const printed = {
   staleTime: Number.POSITIVE_INFINITY,
   gcTime: 0,
@@ -10,7 +10,7 @@ export const printed = {
   refetchOnReconnect: false,
 };
 
-/** A list that is read page by page with the server's cursor. */
+/** Loads a list page by page with the server's cursor. */
 export function usePages<T>(
   queryKey: QueryKey,
   read: (after: string | undefined) => Promise<Page<T>>,

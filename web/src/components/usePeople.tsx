@@ -5,7 +5,7 @@ import { api, data } from "../api/client";
 import { keys } from "../api/keys";
 import type { ActionOffer, Person } from "../api/types";
 
-/** Somebody, or a post, as a list of choices shows it; or a heading above some. */
+/** An option of a select: a person, a post or a group heading. */
 export interface Choice {
   value?: string;
   /** Both lines in one, for the field itself and for those who listen. */
@@ -23,8 +23,7 @@ export function choice(value: string, name: string, beside: string): Choice {
 
 export const personChoice = (p: Person, value = p.user) => choice(value, p.name, p.posts.map(postName).join("；"));
 
-/** People whose name, unit or post has the words that are typed, and what a field needs to show them; only those with a certain post, in units
- * at certain levels. */
+/** Searches people by name, unit or post and returns the props for a select. `only` restricts them by post and unit level. */
 export function usePeople(only?: ActionOffer["needs"]["to"]) {
   const [text, setText] = useState("");
   const { data: found, isFetching } = useQuery({

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data } from "../api/client";
 import { keys } from "../api/keys";
 
-/** The kinds of post there are, in the order in which an administrator chooses. */
+/** Loads the roles that a post can have, in display order. */
 export function useRoles() {
   return useQuery({
     queryKey: keys.roles,

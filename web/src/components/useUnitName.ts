@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from "react";
 import { useUnits } from "./useUnits";
 
-/** Names units by their code; a code stays visible until the units are read. */
+/** Returns a function from a unit's code to its name. It returns the code until the units are loaded. */
 export function useUnitName(): (code: string) => string {
   const { data } = useUnits();
   const names = useMemo(() => new Map((data ?? []).map((u) => [u.code, u.name])), [data]);

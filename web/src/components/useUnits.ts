@@ -20,7 +20,7 @@ interface UnitNode {
   children: UnitNode[];
 }
 
-/** The name of a unit, with the word that it takes nothing new. */
+/** The name of a unit, marked if it is disabled. */
 export function unitTitle(u: Unit): string {
   return u.disabled ? `${u.name}（已停用）` : u.name;
 }

@@ -1,6 +1,6 @@
 import type { Task } from "../api/types";
 
-/** What a dot says. Each has a sign of its own: paper has no colour. */
+/** The symbol and label of each answer status. Symbols differ because printouts have no colour. */
 export const marks = {
   against: ["✕", "不同意"],
   unless: ["!", "附条件"],
@@ -29,14 +29,17 @@ export function markOf(t: Task): Mark {
   return t.answer === "agree_if" ? "unless" : "agreed";
 }
 
-/** The last word of each unit in a stage. */
+/** The latest task of each unit in one stage. */
 export interface Hearing {
   stage: string;
   title: string;
   tasks: Task[];
 }
 
-/** The stages in the order in which they began. Who was asked again counts once; extra signers stand beside those who added them. */
+/**
+ * Groups tasks by stage, in the order the stages began. A unit that was asked again counts once; added signers count
+ * separately.
+ */
 export function hearings(tasks: Task[]): Hearing[] {
   const stages = new Map<string, Map<string, Task>>();
   for (const t of tasks) {
@@ -50,17 +53,17 @@ export function hearings(tasks: Task[]): Hearing[] {
   });
 }
 
-/** Three answers are read faster as a picture. */
+/** Whether a stage has enough answers to be shown as dots. */
 export const isMany = (h: Hearing) => h.tasks.length >= 3;
 
-/** How many have each mark, objections first. */
+/** Counts the tasks by answer status, objections first. */
 export function tally(tasks: Task[]): [Mark, number][] {
   return (Object.keys(marks) as Mark[])
     .map((m): [Mark, number] => [m, tasks.filter((t) => markOf(t) === m).length])
     .filter(([, n]) => n > 0);
 }
 
-/** What a decider should read, objections and conditions first, then the newest. */
+/** The answers that a decider should read: objections and conditions first, then the newest. */
 export function voices(all: Hearing[]): Task[] {
   const weight = (t: Task) => Object.keys(marks).indexOf(markOf(t));
   return all

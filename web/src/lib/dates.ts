@@ -4,10 +4,13 @@
 const offset = 8 * 3600_000;
 const weekdays = ["周日", "周一", "周二", "周三", "周四", "周五", "周六"];
 
-/** A civil day: 2026-09-28. */
+/** A calendar date: 2026-09-28. */
 export type Day = string;
 
-/** How a date field shows a day, and how a day may be typed. None ends in a single digit: the picker rewrites its text once one fits. */
+/**
+ * The display format of a date input, then the formats it accepts. None ends in a single digit, because the picker
+ * rewrites its text as soon as one matches.
+ */
 export const dayFormats = [
   "YYYY-MM-DD ddd",
   "YYYY-MM-DD",
@@ -18,7 +21,7 @@ export const dayFormats = [
   "YYYY年MM月DD日",
 ];
 
-/** Reads a typed day, with or without its weekday; undefined when the text names no day of the calendar. */
+/** Parses a typed date, with or without its weekday. Undefined if it is not a valid date. */
 export function readDay(text: string): Day | undefined {
   const bare = text.normalize("NFKC").replace(/\s|\(?(周|星期).\)?/g, "");
   const [, year, month = "", date = ""] =
@@ -27,17 +30,17 @@ export function readDay(text: string): Day | undefined {
   return !Number.isNaN(Date.parse(`${day}T00:00:00Z`)) && addDays(day, 0) === day ? day : undefined;
 }
 
-/** The civil day of an instant in Asia/Shanghai. */
+/** The date of an instant in Asia/Shanghai. */
 export function dayOf(at: string | number | Date): Day {
   return new Date(new Date(at).getTime() + offset).toISOString().slice(0, 10);
 }
 
-/** The next day, or any other number of days away. */
+/** Adds a number of days to a date. */
 export function addDays(day: Day, n: number): Day {
   return new Date(Date.parse(`${day}T00:00:00Z`) + n * 86400_000).toISOString().slice(0, 10);
 }
 
-/** The number of calendar days from one civil day to another; negative when the other is earlier. */
+/** The number of calendar days between two dates; negative if `to` is earlier. */
 export function daysBetween(from: Day, to: Day): number {
   return Math.round((Date.parse(`${to}T00:00:00Z`) - Date.parse(`${from}T00:00:00Z`)) / 86400_000);
 }
@@ -49,12 +52,12 @@ export function weekdayOf(day: Day): number {
 
 let present = dayOf(Date.now()).slice(0, 4);
 
-/** Tells the year of the platform's clock, which in a demonstration is not that of this machine. */
+/** Sets the current year from the platform's clock, which in a demonstration differs from the browser's. */
 export function tellYear(today: Day): void {
   present = today.slice(0, 4);
 }
 
-/** The one way in which a screen shows a day: 9月28日（周一）, with its year when that is not the present one. */
+/** Formats a date for the screen: 9月28日（周一）, with the year unless it is the current one. */
 export function shortDay(day: Day | undefined, year = present): string {
   if (!day || !/^\d{4}-\d{2}-\d{2}$/.test(day)) {
     return "";
@@ -64,40 +67,40 @@ export function shortDay(day: Day | undefined, year = present): string {
   return y !== year ? `${y}年${text}` : text;
 }
 
-/** 2026年9月28日（周一）, for what is printed and kept. */
+/** Formats a date for printouts: 2026年9月28日（周一）. */
 export function longDay(day: Day | undefined): string {
   return shortDay(day, "");
 }
 
-/** The day as official papers write it: 2026年11月4日. */
+/** Formats a date for official documents: 2026年11月4日. */
 export function paperDay(day: Day): string {
   const [year, month, date] = day.split("-").map(Number);
   return `${year}年${month}月${date}日`;
 }
 
-/** 09:32 in Asia/Shanghai. */
+/** Formats a time of day in Asia/Shanghai: 09:32. */
 export function clockTime(at: string | number | Date): string {
   return new Date(new Date(at).getTime() + offset).toISOString().slice(11, 16);
 }
 
-/** 9月28日（周一） 09:32, with the year of another one. */
+/** Formats a date and time: 9月28日（周一） 09:32, with the year unless it is the current one. */
 export function moment(at: string | number | Date | undefined): string {
   return at ? `${shortDay(dayOf(at))} ${clockTime(at)}` : "";
 }
 
-/** 9月28日 09:32, as one says it in a sentence; with the year when it is not the year of the other moment. */
+/** Formats a date and time within a sentence: 9月28日 09:32, with the year unless it is that of `now`. */
 export function plainMoment(at: string | number | Date, now: string | number | Date): string {
   const [year, month, day] = dayOf(at).split("-");
   const date = `${Number(month)}月${Number(day)}日 ${clockTime(at)}`;
   return dayOf(now).startsWith(`${year}-`) ? date : `${year}年${date}`;
 }
 
-/** 2026年9月28日（周一） 09:32, for what is printed and kept. */
+/** Formats a date and time for printouts: 2026年9月28日（周一） 09:32. */
 export function longMoment(at: string | number | Date | null | undefined): string {
   return at ? `${longDay(dayOf(at))} ${clockTime(at)}` : "";
 }
 
-/** An exclusive end as people say it: 00:00 of a day is 24:00 of the day before. */
+/** Formats an exclusive end: 00:00 is shown as 24:00 of the day before. */
 export function endMoment(at: string | null | undefined): string {
   if (!at) {
     return "";
@@ -105,20 +108,17 @@ export function endMoment(at: string | null | undefined): string {
   return clockTime(at) === "00:00" ? `${longDay(lastDay(at))} 24:00` : longMoment(at);
 }
 
-/**
- * The last civil day of an exclusive end: 24:00 of a day is 00:00 of the next one, and people speak of the day that
- * ends, not of the one that begins.
- */
+/** The last date before an exclusive end: for 00:00, the day before. */
 export function lastDay(due: string): Day {
   return dayOf(new Date(due).getTime() - 1);
 }
 
-/** A text of the screen for paper: a day without a year is one of the present year. */
+/** Adds the current year to the dates in a text that have none, for printouts. */
 export function withYears(text: string): string {
   return text.replace(/(^|[^年\d])(\d{1,2}月\d{1,2}日)/g, `$1${present}年$2`);
 }
 
-/** Days as spans: «10月1日（周四）至10月7日（周三）». Those of the year given stand under its name. */
+/** Formats dates as ranges: «10月1日（周四）至10月7日（周三）». The given year is omitted. */
 export function spansOf(days: Day[], year?: string): string[] {
   const spans: [Day, Day][] = [];
   for (const day of [...days].sort()) {
@@ -134,7 +134,7 @@ export function spansOf(days: Day[], year?: string): string[] {
   );
 }
 
-/** The time of a deadline that ends within its day, to stand behind that day; nothing for one that ends with it. */
+/** The time of day of a deadline, to follow its date. Empty if it is due at the end of the day. */
 export function hourOf(due: string | null | undefined): string {
   return due && clockTime(due) !== "00:00" ? clockTime(due) : "";
 }

@@ -10,7 +10,7 @@ export const markWords = {
   held: "暂停",
 } satisfies Record<DayMark["state"], string>;
 
-/** What is to be done next: first what is late. */
+/** The next planned day that needs action; an overdue one comes first. */
 export function nextOf(line: DayMark[]): DayMark | undefined {
   return line.find((d) => d.state === "late") ?? line.find((d) => d.state !== "done" && d.state !== "held");
 }

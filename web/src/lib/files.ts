@@ -34,7 +34,7 @@ export function fileProblem(name: string, size: number): string | undefined {
 
 const units = ["KB", "MB", "GB", "TB"];
 
-/** A size with its largest unit. */
+/** Formats a size with the largest unit that fits. */
 export function formatBytes(n: number): string {
   if (n < 1024) {
     return `${n} B`;
@@ -48,7 +48,7 @@ export function formatBytes(n: number): string {
   return `${value < 10 ? value.toFixed(1) : Math.round(value)} ${units[unit]}`;
 }
 
-/** Hands a text to the browser as a file to keep. */
+/** Downloads a text as a file. */
 export function saveText(name: string, text: string, type = "application/json"): void {
   saveBlob(name, new Blob([text], { type }));
 }

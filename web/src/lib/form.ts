@@ -16,7 +16,7 @@ export interface FieldSchema {
   maxLength?: number;
 }
 
-/** Layout hints of a form, in the words of the procedure's own file. */
+/** The layout hints of a form, as in the procedure's ui.json. */
 export interface FormHints {
   sections?: { title: string; fields: string[]; collapsed?: boolean; help?: string; line?: string }[];
   /** What a field begins with, by the post of whoever fills it in. */
@@ -53,7 +53,7 @@ export function lineOf(line: string, schema: FieldSchema, form: Record<string, u
   });
 }
 
-/** Every field in exactly one section: fields that no section names come last. */
+/** Assigns each field to exactly one section. Fields that no section lists come last. */
 export function sectionsOf(schema: FieldSchema, hints: FormHints): FormSection[] {
   const all = Object.keys(schema.properties ?? {});
   const sections = (hints.sections ?? []).map((s) => ({ ...s, fields: s.fields.filter((f) => all.includes(f)) }));
@@ -65,7 +65,7 @@ export function sectionsOf(schema: FieldSchema, hints: FormHints): FormSection[]
   return sections.filter((s) => s.fields.length > 0);
 }
 
-/** Whether a field is asked for, given what the others say. */
+/** Whether a conditional field is shown, given the other values. */
 export function isAsked(field: string, form: Record<string, unknown>, hints: FormHints): boolean {
   const conditions = hints.when?.[field] ?? {};
   if (hints.later?.includes(field)) {
@@ -80,7 +80,7 @@ export function isAsked(field: string, form: Record<string, unknown>, hints: For
   });
 }
 
-/** The value of a field as a person reads it. A field inside of a list or an object has its own widget, named with dots. */
+/** Formats a field's value for display. Widgets of nested fields are looked up by dotted path. */
 export function valueText(
   schema: FieldSchema,
   value: unknown,
@@ -177,7 +177,7 @@ export function changesOf(
     .filter((c) => c.before !== c.after);
 }
 
-/** The fields that tell the matter in five lines: those the procedure names, or the first that must be filled in. */
+/** The fields of a case's summary: those the procedure lists, or else the first required ones. */
 export function briefFields(schema: FieldSchema, hints: FormHints): string[] {
   if (hints.brief?.length) {
     return hints.brief.filter((f) => !hints.later?.includes(f)).slice(0, 6); // what is asked for later is not missing now
@@ -192,7 +192,7 @@ export function briefFields(schema: FieldSchema, hints: FormHints): string[] {
   return [...(text ? [text] : []), ...facts].slice(0, 5);
 }
 
-/** Fills in the defaults of the schema without touching what is there. */
+/** Fills in the schema's defaults where the form has no value. */
 export function withDefaults(schema: FieldSchema, form: Record<string, unknown>): Record<string, unknown> {
   const filled = { ...form };
   for (const [name, s] of Object.entries(schema.properties ?? {})) {
@@ -206,8 +206,8 @@ export function withDefaults(schema: FieldSchema, form: Record<string, unknown>)
 }
 
 /**
- * What a new application takes over from an earlier one: all but its days, what later stages asked for, and what was fixed when it was filed,
- * such as the case to which it referred.
+ * Copies an earlier application into a new one, without its dates, the fields of later stages and the values fixed at
+ * filing, such as a linked case.
  */
 export function copied(
   schema: FieldSchema,
@@ -225,7 +225,7 @@ export function copied(
   );
 }
 
-/** The words by which an earlier case of the same subject is found: the longest piece without a number, since years change. */
+/** The search text for earlier cases on the same subject: the longest part without digits, since years change. */
 export function subjectOf(form: Record<string, unknown>): string {
   const subject = form.estate ?? form.title ?? form.matter;
   const pieces = typeof subject === "string" ? subject.split(/[\s\d０-９]+(?:年度?)?/) : [];
@@ -233,12 +233,12 @@ export function subjectOf(form: Record<string, unknown>): string {
   return longest.length >= 4 ? longest.slice(0, 50) : "";
 }
 
-/** What a stage sends: the fields that it writes. The server keeps the others as they are. */
+/** The fields that a stage writes. Only these are sent; the server keeps the others. */
 export function writtenAt(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
   return Object.fromEntries(Object.entries(formToSend(form, hints)).filter(([f]) => !hints.settled?.includes(f)));
 }
 
-/** What is sent: without what is not asked for and without empty values. An empty list is none. */
+/** The form without hidden fields, empty values and empty lists. */
 export function formToSend(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
   return Object.fromEntries(Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints)));
 }

@@ -1,4 +1,4 @@
-/** A new idempotency key: one for each thing a person means to do, repeated when the request is repeated. */
+/** A new idempotency key. Use one per user action, and reuse it for retries. */
 export function newKey(): string {
   if (typeof crypto.randomUUID === "function") {
     return crypto.randomUUID();

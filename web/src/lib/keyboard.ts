@@ -1,4 +1,4 @@
-/** Whether a key belongs to what is open or being written, and not to the page. */
+/** Whether a key event belongs to an input or an open dialog, so that page shortcuts must ignore it. */
 export function isTyping(e: KeyboardEvent): boolean {
   const at = e.target instanceof Element ? e.target : undefined;
   return (

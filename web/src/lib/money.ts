@@ -11,8 +11,8 @@ const shape = /^\u00a5? ?([1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?: \d{3})+|\d+)(?
 const places: Record<string, number> = { 万: 6, 亿: 10 };
 
 /**
- * Reads «9,600.00» as 960000 fen, also with full-width digits and signs, and «12万». What can be read in two ways (1200,50) is refused.
- * The server has the same reader (rules.ReadYuan); both are tested with rules/testdata/money.json.
+ * Parses «9,600.00» as 960000 fen; full-width characters and «12万» are accepted too. Ambiguous input (1200,50) is
+ * refused. The server's rules.ReadYuan does the same; both are tested with rules/testdata/money.json.
  */
 export function parseYuan(input: string): Parsed {
   const [, whole, decimals = "", unit = ""] = shape.exec(halfWidth(input).replace(/\s+/g, " ").trim()) ?? [];
@@ -24,7 +24,7 @@ export function parseYuan(input: string): Parsed {
   return fen > maxFen ? { ok: false, message: "金额过大，最多 10 亿元" } : { ok: true, fen: Number(fen) };
 }
 
-/** Writes 960000 fen as «9,600.00». */
+/** Formats 960000 fen as «9,600.00». */
 export function formatYuan(fen: number): string {
   const digits = Math.abs(Math.trunc(fen)).toString().padStart(3, "0");
   const yuan = digits.slice(0, -2).replace(/\B(?=(\d{3})+(?!\d))/g, ",");

@@ -5,12 +5,12 @@ interface HolderLike {
   user_name?: string;
 }
 
-/** A holder in a sentence: the unit, or the person with the unit behind. */
+/** Formats a task's holder: the unit, or the person followed by the unit. */
 export function holderTitle(h: HolderLike): string {
   return h.user_name ? `${h.user_name}（${h.unit_name}）` : h.unit_name;
 }
 
-/** An actor as the record shows one: «李某 代 王某». */
+/** Formats an actor with the person represented: «李某 代 王某». */
 export function actorTitle(a: { name: string; for_name?: string }): string {
   return a.for_name ? `${a.name} 代 ${a.for_name}` : a.name;
 }
@@ -19,7 +19,7 @@ export function isSystem(a: { user?: string }): boolean {
   return !a.user;
 }
 
-/** How several holders of one stage answer together. */
+/** The label of each way in which several holders answer one stage. */
 export const signs: Record<string, string> = {
   all: "会签",
   any: "或签",

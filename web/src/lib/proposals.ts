@@ -22,13 +22,13 @@ function withValue(at: unknown, path: string[], value: unknown): unknown {
 
 const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
 
-/** What the check found, without what it held against fields that have been changed since: a filled field is not told to be filled. */
+/** Drops the blocking findings on fields that have changed since the check ran. */
 export function standing(findings: Finding[], judged: FormData | undefined, form: FormData): Finding[] {
   const changed = (path: string[]) => !same(valueAt(judged, path), valueAt(form, path));
   return findings.filter((f) => !(f.level === "block" && !f.stops && f.field && changed(f.field.split("."))));
 }
 
-/** What the server refused, without what it held against fields that have been changed since they were sent. */
+/** Drops the server's errors on fields that have changed since they were sent. */
 export function stillRefused<T extends { path: string }>(refused: T[], sent: FormData | undefined, form: FormData): T[] {
   return refused.filter(({ path }) => {
     const [part, field] = path.split(".");
@@ -37,8 +37,8 @@ export function stillRefused<T extends { path: string }>(refused: T[], sent: For
 }
 
 /**
- * Fills in what the check proposes: fields that are empty, and those that still hold the last proposal. What a person has chosen or
- * cleared stays.
+ * Applies the values that the check suggests to fields that are empty or still hold the previous suggestion. Values
+ * that the user entered or cleared stay.
  */
 export function propose(form: FormData, proposed: Record<string, unknown>, last: Record<string, unknown>): FormData {
   let filled: unknown = form;

@@ -8,7 +8,7 @@ interface QrDrawing {
 
 const quietZone = 4;
 
-/** Draws a text as a QR code of medium error correction: paper gets folded. */
+/** Encodes a text as a QR code with medium error correction, since paper gets folded. */
 export function drawQr(text: string): QrDrawing {
   const code = generate(text, { minCorrectionLevel: correction.M });
   let path = "";

@@ -22,7 +22,10 @@ export interface Segment {
   stages: StageRound[];
 }
 
-/** The stage bar: the segments in the order of the procedure, with the rounds that were really run. A case is carried through, cut short, or has not ended. */
+/**
+ * The segments of the stage bar in procedure order, with the rounds actually run, for a case that is completed, ended
+ * early or still open.
+ */
 export function segmentsOf(
   defs: StageDef[],
   rounds: StageRound[],

@@ -28,7 +28,7 @@ export const outcomeWords: Record<string, string> = {
   invalid: "参与未达规定比例，表决不成立",
 };
 
-/** Whether a vote can still pass; «!» marks what is certain. */
+/** The labels for whether a vote can still pass; «!» marks a certain outcome. */
 export const chanceWords: Record<string, [string, string]> = {
   waiting: ["还没有开始", "grey"],
   open: ["还可以通过", "accent"],
@@ -40,43 +40,43 @@ export const chanceWords: Record<string, [string, string]> = {
   "over!": ["不再变动", "grey"],
 };
 
-/** What a head is called: 业主 and residents are persons, households are 户. */
+/** The unit in which voters are counted: persons for owners and residents, 户 for households. */
 export function headUnit(counting: string | undefined): string {
   return counting === "household" ? "户" : "人";
 }
 
-/** A roll names a building by its number alone, or as people say it. */
+/** Formats a building, which a roll gives as a bare number or as a name. */
 export function buildingWords(building: string): string {
   return /^\d+$/.test(building) ? `${building} 号楼` : building || "未注明楼号";
 }
 
-/** The title of a vote names its estate as a rule; where it does not, the estate stands before it. */
+/** The title of a vote, prefixed with its estate unless it already names it. */
 export function projectWords(p: { estate: string; title: string }): string {
   return p.title.includes(p.estate) ? p.title : `${p.estate} ${p.title}`;
 }
 
-/** Who votes for a voter, where that is not plain from the names: a chosen joint owner, a guardian. */
+/** Who votes on a voter's behalf, such as a chosen joint owner or a guardian, if the names do not show it. */
 export function speakerWords(v: { names: string[]; speaker?: string }): string {
   return v.speaker && !(v.names.length === 1 && v.names[0] === v.speaker) ? `（由 ${v.speaker} 表决）` : "";
 }
 
-/** 1234567 as 1,234,567. */
+/** Formats 1234567 as 1,234,567. */
 export function grouped(n: number): string {
   return String(Math.trunc(n)).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
 }
 
-/** An area in 0.01 m² as 5,440.00. */
+/** Formats an area given in 0.01 m²: 5,440.00. */
 export function squareMetres(area: number): string {
   const digits = String(Math.abs(Math.trunc(area))).padStart(3, "0");
   return `${area < 0 ? "-" : ""}${grouped(Number(digits.slice(0, -2)))}.${digits.slice(-2)}`;
 }
 
-/** A number of one measure, without its unit. */
+/** Formats a head count or an area, without its unit. */
 export function amount(measure: string, n: number): string {
   return measure === "area" ? squareMetres(n) : grouped(n);
 }
 
-/** A share of a whole in percent, rounded down to two digits: 66.66%. A dash when there is nothing to share. */
+/** Formats a percentage, rounded down to two decimals: 66.66%. A dash if the total is zero. */
 export function percentFloor(part: number, whole: number): string {
   if (whole <= 0 || part < 0) {
     return "—";
@@ -85,22 +85,25 @@ export function percentFloor(part: number, whole: number): string {
   return `${points / BigInt(100)}.${String(points % BigInt(100)).padStart(2, "0")}%`;
 }
 
-/** 2/3 以上, 超过 1/2. */
+/** Formats a threshold: 2/3 以上, 超过 1/2. */
 export function ratioWords(r: Ratio): string {
   return r.strict ? `超过 ${r.num}/${r.den}` : `${r.num}/${r.den} 以上`;
 }
 
-/** The server says with the largest number of 64 bits that no ballots can help; JSON numbers cannot hold it exactly. */
+/**
+ * Whether a number is the server's marker for an unreachable threshold: the largest 64-bit integer, which a JSON number
+ * cannot hold exactly.
+ */
 export function unreachable(n: number): boolean {
   return n > Number.MAX_SAFE_INTEGER;
 }
 
-/** A personal code as it is printed: 4-4-4-4. */
+/** Formats a personal code in groups: 4-4-4-4. */
 export function groupedCode(code: string): string {
   return (plainCode(code).match(/.{1,4}/g) ?? []).join("-");
 }
 
-/** A code as it is typed: spaces and dashes do not matter, nor capitals, and letters that look like digits are digits. */
+/** Normalises a typed code: ignores spaces, dashes and case, and reads letters that resemble digits as digits. */
 export function plainCode(text: string): string {
   return text
     .replace(/[\uff01-\uff5e]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0xfee0))
@@ -112,7 +115,7 @@ export function plainCode(text: string): string {
 
 const codeLength = 16;
 
-/** What is wrong with a code as typed, or nothing. Crockford's alphabet has no I, L, O and U. */
+/** Validates a typed code and returns the error message, if any. Crockford's alphabet has no I, L, O or U. */
 export function codeProblem(text: string): string | undefined {
   const code = plainCode(text);
   if (code.length === 0) {
@@ -128,7 +131,7 @@ export function codeProblem(text: string): string | undefined {
   return undefined;
 }
 
-/** The number of a voter as typed or scanned: «12» and «CS-2026-000731#0012» are both 0012. */
+/** Normalises a typed or scanned voter number: «12» and «CS-2026-000731#0012» both give 0012. */
 export function voterNumber(text: string): string {
   const typed = text
     .slice(text.lastIndexOf("#") + 1)
@@ -137,7 +140,7 @@ export function voterNumber(text: string): string {
   return /^\d{1,3}$/.test(digits) ? digits.padStart(4, "0") : digits;
 }
 
-/** Reads «5,440.00» m² as 544000; undefined when it is no area. */
+/** Parses «5,440.00» m² as 544000. Undefined if it is not a valid area. */
 export function parseArea(input: string): number | undefined {
   const match = /^(\d{1,3}(?:,\d{3})+|\d{1,11})(?:\.(\d{0,2}))?$/.exec(input.trim());
   return match ? Number(`${(match[1] ?? "").replace(/,/g, "")}${(match[2] ?? "").padEnd(2, "0")}`) : undefined;

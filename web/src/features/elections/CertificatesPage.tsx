@@ -8,7 +8,7 @@ import { seatedOf } from "./days";
 import "../../components/print.css";
 import "./certificate.css";
 
-/** The certificates (当选证书) of a committee, a sheet for each member, with room for the seal. */
+/** Prints the certificates of election (当选证书), one sheet per member, with room for the seal. */
 export function Component() {
   const { number = "" } = useParams();
   const query = useElection(number);

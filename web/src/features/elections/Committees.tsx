@@ -2,7 +2,7 @@ import type { CommitteeFigures } from "../../api/types";
 import { useCommittees } from "./api";
 import { share } from "./days";
 
-/** Who sits on the new committees, in numbers. It is there once one has been elected. */
+/** Statistics on the members of the newly elected committees. Hidden until one is elected. */
 export function Committees({ filter }: { filter: { unit?: string } }) {
   const total = useCommittees(filter).data?.total;
   if (!total?.committees) {

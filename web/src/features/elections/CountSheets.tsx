@@ -10,7 +10,10 @@ interface Props {
   may: boolean;
 }
 
-/** The count sheets of the polling stations: each is entered by two people, who see each other's numbers when both are done. */
+/**
+ * The count sheets of the polling stations. Two people enter each independently, and see each other's numbers only when
+ * both are done.
+ */
 export function CountSheets({ number, ballot, may }: Props) {
   const [station, setStation] = useState<string>();
   const open = ballot.sheets.find((s) => s.station === station);

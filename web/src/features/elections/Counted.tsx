@@ -2,7 +2,7 @@ import { CheckOutlined } from "@ant-design/icons";
 import type { CountedBallot } from "../../api/types";
 import { longMoment } from "../../lib/dates";
 
-/** What a ballot came to: who is elected, and everybody's votes. */
+/** The result of a ballot: who is elected, and each candidate's votes. */
 export function Counted({ result: r }: { result: CountedBallot }) {
   return (
     <>

@@ -7,7 +7,7 @@ import { dayFormats, shortDay } from "../../lib/dates";
 import { useTrial } from "./api";
 import { DayLine } from "../../components/DayLine";
 
-/** The days of an election, and what another election day would make of them. */
+/** The schedule of an election, with a preview for another election day. */
 export function Days({ board }: { board: ElectionBoard }) {
   const [day, setDay] = useState<string>();
   const trial = useTrial(board.case.number, day);

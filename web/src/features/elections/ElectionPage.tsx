@@ -15,7 +15,7 @@ import { seatedOf, share, votedOn } from "./days";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 
-/** One community's election: its days, who stands, and the count. */
+/** The page of one election: schedule, candidates and count. */
 export function Component() {
   const { number = "" } = useParams();
   const query = useElection(number);

@@ -16,7 +16,7 @@ import { Ending } from "./Ending";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 
-/** Every community whose committee is being elected, day by day against its election day. */
+/** Lists the communities' elections with their progress towards election day. */
 export function Component() {
   const [search, set] = useFilters();
   const filter = compact({ unit: search.get("unit") ?? undefined });

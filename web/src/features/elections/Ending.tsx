@@ -6,7 +6,7 @@ import { useTerms } from "./api";
 import { renewalLink } from "./renewal";
 import "../../components/days.css";
 
-/** The communities that have to elect soon and have not begun, with the last day of their committee's term. */
+/** Lists the communities whose committee's term ends soon and whose election has not started. */
 export function Ending({ filter }: { filter: { unit?: string } }) {
   const today = useToday();
   const terms = useTerms(filter).data?.items ?? [];

@@ -7,7 +7,7 @@ import type { CaseProps } from "../../app/feature";
 import { shortDay } from "../../lib/dates";
 import "../../components/notice.css";
 
-/** The numbered set of an election: what hangs, and what is still to come on which day. */
+/** Lists the numbered notices of an election: those published, and the dates of those to come. */
 export default function NoticeSeries({ detail }: CaseProps) {
   const { number } = detail.case;
   const query = useQuery({

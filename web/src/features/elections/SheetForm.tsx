@@ -13,7 +13,7 @@ interface Props {
   onDone: () => void;
 }
 
-/** The paper count sheet on the screen, in the same order. */
+/** The form for entering a count sheet, in the order of the paper sheet. */
 export function SheetForm({ number, ballot, sheet, onDone }: Props) {
   const [figures, setFigures] = useState<Figures>(() => blank(ballot, sheet.mine));
   const [problem, setProblem] = useState<string>();

@@ -9,7 +9,7 @@ import { votedOn } from "./days";
 import "../../components/print.css";
 import "./count-paper.css";
 
-/** The count sheets (计票单) on paper, one for each polling station: filled in and signed there, and then entered by two people. */
+/** Prints blank count sheets (计票单), one per polling station. They are filled in and signed there, then entered by two people. */
 export function Component() {
   const { number = "" } = useParams();
   const query = useElection(number);

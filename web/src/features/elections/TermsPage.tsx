@@ -12,7 +12,7 @@ import { useTerms } from "./api";
 import { sourceOf } from "./terms";
 import "./elections.css";
 
-/** When the committee of each community ends its term: one table for all of them. */
+/** Lists the end of term of every community's committee. */
 export function Component() {
   const query = useTerms({});
   return (

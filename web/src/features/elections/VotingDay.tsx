@@ -2,7 +2,7 @@ import type { ElectionRow } from "../../api/types";
 import { shortDay } from "../../lib/dates";
 import { countdown } from "./days";
 
-/** The day on which people vote, and how far it is. That of a by-election may still have to be chosen. */
+/** Shows election day with a countdown. A by-election may have no date yet. */
 export function VotingDay({ of: { day, left } }: { of: Pick<ElectionRow, "day" | "left"> }) {
   return day ? (
     <>

@@ -11,7 +11,7 @@ export function useElections(filter: { unit?: string }) {
   );
 }
 
-/** The days of all of them, and what was counted, as a workbook. */
+/** The URL of the xlsx export of all schedules and results. */
 export function workbookLink(filter: { unit?: string }): string {
   return `/api/v1/elections.xlsx?${new URLSearchParams({ ...filter })}`;
 }
@@ -27,7 +27,7 @@ export function useElection(number: string) {
   });
 }
 
-/** What another election day would change; nothing is stored. */
+/** Previews the schedule for another election day. Nothing is stored. */
 export function useTrial(number: string, day: string | undefined) {
   return useQuery({
     queryKey: keys.election(number, "trial", day ?? ""),
@@ -37,7 +37,7 @@ export function useTrial(number: string, day: string | undefined) {
   });
 }
 
-/** When the terms of committees end, the first to end in front. */
+/** Loads the committees' ends of term, earliest first. */
 export function useTerms(filter: { unit?: string }) {
   return useQuery({
     queryKey: keys.terms(filter),
@@ -45,7 +45,7 @@ export function useTerms(filter: { unit?: string }) {
   });
 }
 
-/** The committees that were elected last, in numbers. */
+/** Loads statistics on the most recently elected committees. */
 export function useCommittees(filter: { unit?: string }) {
   return useQuery({
     queryKey: keys.committees(filter),
@@ -53,7 +53,7 @@ export function useCommittees(filter: { unit?: string }) {
   });
 }
 
-/** Sends what one person has read from a count sheet. */
+/** Submits one person's entry of a count sheet. */
 export function useCount(number: string, ballot: number) {
   const client = useQueryClient();
   return useMutation({

@@ -1,6 +1,6 @@
 import type { Contest, ElectionBoard, Seat } from "../../api/types";
 
-/** How far the election day is. */
+/** Formats the days left until election day. */
 export function countdown(left: number): string {
   if (left > 0) {
     return `还有 ${left} 天`;
@@ -8,17 +8,17 @@ export function countdown(left: number): string {
   return left === 0 ? "今天投票" : `已过 ${-left} 天`;
 }
 
-/** A part of a whole as people say it: 50%. Nothing of nothing has no share. */
+/** Formats a whole percentage: 50%. Empty if the total is zero. */
 export function share(part: number, whole: number): string {
   return whole > 0 ? `${Math.round((part / whole) * 100)}%` : "";
 }
 
-/** The committee, as the last ballot that was counted left it. */
+/** The committee's seats after the last counted ballot. */
 export function seatedOf(board: ElectionBoard): Seat[] {
   return board.ballots.filter((b) => b.result).at(-1)?.result?.seated ?? [];
 }
 
-/** What people vote on next: nothing once all is counted, or while nobody stands. */
+/** The contests of the next ballot. Empty once all ballots are counted, or while there are no candidates. */
 export function votedOn(board: ElectionBoard): Contest[] {
   const open = board.ballots.find((b) => !b.result);
   const contests = open ? open.contests : board.ballots.length > 0 ? [] : board.contests;

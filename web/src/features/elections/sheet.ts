@@ -9,7 +9,7 @@ export interface VoteFigures {
   abstain: number | null;
 }
 
-/** Somebody who was no candidate (另选他人). */
+/** The votes of a write-in candidate (另选他人). */
 export interface OtherFigures {
   name: string;
   for: number | null;
@@ -35,7 +35,7 @@ export function replaced<T>(list: T[], at: number, item: T): T[] {
   return list.map((old, i) => (i === at ? item : old));
 }
 
-/** An empty sheet for a ballot, or what the same person has entered before. */
+/** The initial values of a count sheet: empty, or the user's earlier entry. */
 export function blank(ballot: ElectionBallot, mine: CountInput | undefined): Figures {
   return {
     issued: mine?.count.issued ?? null,
@@ -65,7 +65,7 @@ export function blank(ballot: ElectionBallot, mine: CountInput | undefined): Fig
   };
 }
 
-/** The first thing that is still missing, in a sentence. */
+/** The message for the first missing value, if any. */
 export function missingIn(f: Figures): string | undefined {
   if (f.issued === null || f.returned === null) {
     return "请填写发出和收回的选票数。";
@@ -85,7 +85,7 @@ export function missingIn(f: Figures): string | undefined {
   return undefined;
 }
 
-/** The sheet as it is sent. A line for another person without a name is none. */
+/** Converts the form to the request body. Write-in rows without a name are dropped. */
 export function inputOf(station: string, f: Figures): CountInput {
   const others = (o: OfficeFigures) => o.others.filter((p) => p.name.trim());
   const women = f.offices.flatMap((o) =>

@@ -1,7 +1,7 @@
 import type { Term } from "../../api/types";
 import { shortDay } from "../../lib/dates";
 
-/** Where the last day of a term comes from. */
+/** Describes the source of a term's end date. */
 export function sourceOf(t: Term, years: number): string {
   if (t.entered_by) {
     return `${t.entered_by}填写`;

@@ -8,7 +8,7 @@ import { PaperForm } from "./PaperForm";
 import { SheetLists, WaitForMe } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
 
-/** What came in on paper and at the door, and every version of one voter's ballot. */
+/** The tab for paper and door-to-door ballots, and for the ballot history of one voter. */
 export function BallotsTab({ board }: { board: Board }) {
   const { poll, may } = board;
   const paper = useRef<Taker>(null);

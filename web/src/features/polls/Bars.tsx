@@ -2,7 +2,7 @@ import { CheckCircleOutlined, MinusCircleOutlined } from "@ant-design/icons";
 import type { Board, Measure } from "../../api/types";
 import { amount } from "../../lib/votes";
 
-/** One measure of the vote: what was cast against the whole roll, the thresholds on it, and every test in words. */
+/** A bar for one measure of a vote: the votes cast out of the whole roll, with its thresholds marked and described. */
 export function Bar({ board, of }: { board: Board; of: Measure }) {
   const { totals, turnout } = board;
   const { measure: m, title, unit, tests } = of;

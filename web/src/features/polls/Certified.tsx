@@ -10,7 +10,7 @@ import { useFilters } from "../../components/useFilters";
 import { choiceWords, grouped, headUnit, parseArea, squareMetres } from "../../lib/votes";
 import { certify, usePollWrite } from "./api";
 
-/** The result that an official owners' voting platform has certified; entered by one person, confirmed by another. */
+/** The result certified by an official owners' voting platform. One person enters it and another confirms it. */
 export function Certified({ board }: { board: Board }) {
   const { poll, may } = board;
   const me = useMe();

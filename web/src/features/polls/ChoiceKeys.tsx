@@ -11,7 +11,7 @@ interface Props {
   ref?: Ref<{ focus: () => void }>;
 }
 
-/** The three choices of a ballot; 1, 2 and 3 take them, so that the hand stays on the digits. */
+/** Selects one of a ballot's three choices, also with the keys 1, 2 and 3. */
 export function ChoiceKeys({ name, value, onChange, ref }: Props) {
   const first = useRef<HTMLInputElement>(null);
   const box = useRef<HTMLFieldSetElement>(null);

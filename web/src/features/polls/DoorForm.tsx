@@ -8,7 +8,7 @@ import { choiceWords, groupedCode } from "../../lib/votes";
 import { enterDoor } from "./api";
 import { EntryForm } from "./EntryForm";
 
-/** A ballot taken at the door: a photo of the signed sheet, and a witness, who stays the same from door to door and confirms each. */
+/** The form for a door-to-door ballot: a photo of the signed sheet and a witness, who is kept between entries and confirms each. */
 export function DoorForm({ poll }: { poll: Poll }) {
   const [witness, setWitness] = useState("");
   const [photos, setPhotos] = useState<Attachment[]>([]);

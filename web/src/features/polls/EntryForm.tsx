@@ -10,7 +10,7 @@ import { voterNumber } from "../../lib/votes";
 import { usePollWrite } from "./api";
 import { ChoiceKeys } from "./ChoiceKeys";
 
-/** What every ballot has that comes in by hand. */
+/** The fields common to all manually entered ballots. */
 export interface Entry {
   voter: string;
   choice: Choice;
@@ -24,7 +24,7 @@ export interface Said {
   good: boolean;
 }
 
-/** Starts the entry of one voter's paper from outside the form. */
+/** The handle with which a parent starts the entry for one voter. */
 export interface Taker {
   take: (voter: string) => void;
 }
@@ -46,10 +46,7 @@ interface Props<R> {
   children?: ReactNode;
 }
 
-/**
- * Ballots on paper, one after the other: number, choice, Enter. What only one way of voting asks for stands between, as
- * children.
- */
+/** The form for entering ballots in sequence: number, choice, Enter. Fields specific to a voting channel are passed as children. */
 export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, busy, send, done, children }: Props<R>) {
   const [no, setNo] = useState("");
   const [choice, setChoice] = useState<Choice>();

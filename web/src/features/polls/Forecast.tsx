@@ -3,7 +3,7 @@ import type { Board } from "../../api/types";
 import { endMoment, longMoment } from "../../lib/dates";
 import { amount, outcomeWords, unreachable } from "../../lib/votes";
 
-/** Will it pass, and what is left to do? The first thing on the board. */
+/** Shows whether the vote will pass and what remains to do, at the top of the board. */
 export function Answer({ board }: { board: Board }) {
   const { poll } = board;
   return (

@@ -5,7 +5,7 @@ import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
 import { resume, usePollWrite } from "./api";
 
-/** What the ledger lacks since an older copy of the data was opened, and the decision to go on without it. */
+/** Shows the ledger entries that are missing after a restore from an older backup, and the decision to continue without them. */
 export function Gaps({ board }: { board: Board }) {
   return (
     <>

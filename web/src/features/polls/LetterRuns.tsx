@@ -2,7 +2,7 @@ import type { LetterRun } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { buildingWords, grouped } from "../../lib/votes";
 
-/** Who took letters with personal codes out, when, and for whom. */
+/** The log of who printed letters with personal codes, when and for whom. */
 export function LetterRuns({ runs }: { runs: LetterRun[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="letters-title">

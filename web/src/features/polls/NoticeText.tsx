@@ -1,4 +1,4 @@
-/** The text of a notice as on paper: a line that begins with 一、二、… is the heading of what follows. */
+/** Renders the text of a notice. Lines that start with 一、二、… are headings. */
 export function NoticeText({ text }: { text: string }) {
   return (
     <div className="pre">

@@ -18,7 +18,7 @@ const words: Record<About, { title: string; empty: string; hint: string }> = {
   },
 };
 
-/** What people say against the roll or the result, and what became of it. */
+/** Lists the objections to the roll or the result, with their answers. */
 export function Objections({ board: { poll, may }, about }: { board: Board; about: About }) {
   const { number } = poll;
   const query = useObjections(number, about);

@@ -4,7 +4,7 @@ import { choiceWords, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
 import { type Entry, EntryForm, type Said, type Taker } from "./EntryForm";
 
-/** Paper ballots, entered twice by two people. */
+/** The form for paper ballots, which two people enter independently. */
 export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<Taker> }) {
   return (
     <EntryForm

@@ -6,7 +6,7 @@ import { shortDay } from "../../lib/dates";
 
 const stateWords = { done: "已完成", now: "现在", todo: "还没有到" };
 
-/** The way of a vote with its days, and the next thing to do as the one large button. */
+/** Shows the steps of a vote with their dates, and the next action as the primary button. */
 export function Path({ board: { path, next } }: { board: Board }) {
   return (
     <section className="panel panel-pad path" aria-label="表决的进程">

@@ -18,7 +18,7 @@ import "./poll.css";
 
 const tabs = ["overview", "roll", "ballots", "visits", "objections"] as const;
 
-/** The organiser's board: will it pass, and what is left to do? */
+/** The organiser's board for one vote. */
 export function Component() {
   const { number = "" } = useParams();
   const query = useBoard(number);

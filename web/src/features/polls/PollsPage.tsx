@@ -14,7 +14,7 @@ import "./polls.css";
 
 const states = Object.keys(pollStates) as PollRow["state"][];
 
-/** Every vote one may see: how far it is, whether it can still pass, and what comes next. */
+/** Lists the votes that the user may see, with progress, forecast and next step. */
 export function Component() {
   const [search, set] = useFilters();
   const filter = compact({

@@ -3,7 +3,7 @@ import type { ResultBar } from "../../api/types";
 const colours: Record<string, string> = { yes: "#12565c", silent: "#fff" };
 const fillOf = (part: string) => colours[part] ?? `url(#part-${part})`;
 
-/** The bars of a result. They are drawn, and not coloured boxes, because printers leave out the background of boxes. */
+/** Draws a result as SVG bars, because printers omit CSS backgrounds. */
 export function ResultBars({ bars }: { bars: ResultBar[] }) {
   return (
     <>

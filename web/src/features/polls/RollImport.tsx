@@ -10,7 +10,7 @@ interface Props {
   first: boolean;
 }
 
-/** Brings the roll of a vote, or a corrected one. */
+/** Imports the roll of a vote, or a corrected version. */
 export function RollImport({ board: { poll }, first }: Props) {
   const { counting } = poll.options;
   return (

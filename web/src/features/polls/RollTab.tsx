@@ -10,7 +10,7 @@ import { Objections } from "./Objections";
 import { RollImport } from "./RollImport";
 import { Button } from "antd";
 
-/** Who votes: versions with their fingerprints, the lines, objections and answers. */
+/** The tab for the roll: its versions with their hashes, its rows, and objections. */
 export function RollTab({ board }: { board: Board }) {
   const { poll, may } = board;
   const query = useRoll(poll.number);

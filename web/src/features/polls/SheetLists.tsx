@@ -10,7 +10,7 @@ import { useSheets } from "./api";
 /** How many numbers stand in the line above the forms; the list below them has all. */
 const shown = 8;
 
-/** The paper that another person has read once: a number takes it into the form. */
+/** Lists the paper ballots that await the user's second entry. Clicking a number loads it into the form. */
 export function WaitForMe({ poll, take }: { poll: Poll; take: (voter: string) => void }) {
   const me = useMe();
   const sheets = (useSheets(poll.number, "once").data ?? []).filter((s) => s.first?.by !== me.user.id);
@@ -36,7 +36,7 @@ export function WaitForMe({ poll, take }: { poll: Poll; take: (voter: string) =>
   );
 }
 
-/** Paper that does not count yet: the two readings differ, or the second is missing. */
+/** Lists the paper ballots that do not count yet: the two entries differ, or the second is missing. */
 export function SheetLists({ poll }: { poll: Poll }) {
   return (
     <>

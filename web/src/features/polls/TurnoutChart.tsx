@@ -11,7 +11,7 @@ use([BarChart, GridComponent, LegendComponent, TooltipComponent, SVGRenderer]);
 
 const row = 34;
 
-/** Heads by building, one bar each. What it shows stands in a table beside it, for those who cannot see it. */
+/** A bar chart of turnout by building, with the same data in a table for screen readers. */
 export default function TurnoutChart({ cells, open }: { cells: Cell[]; open: boolean }) {
   const box = useRef<HTMLDivElement>(null);
   const height = cells.length * row + 70;

@@ -5,7 +5,7 @@ import { outcomeWords } from "../../lib/votes";
 
 type Result = NonNullable<Poll["result"]>;
 
-/** What the count found: every test with its fraction. */
+/** Shows the outcome of the count and each threshold test with its fraction. */
 export function Verdict({ result }: { result: Result }) {
   const { verdict } = result;
   return (

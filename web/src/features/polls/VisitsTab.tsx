@@ -10,7 +10,7 @@ import { compact } from "../../lib/filters";
 import { channelWords, choiceWords, grouped, headUnit, speakerWords, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
 
-/** Whom to visit, as a walking list, and what may be done for those who have not voted. */
+/** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */
 export function VisitsTab({ board }: { board: Board }) {
   const { poll, may } = board;
   const [search, set] = useFilters();

@@ -10,7 +10,7 @@ import "./poll.css";
 
 const counted = ["count", "witness", "settle"];
 
-/** What one must have seen before one answers for a vote: what was counted, and the notice that the answer publishes. */
+/** Shows the count and the notice that an answer would publish, in the drawer of a vote's task. */
 export default function VoteBrief({ detail, stage = "", answer }: SlotProps["answerBrief"]) {
   return (
     <Loaded query={useBoard(detail.case.number)} rows={4}>

@@ -7,7 +7,7 @@ import { moment } from "../../lib/dates";
 import { channelWords, choiceWords, groupedCode, voterNumber } from "../../lib/votes";
 import { useBallotsOf } from "./api";
 
-/** Every version of one voter's ballot; the last one counts. */
+/** Lists all ballots of one voter. The last one counts. */
 export function VoterBallots({ poll }: { poll: Poll }) {
   const [text, setText] = useState("");
   const [no, setNo] = useState<string>();

@@ -63,7 +63,7 @@ export function useVoters(number: string, filter: VoterFilter) {
   );
 }
 
-/** The same for a list on paper. */
+/** Loads the voters for a printout. */
 export function usePrintedVoters(number: string, filter: VoterFilter) {
   const read = (after?: string) => votersOf(number, { limit: 100, print: true, ...filter, ...compact({ after }) });
   return usePages(["papers", "visits", number, filter], read, true, printed);
@@ -96,7 +96,7 @@ export function useBallotsOf(number: string, no: string | undefined) {
   });
 }
 
-/** Reads a file as a roll, with the answers to the questions of the last report. Nothing is stored. */
+/** Dry-runs a roll import with the answers to the previous report's questions. Nothing is stored. */
 export function checkRoll(number: string, file: File, answers: Answers): Promise<RollReport> {
   return data(
     api.POST("/api/v1/polls/{number}/roll/check", {
@@ -140,7 +140,7 @@ export function enterDoor(number: string, body: DoorEntry, header: ReturnType<ty
   return data(api.POST("/api/v1/polls/{number}/door", { params: { path: { number }, header }, body }));
 }
 
-/** A write of a vote; whatever the board shows is asked for again afterwards. */
+/** A mutation that invalidates the queries of a vote. */
 export function usePollWrite<V, T>(number: string, write: (v: V) => Promise<T>) {
   const client = useQueryClient();
   return useMutation({

@@ -11,7 +11,7 @@ interface Props {
   came: Came;
 }
 
-/** Who has come, by group: the one to call at first. */
+/** Shows turnout by residents' group, with the group to visit first at the top. */
 export function Attendance({ board, ballot, came }: Props) {
   const table = `/elections/${encodeURIComponent(board.case.number)}/ballots/${ballot.n}/voters`;
   return (
@@ -46,7 +46,7 @@ export function Attendance({ board, ballot, came }: Props) {
   );
 }
 
-/** A share as a bar; the numbers beside it say the same. */
+/** A percentage bar. The numbers beside it carry the same information. */
 export function Bar({ part, whole }: { part: number; whole: number }) {
   return (
     <span className="came-bar" aria-hidden>

@@ -9,7 +9,7 @@ import { useElection } from "../api";
 import { useHandOut, useTableVoters } from "./api";
 import "./attendance.css";
 
-/** The table of a polling station, on the phone of whoever sits there: find the voter, press once. */
+/** The check-in page of a polling station, made for phones: find the voter and record the ballot paper with one tap. */
 export function Component() {
   const { number = "", ballot = "" } = useParams();
   const board = useElection(number);

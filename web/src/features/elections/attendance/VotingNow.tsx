@@ -5,7 +5,7 @@ import { useVoting } from "./api";
 import { Bar } from "./Attendance";
 import "./attendance.css";
 
-/** How many have come where people vote now. It is there on election days only. */
+/** Shows the turnout of the communities that are voting now. Hidden on other days. */
 export function VotingNow({ filter }: { filter: { unit?: string } }) {
   const now = useVoting(filter).data;
   if (!now || now.communities.length === 0) {

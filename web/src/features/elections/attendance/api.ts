@@ -5,7 +5,7 @@ import { keys } from "../../../api/keys";
 // Who has come is no part of the record either: whoever follows the day asks again.
 const askEvery = 30_000;
 
-/** How many have come in the communities that vote now. */
+/** Loads the turnout of the communities that are voting now. */
 export function useVoting(filter: { unit?: string }) {
   return useQuery({
     queryKey: keys.voting(filter),
@@ -16,7 +16,7 @@ export function useVoting(filter: { unit?: string }) {
 
 const voters = (number: string, ballot: number) => keys.election(number, "table", String(ballot));
 
-/** The voters whom a text finds, with who has a ballot paper already. */
+/** Searches voters, with whether each has received a ballot paper. */
 export function useTableVoters(number: string, ballot: number, text: string) {
   return useQuery({
     queryKey: [...voters(number, ballot), text],
@@ -32,7 +32,7 @@ export function useTableVoters(number: string, ballot: number, text: string) {
   });
 }
 
-/** Notes that somebody has collected a ballot paper, or, without a station, that he has not. */
+/** Records that a voter has received a ballot paper. Without a station, it undoes that. */
 export function useHandOut(number: string, ballot: number) {
   const client = useQueryClient();
   return useMutation({

@@ -5,7 +5,7 @@ import { type Import, ImportReport } from "../../../components/ImportReport";
 import { grouped } from "../../../lib/votes";
 import { checkElectorate, importElectorate, useRollWrite } from "./api";
 
-/** Brings the voters' roll of an election, or a corrected one. */
+/** Imports the electoral roll, or a corrected version. */
 export function ElectorateImport({ number, first }: { number: string; first: boolean }) {
   return (
     <FileImport

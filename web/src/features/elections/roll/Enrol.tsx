@@ -8,7 +8,7 @@ import { kindWords } from "./words";
 
 const nobody: Enrolment = { name: "", id: "", group: "", home: "", kind: "local", since: "" };
 
-/** Adds somebody whom the roll has missed. */
+/** Adds a missing voter to the roll. */
 export function Enrol({ number, groups }: { number: string; groups: Electorate["groups"] }) {
   const { message } = App.useApp();
   const [who, setWho] = useState<Enrolment>();

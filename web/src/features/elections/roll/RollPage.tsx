@@ -15,7 +15,7 @@ import { ElectorateImport } from "./ElectorateImport";
 import { Voters } from "./Voters";
 import "./roll.css";
 
-/** Who may vote in an election: the list as it is brought, corrected and hung up. */
+/** The page where an electoral roll is imported, corrected and published. */
 export function Component() {
   const { number = "" } = useParams();
   const board = useElection(number);

@@ -8,7 +8,7 @@ import { useElectorate, useWholeRoll } from "./api";
 import "../../../components/print.css";
 import "./roll.css";
 
-/** The roll as it hangs on the wall: group by group, with the last four places of each number. */
+/** Prints the roll for public display, by group, with the last four characters of each ID number. */
 export function Component() {
   const { number = "" } = useParams();
   const [search] = useSearchParams();

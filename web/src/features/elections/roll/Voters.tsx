@@ -16,7 +16,7 @@ interface Props {
   change: boolean;
 }
 
-/** Who is on the roll, by group; whoever does not belong there is struck off with the reason. */
+/** Lists the voters by group. A voter can be removed with a reason. */
 export function Voters({ number, groups, change }: Props) {
   const [group, setGroup] = useState<string>();
   const [text, setText] = useState<string>();

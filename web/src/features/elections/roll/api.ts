@@ -36,7 +36,7 @@ export function useVoters(number: string, filter: VoterFilter) {
   return usePages(keys.electorate(number, "voters", filter), (after) => votersOf(number, filter, after, 50));
 }
 
-/** Everybody on the roll, or in one group, to be printed: a list that hangs on a wall is whole. */
+/** Loads all pages of the roll, or of one group, for printing. */
 export function useWholeRoll(number: string, filter: VoterFilter) {
   return useQuery({
     ...printed,
@@ -54,7 +54,7 @@ export function useWholeRoll(number: string, filter: VoterFilter) {
   });
 }
 
-/** A write after which the election and its roll are read anew. */
+/** A mutation that invalidates the election and its roll. */
 export function useRollWrite<V, T>(number: string, write: (v: V) => Promise<T>) {
   const client = useQueryClient();
   return useMutation({

@@ -1,6 +1,6 @@
 import type { Elector } from "../../../api/types";
 
-/** Why somebody may vote in a community. */
+/** The label of each ground of eligibility to vote in a community. */
 export const kindWords: Record<Elector["kind"], string> = {
   local: "本地户籍",
   resident: "非户籍常住",

@@ -4,7 +4,7 @@ import { groupedCode } from "../../../lib/votes";
 import { PapersPage } from "./PapersPage";
 import { useLetters } from "./usePapers";
 
-/** Letters with the personal code, one A4 sheet each. */
+/** Prints the letters with personal codes, one A4 sheet each. */
 export function Component() {
   return (
     <PapersPage pages={useLetters()} empty="没有要打印的信" hint="按这个条件没有还未表决的人家。">

@@ -5,7 +5,7 @@ interface Props {
   pages: { hasNextPage: boolean; isFetchingNextPage: boolean; fetchNextPage: () => unknown };
 }
 
-/** How many papers are ready, and the way to the rest: what is printed is what is on the screen. */
+/** Shows how many sheets are loaded, and loads more. Only loaded sheets are printed. */
 export function MorePapers({ n, pages }: Props) {
   return (
     <>

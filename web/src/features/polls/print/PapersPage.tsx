@@ -13,7 +13,7 @@ interface Props<T> {
   children: (poll: PollHead, item: T) => ReactNode;
 }
 
-/** Papers of a vote, one for each voter: as many as are on the screen go to the printer. */
+/** The layout of a printout with one sheet per voter. Only loaded sheets are printed. */
 export function PapersPage<T>({ pages, empty, hint, children }: Props<T>) {
   const n = pages.data?.items.length ?? 0;
   if (pages.error instanceof ApiError && pages.error.status === 409) {

@@ -11,7 +11,7 @@ interface Props {
   children: ReactNode;
 }
 
-/** What all papers of a vote have around them on the screen: the way back, and the button that prints. */
+/** The frame of a vote's printouts, with a back link and the print button. */
 export function PollPrint({ ready, note, children }: Props) {
   const { number = "" } = useParams();
   return (

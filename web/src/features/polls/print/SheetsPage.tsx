@@ -4,7 +4,7 @@ import { choiceWords, projectWords, speakerWords, squareMetres } from "../../../
 import { PapersPage } from "./PapersPage";
 import { usePrintSheets } from "./usePapers";
 
-/** Numbered ballot sheets, one A4 sheet each. */
+/** Prints numbered ballot papers, one A4 sheet each. */
 export function Component() {
   return (
     <PapersPage pages={usePrintSheets()} empty="没有要打印的表决票" hint="清册确定后，每个票号一张。">

@@ -16,7 +16,7 @@ import {
 import { useBoard } from "../api";
 import { PollPrint } from "./PollPrint";
 
-/** The 计票表: what was counted, from what, every test with its numbers, and who signs for it. */
+/** Prints the tally sheet (计票表): totals, their sources, the threshold tests and signature lines. */
 export function Component() {
   const { number = "" } = useParams();
   const query = useBoard(number);

@@ -10,7 +10,7 @@ import { MorePapers } from "./MorePapers";
 import { PollPrint } from "./PollPrint";
 import { useChosen } from "./usePapers";
 
-/** The walking list on paper, building by building, with room to write. */
+/** Prints the door-to-door list by building, with room for notes. */
 export function Component() {
   const { number, filter } = useChosen();
   const [search] = useSearchParams();

@@ -8,7 +8,7 @@ import { compact } from "../../../lib/filters";
 
 const limit = 100;
 
-/** Which papers the address asks for: those of one building, or of those without a ballot. */
+/** Reads the printout's filter from the URL: one building, or the voters without a ballot. */
 export function useChosen() {
   const { number = "" } = useParams();
   const [search] = useSearchParams();

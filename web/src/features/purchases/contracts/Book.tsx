@@ -4,7 +4,7 @@ import { moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { Doing } from "./EntryForm";
 
-/** Everything that was written down, the newest first, and the ledger that it adds up to. */
+/** Lists a contract's entries, newest first, with the resulting balances. */
 export function Book({ of: c, onDo }: { of: Contract; onDo: (d: Doing) => void }) {
   const titles = new Map<string, string>(c.accounts.map((a) => [a.account, a.title]));
   return (

@@ -13,7 +13,7 @@ import { Stages } from "./Stages";
 import { grounds, surplusOf } from "./words";
 import "./contracts.css";
 
-/** One contract: what is due, what was accepted and paid, and everything that was written down. */
+/** The page of one contract: what is due, accepted and paid, and all its entries. */
 export function Component() {
   const { id = "" } = useParams();
   const query = useContract(id);

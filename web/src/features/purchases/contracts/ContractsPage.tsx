@@ -12,7 +12,7 @@ import { formatYuan } from "../../../lib/money";
 import { registerLink, useAwaited, useContracts } from "./api";
 import "./contracts.css";
 
-/** The contracts on services of a street: what each costs, what is paid, and what is due next. */
+/** Lists a street's service contracts with price, amount paid and the next due date. */
 export function Component() {
   const me = useMe();
   const [search, set] = useFilters();

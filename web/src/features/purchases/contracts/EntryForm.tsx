@@ -9,14 +9,14 @@ import { write } from "./api";
 import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short, TerminationFields } from "./fields";
 import { type Ground, isOpen, surplusOf, type Verdict } from "./words";
 
-/** What somebody is about to write into the book of a contract. */
+/** The kind and subject of the contract entry that is being made. */
 export type Doing =
   | { kind: "work" | "acceptance" | "payment" | "change"; place: number }
   | { kind: "undo"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
   | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" };
 
-/** The fields of all forms; each form has its own few. */
+/** The fields of all entry forms. Each form uses some of them. */
 export interface Values {
   day: string;
   community: string;
@@ -54,7 +54,7 @@ const titles: Record<Doing["kind"], string> = {
   termination: "解除合同",
 };
 
-/** The entry that the values of a form stand for. */
+/** Converts a form's values to a contract entry. */
 export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
   switch (doing.kind) {
     case "work":
@@ -122,7 +122,7 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
 
 const placeOf = (c: Contract, code: string) => c.places.find((p) => p.code === code)?.name ?? code;
 
-/** A dialog for one entry. What was filled in stays when it is refused, and one that is sent twice is written once. */
+/** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
 export function EntryForm({ contract: c, doing, onClose }: { contract: Contract; doing: Doing; onClose: () => void }) {
   const today = useToday();
   const here = useMe().active.unit;

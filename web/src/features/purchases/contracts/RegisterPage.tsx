@@ -36,7 +36,7 @@ const conditions = [
   { key: "stable", label: "价格变化幅度小" },
 ] as const;
 
-/** Begins the book of a contract that has been signed. What a purchase knows of it is filled in already. */
+/** Registers a signed contract, prefilled from its purchase. */
 export function Component() {
   const [search] = useSearchParams();
   const number = search.get("case");

@@ -14,7 +14,7 @@ interface Props {
   onChange: (lines: Line[]) => void;
 }
 
-/** The milestones and items of a contract, typed or taken from a table. */
+/** Edits a contract's milestones and items, typed in or imported from a spreadsheet. */
 export function ScheduleEditor({ lines, onChange }: Props) {
   const set = (at: number, more: Partial<Line>) => onChange(lines.map((l, i) => (i === at ? { ...l, ...more } : l)));
   return (

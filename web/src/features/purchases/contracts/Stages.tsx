@@ -10,7 +10,7 @@ interface Props {
   onDo: (d: Doing) => void;
 }
 
-/** Each milestone with its items, and what can be written down about it. */
+/** Lists each milestone with its items and the entries that can be made for it. */
 export function Stages({ of: c, onDo }: Props) {
   return (
     <>

@@ -22,7 +22,7 @@ export function useContract(id: string) {
   });
 }
 
-/** Contracts that purchases have led to, and that nobody has registered. */
+/** Loads the purchases whose contract is not registered yet. */
 export function useAwaited(enabled: boolean) {
   return useQuery({
     queryKey: keys.contracts("awaited"),
@@ -42,7 +42,7 @@ export const register = (body: ContractTerms, header: Header) =>
 export const write = (id: string, body: ContractEntry, header: Header) =>
   data(api.POST("/api/v1/contracts/{id}/entries", { params: { path: { id }, header }, body }));
 
-/** Reads milestones from a table. Nothing is stored. */
+/** Parses milestones from a spreadsheet. Nothing is stored. */
 export const readSchedule = (file: File, answers: Answers): Promise<ContractSchedule> =>
   data(
     api.POST("/api/v1/contracts/schedule", {

@@ -51,7 +51,7 @@ export const Place = ({ places }: { places: Contract["places"] }) => (
   </Form.Item>
 );
 
-/** A deposit goes back. After a breach part of a performance bond is kept, for a reason that stays on record. */
+/** The fields for refunding a deposit. After a breach, part of a performance bond can be withheld, with a recorded reason. */
 export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) => (
   <>
     <Day name="day" label={`${bond.title}退还日期`} />
@@ -70,7 +70,7 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
   </>
 );
 
-/** Why and when a contract ends early, with what will be settled. */
+/** The fields for early termination: ground, date and settlement. */
 export function TerminationFields({ of: c }: { of: Contract }) {
   const advances = c.stages.filter((s) => s.advance);
   const accepted = c.stages.filter((s) => !s.advance).reduce((sum, s) => sum + s.accepted, 0);
@@ -104,7 +104,7 @@ export function TerminationFields({ of: c }: { of: Contract }) {
   );
 }
 
-/** A verdict on every item, and what those say who receive the service. */
+/** The fields for an acceptance: a verdict per item, and the feedback of the service's recipients. */
 export function AcceptanceFields({ items }: { items: ContractStage["items"] }) {
   return (
     <>

@@ -1,6 +1,6 @@
 import type { ContractMilestone } from "../../../api/types";
 
-/** One line of the schedule as it is typed: an item, with the milestone that it belongs to. */
+/** One row of the schedule editor: an item and its milestone. */
 export interface Line {
   name: string;
   due: string;
@@ -25,7 +25,7 @@ export function linesOf(milestones: ContractMilestone[]): Line[] {
   );
 }
 
-/** Lines of one name are items of one milestone, whose day is that of the first line. */
+/** Groups rows into milestones by name. A milestone takes the date of its first row. */
 export function milestonesOf(lines: Line[]): ContractMilestone[] {
   const all = new Map<string, ContractMilestone>();
   for (const l of lines) {

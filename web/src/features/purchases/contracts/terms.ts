@@ -1,7 +1,7 @@
 import type { ContractTerms } from "../../../api/types";
 import { emptyLine, type Line, linesOf, milestonesOf, sumOf } from "./schedule";
 
-/** The form of a contract that is to be registered: what is not filled in yet is undefined or empty. */
+/** The values of the registration form. Unfilled fields are undefined or empty. */
 export interface Filled {
   number: string;
   title: string;
@@ -26,7 +26,7 @@ export interface Filled {
   lines: Line[];
 }
 
-/** A form with what the purchase knows already. */
+/** The initial values of the registration form, prefilled from the purchase. */
 export function begun(today: string, known?: ContractTerms): Filled {
   const lines = linesOf(known?.milestones ?? []);
   return {
@@ -54,7 +54,7 @@ export function begun(today: string, known?: ContractTerms): Filled {
   };
 }
 
-/** What is sent. The server judges it. */
+/** Converts the form to the request body. The server validates it. */
 export function termsOf(f: Filled): ContractTerms {
   return {
     number: f.number.trim(),

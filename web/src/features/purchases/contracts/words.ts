@@ -3,7 +3,7 @@ import { formatYuan } from "../../../lib/money";
 
 type ItemState = ContractStage["items"][number];
 
-/** Whether an item is still to be judged. */
+/** Whether an item still awaits a verdict. */
 export const isOpen = (item: Pick<ItemState, "verdict">): boolean => !item.verdict || item.verdict === "rework";
 
 export const verdicts = [
@@ -27,10 +27,10 @@ export const grounds = [
 
 export type Ground = (typeof grounds)[number]["value"];
 
-/** What the money is called that comes back. */
+/** The label of the money to be returned, which depends on the funding channel. */
 export const surplusOf = (c: Contract): string => (c.terms.channel === "grant" ? "结余" : "预付款");
 
-/** What the last acceptance said of an item. */
+/** Describes an item's verdict in the latest acceptance. */
 export function verdictWords(item: ItemState): string {
   switch (item.verdict) {
     case "passed":

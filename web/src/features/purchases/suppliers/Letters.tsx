@@ -6,7 +6,10 @@ import { moment } from "../../../lib/dates";
 import { useLetters, useRegister } from "./api";
 import "./suppliers.css";
 
-/** What suppliers have written about a purchase. A letter becomes a case when it arrives; the button files one that has not. */
+/**
+ * Lists suppliers' questions and challenges on a purchase. A letter is filed as a case on arrival; the button files one
+ * that was not.
+ */
 export function Letters({ number, round }: { number: string; round?: number }) {
   const { data = [] } = useLetters(number);
   const letters = data.filter((l) => !round || l.round === round);

@@ -6,7 +6,7 @@ import { useOffers } from "./api";
 import { TrustTag } from "./TrustTag";
 import "./suppliers.css";
 
-/** What suppliers have handed in for a purchase. Until the offers are opened nobody is told even how many there are. */
+/** Lists the offers submitted for a purchase. Until they are opened, even their number is hidden. */
 export function Offers({ number, round }: { number: string; round?: number }) {
   const me = useMe();
   const { data } = useOffers(number, round);

@@ -4,7 +4,7 @@ import { useOffers } from "./api";
 import { Letters } from "./Letters";
 import { Offers } from "./Offers";
 
-/** Everything that suppliers have handed in and written about a purchase, each time that they were invited, the last one first. */
+/** Lists the offers and letters of every round of a purchase, latest first. */
 export function Component() {
   const { number = "" } = useParams();
   const last = useOffers(number);

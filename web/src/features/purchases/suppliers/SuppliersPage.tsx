@@ -11,7 +11,7 @@ import { mandateLink, useResetCode, useSuppliers, useVerdict } from "./api";
 import { TrustTag } from "./TrustTag";
 import "./suppliers.css";
 
-/** Who bids for the purchases of this installation, and whether he acts for the organisation whose name he gives. */
+/** Lists the registered suppliers, and verifies that each may act for the organisation it names. */
 export function Component() {
   const query = useSuppliers();
   const [text, setText] = useState<string>();

@@ -7,7 +7,7 @@ const words: Record<KnownSupplier["trust"], [string, string]> = {
   refused: ["red", "没有通过核实"],
 };
 
-/** Whether a supplier is known to act for his organisation. */
+/** Shows the verification status of a supplier. */
 export function TrustTag({ of }: { of: KnownSupplier["trust"] }) {
   const [tone, text] = words[of];
   return <span className={`tag tag-${tone}`}>{text}</span>;

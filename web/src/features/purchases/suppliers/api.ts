@@ -2,17 +2,17 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
 
-/** Who has registered on the page of suppliers: those first about whom somebody has to decide. */
+/** Loads the registered suppliers, those awaiting verification first. */
 export function useSuppliers() {
   return useQuery({ queryKey: keys.suppliers, queryFn: () => data(api.GET("/api/v1/suppliers")) });
 }
 
-/** Where a mandate can be read. */
+/** The URL of a supplier's letter of authorisation. */
 export function mandateLink(id: string, mandate: string): string {
   return `/api/v1/suppliers/${encodeURIComponent(id)}/mandates/${encodeURIComponent(mandate)}`;
 }
 
-/** Says whether a supplier acts for his organisation. */
+/** Confirms or rejects a supplier's letter of authorisation. */
 export function useVerdict(id: string, mandate: string) {
   const client = useQueryClient();
   return useMutation({
@@ -27,14 +27,14 @@ export function useVerdict(id: string, mandate: string) {
   });
 }
 
-/** Makes a code with which the supplier sets a new password. */
+/** Creates a password reset code for a supplier. */
 export function useResetCode(id: string) {
   return useMutation({
     mutationFn: () => data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: { id } } })),
   });
 }
 
-/** What suppliers have handed in, once it is opened. */
+/** Loads the offers of a round. They are listed only once opened. */
 export function useOffers(number: string, round = 0) {
   return useQuery({
     queryKey: keys.case(number, `offers:${round}`),
@@ -42,7 +42,7 @@ export function useOffers(number: string, round = 0) {
   });
 }
 
-/** What suppliers have written about a purchase. */
+/** Loads the suppliers' letters on a purchase. */
 export function useLetters(number: string) {
   return useQuery({
     queryKey: keys.case(number, "letters"),
@@ -50,7 +50,7 @@ export function useLetters(number: string) {
   });
 }
 
-/** Makes a case of a letter. */
+/** Files a supplier's letter as a case. */
 export function useRegister(number: string) {
   const client = useQueryClient();
   return useMutation({

@@ -38,7 +38,8 @@ func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[
 	return rest.Answer(view), nil
 }
 
-// longestJump keeps a typing error from running the demonstration dry.
+// longestJump limits a jump, so that a typing error cannot run the demo to its
+// end.
 const longestJump = 400 * 24 * time.Hour
 
 func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {

@@ -26,7 +26,7 @@ type Answered struct {
 
 const streamRoute = "/stream"
 
-// broad names the kind of a request before a route is found for it.
+// broad returns the coarse route label of a request that has not been routed yet.
 func (s *Server) broad(path string) string {
 	switch page := slices.IndexFunc(s.pages, func(p rest.Page) bool { return p.Covers(path) }); {
 	case path == "/healthz" || path == "/readyz":
@@ -72,11 +72,11 @@ func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *
 	span.End()
 }
 
-// caseNumber is how the number of a case begins what a task, a copy or a notice is called.
+// caseNumber matches the case number at the start of the id of a task, a copy or a notice.
 var caseNumber = regexp.MustCompile(`^([A-Z0-9]{1,12}-[A-Z0-9]{1,12}-[0-9]{4}-[0-9]{3,9})(?:\.|$)`)
 
-// routed notes the route of a request, and the case that its address names. What does not look like the number of a case may be
-// anything that somebody typed, and stays out.
+// routed records a request's route and the case in its path. A value that does not look like a case number is
+// arbitrary user input, and is not logged.
 func routed(g *gin.Context, r rest.Route) {
 	k := rest.ObservationOf(g.Request.Context())
 	k.Route = r.Path

@@ -53,7 +53,7 @@ type StreamIncidents struct {
 	ID int64 `json:"id"`
 }
 
-// byCase joins the changes of a batch that belong to one case, in the order of their last ids.
+// byCase groups a batch of changes by case, ordered by each case's last id.
 func byCase(changes []record.Change) []StreamChange {
 	var out []StreamChange
 	for _, c := range changes {
@@ -164,7 +164,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 	}
 }
 
-// pass sends what the session may see, and new counts after it.
+// pass sends the changes that the session may see, followed by updated counters.
 func (l *live) pass(ctx context.Context, changes []record.Change) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && slices.Contains(access.Watchers, l.who.Active.Role) {
@@ -199,7 +199,7 @@ func (l *live) pass(ctx context.Context, changes []record.Change) error {
 	return l.counts(ctx)
 }
 
-// counts sends the numbers of the desk, with the unread messages.
+// counts sends the workbench's counters, including unread messages.
 func (l *live) counts(ctx context.Context) error {
 	counts, err := l.s.Cases.Counts(ctx, l.who)
 	if err != nil {

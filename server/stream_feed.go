@@ -34,7 +34,7 @@ func newFeed(ctx context.Context, r Reader, inbox Inbox) (*feed, error) {
 	return f, err
 }
 
-// told names the users who got messages since it was last asked.
+// told returns the users who got messages since the last call.
 func (f *feed) told(ctx context.Context) (map[string]bool, error) {
 	users, newest, err := f.inbox.MessagesAfter(ctx, f.newest)
 	if err != nil {
@@ -44,7 +44,7 @@ func (f *feed) told(ctx context.Context) (map[string]bool, error) {
 	return users, nil
 }
 
-// next gives the changes not given before.
+// next returns the changes not returned before.
 func (f *feed) next(ctx context.Context) ([]record.Change, error) {
 	var fresh []record.Change
 	for after := max(f.last-overlap, 0); ; {

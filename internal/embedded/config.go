@@ -65,7 +65,7 @@ func dynamicValues() dynamicconfig.StaticClient {
 		// One process and one connection: four partitions of every task queue only cost memory and latency.
 		dynamicconfig.MatchingNumTaskqueueReadPartitions.Key():  1,
 		dynamicconfig.MatchingNumTaskqueueWritePartitions.Key(): 1,
-		// By default a shard writes one thing at a time, and there would be nobody to share the way to the disk with (writes.go).
+		// By default a shard writes one thing at a time, and no commits could share an fsync (writes.go).
 		dynamicconfig.ShardIOConcurrency.Key(): 16,
 		// The default of 512 goroutines for each queue would wait for the same connection. Two are enough to let timers run out: when
 		// thousands do at once, what they wake has to be worked on as fast as it comes.

@@ -40,8 +40,8 @@ func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[reco
 	return rest.Answer(a), err
 }
 
-// download sends a file to its uploader, and to whoever sees the case it is used in; one that came in with a ballot, to whoever may see
-// the ballots of the case.
+// download sends an attachment to its uploader and to readers of its case. A ballot's attachment goes only to those
+// who may see the case's ballots.
 func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, in.ID)

@@ -37,7 +37,7 @@ type ArchiveKey struct {
 	Key string `json:"key"`
 }
 
-// archiveKey answers for any number: whether there is such a case is nobody's business here.
+// archiveKey responds for any number, so that it does not reveal whether a case exists.
 func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
 	secret, err := s.ArchiveKeys(ctx, in.Number)
 	if err != nil {
@@ -147,7 +147,7 @@ func (s *Service) recordFiles(ctx context.Context, checked record.Verification) 
 		archive.People: []byte(strings.Join(slices.Compact(people), ""))}, err
 }
 
-// oneLine keeps what somebody wrote from passing for a line of ours.
+// oneLine collapses whitespace, so that user input cannot forge a line of the file.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // attachmentFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.

@@ -81,7 +81,7 @@ func listAnswer(hits []procedure.ListHit) ListAnswer {
 	return ListAnswer{Is: "ask", Title: "三张清单中都没有", Text: "部门须先申请准入并备足经费，获准以前社区可以拒绝。"}
 }
 
-// errNoList answers every question to the lists of a district that has none: silence would read as leave to go on.
+// errNoList is the response to any query in a district without a list. An empty result would read as permission.
 var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")
 
 // search finds the items that contain every word of the query, or one of whose keywords the query contains.

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// listNotices lists what was published. A notice is public: its place is a wall, so that every official may read every one,
-// also of a case whose page is closed to him.
+// listNotices lists the published notices. A notice is public, so every official may read every one, even without
+// access to its case.
 func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Reply[record.Page[cases.NoticeView]], error) {
 	page, err := s.Reader.Notices(ctx, record.NoticeFilter{
 		Kind: in.Kind, District: in.District, Text: in.Text, Open: in.Open, Today: s.Clock.Today(), After: in.After, Limit: in.Limit,
@@ -41,7 +41,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	return rest.Answer(views[0]), nil
 }
 
-// noticeFile is a notice as a file that people go on writing in.
+// noticeFile returns a notice as an editable document.
 func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
 	n, err := s.Reader.Notice(ctx, in.ID)
 	if err != nil {

@@ -77,7 +77,7 @@ type retirementInput struct {
 	Body Retirement
 }
 
-// proveDefinition checks one while it is written, and plays one of its ways. It never writes.
+// proveDefinition validates a draft and simulates one of its paths. It never writes.
 func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Reply[DefinitionProof], error) {
 	d, err := s.defined(ctx, in.Kind)
 	if err != nil {
@@ -170,7 +170,7 @@ func (s *Service) staffing(ctx context.Context, district string) ([]record.Post,
 	return posts, staff, nil
 }
 
-// provenDraft refuses one that has a flaw, or a way that cannot be played.
+// provenDraft refuses a draft that has a flaw, or a path that cannot be simulated.
 func (s *Service) provenDraft(ctx context.Context, d defined) error {
 	if d.Draft == nil {
 		return rest.Conflict("definition.unchanged", "没有要发布的修改。")
@@ -252,7 +252,7 @@ func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.
 	return s.saveDefined(ctx, d, nil, entry)
 }
 
-// retireDefinition lets running cases go on.
+// retireDefinition closes a procedure to new filings, or reopens it. Running cases continue.
 func (s *Service) retireDefinition(ctx context.Context, in *retirementInput) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {

@@ -62,7 +62,8 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 	return rest.Answer(out), nil
 }
 
-// retryDelivery sends what was given up once more: the robot's address was wrong, the mail server was away for a day.
+// retryDelivery retries a failed delivery, for example after a wrong robot address or a day's outage of the mail
+// server.
 func (s *Service) retryDelivery(ctx context.Context, in *deliveryPath) (*rest.Done, error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

@@ -49,7 +49,8 @@ func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[Choi
 	return s.choiceView(ctx, c)
 }
 
-// saveChoice replaces a choice as a whole, which may be repeated: its answer, which holds the address of a robot, is not kept for that.
+// saveChoice replaces the preferences as a whole, so it is idempotent by itself. Its response holds a robot's address
+// and is therefore not stored for replay.
 func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
 	user := access.From(ctx).User.ID
 	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)

@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// createBatch chooses the cases once and for all, and finds out what would happen to each. Nothing is done yet.
+// createBatch fixes the set of cases and dry-runs the remedy on each. Nothing is applied yet.
 func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
 	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
 	details, err := s.validateBatch(ctx, in.Body, order)
@@ -171,12 +171,13 @@ func (s *Service) resumeBatch(ctx context.Context, in *batchInput) (*rest.Reply[
 	return s.startBatch(ctx, in, ops.BatchResume)
 }
 
-// stopBatch lets the case whose turn it is come to its end, and no other begin.
+// stopBatch lets the current item finish and starts no other.
 func (s *Service) stopBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// startBatch has a batch carried out. That it runs is on record: where the engine cannot be told now, housekeeping tells it.
+// startBatch starts a batch. Its running state is stored first; if the engine is unreachable now, housekeeping starts
+// it later.
 func (s *Service) startBatch(ctx context.Context, in *batchInput, what string) (*rest.Reply[BatchView], error) {
 	if err := s.provenForBatch(ctx, in.ID); err != nil {
 		return nil, err
@@ -193,7 +194,7 @@ func (s *Service) startBatch(ctx context.Context, in *batchInput, what string) (
 	return out, nil
 }
 
-// provenForBatch asks for a proof where a batch does what cannot be undone.
+// provenForBatch requires re-authentication if a batch's remedy is irreversible.
 func (s *Service) provenForBatch(ctx context.Context, id string) error {
 	area, err := s.area(ctx)
 	if err != nil {

@@ -19,7 +19,7 @@ const (
 	batchPage   = 200
 )
 
-// frozen are the cases that an order is for, with the words of the filter that found them.
+// frozen is the fixed set of cases of a batch, with a description of the filter that selected them.
 type frozen struct {
 	cases []ops.Affected
 	words string

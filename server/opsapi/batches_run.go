@@ -19,7 +19,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// prepare checks what an order would do to a case, as it is checked when it is done: nothing is stored.
+// prepare validates an order for one case exactly as applying it would. Nothing is stored.
 func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
 	onTask, onWhole, err := order.asAction(action, a)
 	switch {
@@ -65,7 +65,7 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 // dryRunConcurrency is how many cases a dry run checks in parallel, because the caller waits for the response.
 const dryRunConcurrency = 4
 
-// rehearseAll finds out what would happen to each case.
+// rehearseAll dry-runs the order on each case.
 func (s *Service) rehearseAll(ctx context.Context, order RemedyOrder, affected []ops.Affected) ([]ops.BatchItem, error) {
 	items, acts := make([]ops.BatchItem, len(affected)), make([]cases.Prepared, len(affected))
 	now := s.Clock.Now()
@@ -100,7 +100,7 @@ func skipSecondSeats(items []ops.BatchItem, acts []cases.Prepared) {
 	}
 }
 
-// rehearse finds out what would happen to a case (预演), or why nothing would.
+// rehearse dry-runs the order on one case (预演): it finds what would happen, or why nothing would.
 func (s *Service) rehearse(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
@@ -164,7 +164,7 @@ func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bo
 		if err != nil {
 			return false, 0, err
 		}
-		// What was done is noted even when this program is told to stop.
+		// The result is recorded even if the program is shutting down.
 		if err := s.Batches.SettleItem(context.WithoutCancel(ctx), id, item.N, state, text, s.Clock.Now()); err != nil {
 			return false, 0, err
 		}
@@ -212,7 +212,8 @@ func itemKey(batch string, item ops.BatchItem) string {
 	return rest.SubKey(batch, item.Number+"\n"+item.Task)
 }
 
-// runItem does what a batch says to one case, and says what came of it. An error is a fault of the database: it is tried again.
+// runItem applies a batch's remedy to one case and returns the outcome. An error is a database fault, and the item is
+// retried.
 func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
 	var order RemedyOrder
 	if err := json.Unmarshal(b.Order, &order); err != nil {

@@ -143,7 +143,7 @@ func (s *Service) opsHealth(ctx context.Context, _ *rest.None) (*rest.Reply[Heal
 	return rest.Answer(v), nil
 }
 
-// examined is how the parts are, as of now or a moment ago.
+// examined returns the health of the components, cached for healthCacheAge.
 func (s *Service) examined(ctx context.Context) HealthView {
 	s.healthCache.mu.Lock()
 	defer s.healthCache.mu.Unlock()
@@ -154,7 +154,7 @@ func (s *Service) examined(ctx context.Context) HealthView {
 	return s.healthCache.last
 }
 
-// examine asks all parts at once.
+// examine queries all components concurrently.
 func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 	vitals := s.Vitals
 	queues := vitals.Queues()
@@ -180,7 +180,7 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 	return v
 }
 
-// part asks for one part within its own limit. Where it has no answer it says so in a sentence; the cause is for the log.
+// part queries one component with its own timeout. On failure it returns a sentence for the page, and logs the cause.
 func part[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
 	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
@@ -228,7 +228,8 @@ func (l Lane) view(now time.Time) LaneView {
 	return v
 }
 
-// whichProgram takes process and host from process@host@. Whatever else a worker calls itself may name a person, and is not shown.
+// whichProgram parses process and host from process@host@. Any other worker identity may name a person, and is not
+// shown.
 func whichProgram(identity string) (process, host string) {
 	process, rest, ok := strings.Cut(identity, "@")
 	if !ok || process == "" || strings.Trim(process, "0123456789") != "" {
@@ -238,5 +239,5 @@ func whichProgram(identity string) (process, host string) {
 	return process, host
 }
 
-// seconds are whole seconds; never less than none, as clocks of machines differ.
+// seconds returns whole seconds, never negative, since the clocks of hosts may differ.
 func seconds(d time.Duration) int64 { return max(0, int64(d/time.Second)) }

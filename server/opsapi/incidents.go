@@ -17,8 +17,8 @@ import (
 // shownCases is how many cases a line of the list shows.
 const shownCases = 3
 
-// area is the subtree that the session watches over: the district of its post, or the unit of a post above districts. Where there is
-// none it is a path that no unit has.
+// area returns the path of the subtree that the session monitors: the district of its post, or the unit of a post
+// above districts. If there is none, it returns a path that matches no unit.
 func (s *Service) area(ctx context.Context) (string, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

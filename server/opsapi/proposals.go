@@ -16,8 +16,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-// mayConfirm says why the session's person may not decide a proposal; nil: he may. A remedy is confirmed by those who know the work, what is
-// done about one of the three officers by somebody in another of these posts than whoever proposed it, who is not that officer.
+// mayConfirm returns why the session's user may not decide a proposal, or nil. A remedy needs one of
+// access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
+// not the affected user.
 func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(ctx)
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
@@ -41,7 +42,8 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	return nil, nil
 }
 
-// confirmWatched has done what was proposed about one of the three officers. Whoever holds a lost telephone is signed out.
+// confirmWatched applies an approved change to a separated role. It ends the sessions that the holder of a lost phone
+// may have.
 func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
@@ -155,7 +157,8 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	return rest.Conflict("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
-// proposer is whoever made a proposal, in the post of that time. Without it the proposal stays open: it can be declined and made anew.
+// proposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
+// open: it can be declined and made again.
 func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	account, err := s.Access.Account(ctx, p.By)
 	if err != nil {

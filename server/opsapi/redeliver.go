@@ -32,7 +32,7 @@ func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Deli
 	return failed, nil
 }
 
-// redeliver sends again what did not arrive about a case: the address was wrong, the gateway was away.
+// redeliver retries a case's failed deliveries, for example after a wrong address or a gateway outage.
 func (s *Service) redeliver(ctx context.Context, number string) error {
 	failed, err := s.undelivered(ctx, number)
 	if err != nil {

@@ -97,8 +97,8 @@ var remediesNeed = map[ops.Remedy]cases.Needs{
 	ops.Reassign: {Target: true}, ops.Copy: {Target: true}, ops.Extend: {Days: 30},
 }
 
-// remedy carries out a remedy on the cases of an incident, or keeps it for a second person. What it did, and whether that helped, goes
-// into the history of the incident; what was done to a case is in that case's record as well.
+// remedy applies a remedy to the cases of an incident, or stores it for a second person's approval. The action and
+// its outcome go into the incident's history; a change to a case is also in that case's record.
 func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[RemedyResult], error) {
 	area, err := s.area(ctx)
 	if err != nil {

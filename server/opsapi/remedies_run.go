@@ -47,7 +47,8 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
-// judge has the detectors look, and says what that shows. What was done is done: a sweep that fails is told, and no error.
+// judge runs the detectors and returns the remedy's outcome. The remedy is already applied, so a failed sweep is
+// reported in the verdict, not as an error.
 func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()

@@ -13,7 +13,8 @@ func (s *Service) listViews(ctx context.Context, in *viewsInput) (*rest.Reply[[]
 	return rest.Answer(views), err
 }
 
-// getView opens a view by its link, whoever keeps it: a view is only words, what is behind them is read with one's own rights.
+// getView opens any user's view by its link. A view is only a filter; the data behind it is read with the reader's
+// own rights.
 func (s *Service) getView(ctx context.Context, in *ViewPath) (*rest.Reply[ops.View], error) {
 	v, err := s.Views.View(ctx, in.ID)
 	return rest.Answer(v), err

@@ -26,7 +26,7 @@ type HealthVerdict struct {
 	Why   []string     `json:"why" doc:"each reason in a sentence, the worst first"`
 }
 
-// verdict weighs all that is known: the parts of the machine, the detectors with what they found of it, and the checks of the modules.
+// verdict combines the health of the components, the detectors and their incidents, and the modules' checks.
 func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
 	var all []module.Condition
 	for _, t := range h.Troubles {
@@ -47,7 +47,7 @@ func (s *Service) verdict(ctx context.Context, h HealthView) HealthVerdict {
 
 var levelWords = map[module.Level]string{module.LevelNormal: "正常", module.LevelDegraded: "降级", module.LevelDown: "故障"}
 
-// weigh is as bad as the worst.
+// weigh returns the worst of the conditions.
 func weigh(all []module.Condition) HealthVerdict {
 	v := HealthVerdict{Level: module.LevelNormal, Why: []string{}}
 	all = slices.DeleteFunc(all, func(c module.Condition) bool { return c.Level == module.LevelNormal })
@@ -98,7 +98,7 @@ func (v RunsView) conditions() []module.Condition {
 	return all
 }
 
-// machineIncidents are those of the machine itself: that people are late is not its fault.
+// machineIncidents returns the conditions for technical incidents only. Delays by people do not affect system health.
 func machineIncidents(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// spread is how often each number of working days occurred. Quantiles are exact: the smallest number that at least the given share of
-// all does not exceed, as percentile_disc of PostgreSQL has it.
+// spread is a histogram of durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the
+// smallest value that at least the given share of all values does not exceed.
 type spread map[int]int
 
 func (s spread) count() int {

@@ -77,7 +77,7 @@ func (endless) AuditEntries(context.Context, record.AuditFilter) (record.Page[re
 	return record.Page[record.AuditEntry]{Next: "more"}, nil
 }
 
-func TestAnExportOfDeedsIsNeverCut(t *testing.T) {
+func TestAuditExportIsNeverTruncated(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.App.Admin.Audit = endless{w.App.Admin.Audit}

@@ -257,7 +257,7 @@ func residentSamples() map[string]sample {
 	}
 }
 
-// sample is a valid request for every route, and somebody who may make it. The matrix below is complete by construction: a
+// samples has a valid request for every route, and somebody who may make it. The matrix below is complete by construction: a
 // route without a sample fails.
 func samples(w *servertest.World) map[string]sample {
 	n := "/cases/XW-ZR-2026-014"

@@ -83,7 +83,7 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 	return m, nil
 }
 
-// errErased is what everybody hears who asks for the people on a roll whose period is over.
+// errErased is the response to a request for the people on a roll whose retention period is over.
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
 // knows reports whether the person may know who is on the roll.

@@ -30,8 +30,8 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-// blind leaves out of a sheet what a person may not know: the other's reading before both agree, and every choice while results
-// are hidden.
+// blind removes from a sheet what a user may not see: the other person's entry before both agree, and every choice
+// while results are hidden.
 func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/module"
 )
 
-// heldPolls: an older copy of the data was opened, and ballots that were taken are missing.
+// heldPolls reports the votes with missing ballots after an older backup was restored.
 func heldPolls(numbers []string) []module.Condition {
 	var all []module.Condition
 	for _, number := range numbers {
@@ -18,7 +18,8 @@ func heldPolls(numbers []string) []module.Condition {
 	return all
 }
 
-// unwitnessed: somebody outside does not get the checkpoints of a vote, and could not show later that it was changed.
+// unwitnessed reports the votes with a witness who does not receive checkpoints, and so could not prove tampering
+// later.
 func unwitnessed(failed map[string][]ballot.Sent) []module.Condition {
 	var all []module.Condition
 	for _, number := range slices.Sorted(maps.Keys(failed)) {

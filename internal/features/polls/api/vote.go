@@ -12,8 +12,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// byCode finds the numbers of the poll and the voter of a personal code. The code itself goes no further: not into an error, not into
-// the log.
+// byCode returns the poll and voter numbers of a personal code. The code itself never appears in an error or in the
+// log.
 func (h *Handlers) byCode(ctx context.Context, code string) (number, no string, err error) {
 	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
@@ -102,7 +102,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 	return rest.Answer(h.receiptView(ctx, r)), nil
 }
 
-// requestKey joins the key of a request with whose it is.
+// requestKey scopes an idempotency key to its owner.
 func requestKey(whose, key string) string { return rest.Digest(whose, key) }
 
 // outcome is the result in a word, once it is known.

@@ -90,7 +90,7 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
 }
 
-// mayReadAll takes one of the few places of those who read a whole vote, or says that there is none.
+// mayReadAll acquires one of the few slots for reading a whole vote, or responds that none is free.
 func (h *Handlers) mayReadAll(g *gin.Context) bool {
 	select {
 	case h.exports <- struct{}{}:

@@ -102,7 +102,7 @@ func closed(t *testing.T) *ballot.Poll {
 }
 
 // 1,230 of 1,640 households are exactly three quarters; one fewer is not.
-func TestConductor_CountsExactly(t *testing.T) {
+func TestActivities_CountsExactly(t *testing.T) {
 	t.Parallel()
 	for yes, passed := range map[int64]bool{1230: true, 1229: false} {
 		k := &kept{poll: closed(t), ballots: households(yes), sums: households(yes)}
@@ -114,7 +114,7 @@ func TestConductor_CountsExactly(t *testing.T) {
 }
 
 // The roll is read page by page: the voters are those that the import counted, whatever page their units are on.
-func TestConductor_FreezesTheVotersThatWereCounted(t *testing.T) {
+func TestActivities_FreezesTheVotersThatWereCounted(t *testing.T) {
 	t.Parallel()
 	var lines []ballot.Line
 	for i := range 4_321 {
@@ -146,7 +146,7 @@ func TestConductor_FreezesTheVotersThatWereCounted(t *testing.T) {
 }
 
 // When the running sums, which everybody looked at, are not what the ballots say, there is no result.
-func TestConductor_SumsThatDifferAreAFault(t *testing.T) {
+func TestActivities_SumsThatDifferAreAFault(t *testing.T) {
 	t.Parallel()
 	k := &kept{poll: closed(t), ballots: households(1230), sums: households(1229)}
 	_, err := conduct(k).CountPoll(t.Context(), "")
@@ -155,7 +155,7 @@ func TestConductor_SumsThatDifferAreAFault(t *testing.T) {
 }
 
 // The result of an official platform counts when a second person has confirmed it.
-func TestConductor_ACertifiedResultNeedsASecondPerson(t *testing.T) {
+func TestActivities_ACertifiedResultNeedsASecondPerson(t *testing.T) {
 	t.Parallel()
 	p := closed(t)
 	p.State, p.Imported = ballot.Preparing, &ballot.Certified{Platform: "省级平台", Totals: households(1230), By: "甲"}
@@ -170,7 +170,7 @@ func TestConductor_ACertifiedResultNeedsASecondPerson(t *testing.T) {
 	require.True(t, tally.Passed)
 }
 
-func TestConductor_FinishWaitsForAnswers(t *testing.T) {
+func TestActivities_FinishWaitsForAnswers(t *testing.T) {
 	t.Parallel()
 	k := &kept{poll: closed(t), objections: []ballot.Objection{{ID: "1"}}}
 	f, err := conduct(k).FinishPoll(t.Context(), "")
@@ -185,7 +185,7 @@ func TestConductor_FinishWaitsForAnswers(t *testing.T) {
 }
 
 // A case may end before its poll was prepared, and after its result is final: neither keeps it from ending.
-func TestConductor_VoidNeverHoldsUpTheEndOfACase(t *testing.T) {
+func TestActivities_VoidNeverHoldsUpTheEndOfACase(t *testing.T) {
 	t.Parallel()
 	require.NoError(t, conduct(&kept{}).VoidPoll(t.Context(), ""))
 	final := closed(t)

@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkpointText is what is signed: origin, size, root and the time, so that nobody can say later that it was signed at another.
+// checkpointText returns the signed text: origin, size, root, and the time, so that the signing time cannot be
+// disputed.
 func checkpointText(origin string, size int64, root tlog.Hash, at time.Time) string {
 	return fmt.Sprintf("%s\n%d\n%s\nat %s\n", origin, size, root, at.UTC().Format(leafTime))
 }

@@ -71,7 +71,8 @@ func (k *Keeper) Look(ctx context.Context) error {
 	return nil
 }
 
-// whole reads a poll, and the checkpoints outside that its ledger continues. It holds the poll when the ledger lacks something.
+// whole reads a poll and the external checkpoints that its ledger is consistent with. It holds the poll if signed
+// entries are missing.
 func (k *Keeper) whole(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {

@@ -209,8 +209,8 @@ func (l *Ledger) lastCheckpoint() *Checkpoint {
 	return l.last
 }
 
-// ledger returns the ledger of a poll, and forgets those used longest ago when there are too many leaves in memory. What is in memory is of
-// no use once an older copy of the data was opened.
+// ledger returns a poll's cached ledger, and evicts the least recently used ones when too many leaves are in memory.
+// A cached ledger is invalid after an older backup was restored.
 func (k *Keeper) ledger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// packed holds what voters are made of, line after line, in a fraction of the room that the lines would take and without pointers for the
-// garbage collector to follow. So a roll of a million lines is opened once, not again after its heads are counted.
+// packed stores a roll's lines compactly and without pointers for the garbage collector to scan. A roll of a million
+// lines is thus decrypted once, not again after its heads are counted.
 type packed struct{ all strings.Builder }
 
 // usualPacked is what a line with one owner and his telephone takes, in bytes.

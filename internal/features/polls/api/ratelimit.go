@@ -21,7 +21,7 @@ const (
 	guessAddresses = 100_000 // remembered at most
 )
 
-// guesses counts wrong codes in this process.
+// guesses rate-limits wrong codes by address, within this process.
 type guesses struct {
 	mu sync.Mutex
 	by map[netip.Prefix]time.Time // when the errors of an address are forgotten: each one moves that moment by one step
@@ -29,7 +29,7 @@ type guesses struct {
 
 func newGuesses() *guesses { return &guesses{by: map[netip.Prefix]time.Time{}} }
 
-// wrong counts a wrong code. A positive wait means that the address has been wrong too often, until then.
+// wrong counts a wrong code. A positive wait means that the address is over its limit for that long.
 func (g *guesses) wrong(from netip.Prefix, now time.Time) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -59,7 +59,7 @@ func (g *guesses) sweep(now time.Time) {
 	}
 }
 
-// guesser is the network from which a code comes: an IPv4 address, or the /64 that one IPv6 customer has.
+// guesser returns the rate limit's key for a request: an IPv4 address, or the /64 of one IPv6 customer.
 func (h *Handlers) guesser(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddr(h.Proxies.Client(r))
 	if err != nil {
@@ -77,7 +77,7 @@ func (h *Handlers) guesser(r *http.Request) netip.Prefix {
 	return p
 }
 
-// errCode is the one answer to every code that is not one, so that the answer tells nothing about codes.
+// errCode is the single response to every invalid code, so that it reveals nothing about valid ones.
 var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode, "没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
 
 // wrongCode counts a wrong code, and says what its sender is told.

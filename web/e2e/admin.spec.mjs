@@ -137,9 +137,9 @@ describe("administration", () => {
   for (const size of ["wide", "phone"]) {
     test("an auditor finds who did what, and that the record is whole", size, async (page) => {
       await enter(page, "audit.dou", "/admin/deeds?kind=account&person=admin.shui");
-      const deed = page.locator(".deed", { hasText: "停用账号" }).first();
-      await deed.getByText("在用").waitFor();
-      await deed.getByText("区数据局·系统管理 · 从 127.0.0.1").waitFor();
+      const entry = page.locator(".audit-entry", { hasText: "停用账号" }).first();
+      await entry.getByText("在用").waitFor();
+      await entry.getByText("区数据局·系统管理 · 从 127.0.0.1").waitFor();
       await page.getByRole("button", { name: /^校\s*验$/ }).click();
       await page.getByText(/条记录完整，没有改动/).waitFor();
       await shot(page, `deeds-${size}`);

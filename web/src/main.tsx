@@ -7,7 +7,7 @@ import "dayjs/locale/zh-cn";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { RouterProvider } from "react-router";
-import { watchForPerson } from "./api/attended";
+import { trackUserActivity } from "./api/attended";
 import "./app/app.css";
 import { queryClient } from "./app/queryClient";
 import { router } from "./app/router";
@@ -15,7 +15,7 @@ import { theme } from "./app/theme";
 import { EmptyState } from "./components/Loaded";
 
 dayjs.locale("zh-cn");
-watchForPerson(window);
+trackUserActivity(window);
 
 /** Switches on a style sheet that the first paint has not waited for (vite.config.ts). */
 function styled(link: HTMLLinkElement) {

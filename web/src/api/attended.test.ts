@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { unattended, watchForPerson } from "./attended";
+import { unattendedHeader, trackUserActivity } from "./attended";
 import { api } from "./client";
 
 const sent: (string | null)[] = [];
@@ -8,7 +8,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   sent.length = 0;
   vi.stubGlobal("fetch", async (request: Request) => {
-    sent.push(request.headers.get(unattended));
+    sent.push(request.headers.get(unattendedHeader));
     return Response.json({});
   });
 });
@@ -19,7 +19,7 @@ afterEach(() => {
 
 test("a page that nobody touches says so", async () => {
   const page = new EventTarget();
-  watchForPerson(page);
+  trackUserActivity(page);
   const ask = () => api.GET("/api/v1/tasks/counts", { baseUrl: "http://localhost", fetch: (r: Request) => fetch(r) });
   page.dispatchEvent(new Event("keydown"));
   await ask();

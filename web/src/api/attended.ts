@@ -7,7 +7,7 @@ const signs = ["pointerdown", "keydown", "wheel", "touchmove"];
 let touched = Date.now();
 
 /** Records the time of each user input on the page. */
-export function watchForPerson(page: EventTarget): void {
+export function trackUserActivity(page: EventTarget): void {
   for (const sign of signs) {
     page.addEventListener(sign, touch, { capture: true, passive: true });
   }
@@ -21,7 +21,7 @@ function touch() {
  * The header that marks background requests, such as polling and refetches. They do not extend the session, so an idle
  * user is signed out even while the page is open.
  */
-export const unattended = "X-Gongzhi-Unattended";
+export const unattendedHeader = "X-Gongzhi-Unattended";
 
 /** Whether there has been no user input for a minute. */
 export function isUnattended(): boolean {

@@ -1,8 +1,8 @@
 import createClient, { type Middleware } from "openapi-fetch";
 import { newKey } from "../lib/ids";
-import { isUnattended, unattended } from "./attended";
+import { isUnattended, unattendedHeader } from "./attended";
 import { ApiError, errorOf, networkError } from "./errors";
-import { provingFetch } from "./proof";
+import { fetchWithReauth } from "./proof";
 import type { paths } from "./schema";
 
 const keyHeader = "Idempotency-Key";
@@ -19,7 +19,7 @@ export function onSessionLost(listener: Listener): () => void {
 const middleware: Middleware = {
   onRequest({ request }) {
     if (isUnattended()) {
-      request.headers.set(unattended, "yes");
+      request.headers.set(unattendedHeader, "yes");
     }
     return request;
   },
@@ -41,7 +41,7 @@ const middleware: Middleware = {
 };
 
 /** The API client. Every error response is thrown as an ApiError. */
-export const api = createClient<paths>({ baseUrl: "", credentials: "same-origin", fetch: provingFetch });
+export const api = createClient<paths>({ baseUrl: "", credentials: "same-origin", fetch: fetchWithReauth });
 api.use(middleware);
 
 /** The Idempotency-Key header for a given key. */
@@ -61,6 +61,6 @@ export async function data<T>(request: Promise<{ data?: T }>): Promise<T> {
 }
 
 /** Like `data`, for a response with free-form JSON (forms and their schemas) that T types more precisely than OpenAPI does. */
-export function freeData<T>(request: Promise<{ data?: unknown }>): Promise<T> {
+export function dataAs<T>(request: Promise<{ data?: unknown }>): Promise<T> {
   return data(request) as Promise<T>;
 }

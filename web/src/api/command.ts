@@ -13,7 +13,7 @@ const pollEvery = 1500;
  * Polls a command until it is accepted, and throws if it is refused. After a 202 the command is stored and the server
  * retries it, so the console only polls its state.
  */
-export async function settled<T extends Sent>(result: T, onPending?: () => void): Promise<T> {
+export async function awaitCommand<T extends Sent>(result: T, onPending?: () => void): Promise<T> {
   let state: string = result.state;
   if (state === "pending") {
     onPending?.();

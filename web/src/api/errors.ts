@@ -72,6 +72,6 @@ export function networkError(): ApiError {
 }
 
 /** The Chinese message to show for any thrown value. */
-export function sentenceOf(error: unknown): string {
+export function errorMessage(error: unknown): string {
   return error instanceof ApiError ? error.sentence : "页面出现问题，请刷新后重试。";
 }

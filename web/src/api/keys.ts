@@ -36,7 +36,7 @@ export const keys = {
   people: (filter: unknown) => ["people", filter] as const,
   users: (text: string) => ["users", text] as const,
   delegations: ["delegations"] as const,
-  deeds: (filter: unknown) => ["deeds", filter] as const,
+  auditLog: (filter: unknown) => ["audit-log", filter] as const,
   sessions: ["sessions"] as const,
   factor: ["factor"] as const,
   signInRules: ["sign-in-rules"] as const,

@@ -2,7 +2,7 @@
 const page = 200;
 
 /** Fetches all pages of a list. A page shorter than the limit is the last one. */
-export async function everyRow<T>(
+export async function fetchAllPages<T>(
   read: (query: { after?: string; limit: number }) => Promise<T[]>,
   idOf: (row: T) => string,
 ): Promise<T[]> {

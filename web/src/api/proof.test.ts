@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { api, idempotent } from "./client";
-import { onProofNeeded, type Proof } from "./proof";
+import { onReauthNeeded, type ReauthMethod } from "./proof";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -25,8 +25,8 @@ const rename = () =>
 
 test("what cannot be undone is sent again as it was, once the person has shown who he is", async () => {
   const at = server();
-  const asked: Proof[] = [];
-  const forget = onProofNeeded(async (proof) => {
+  const asked: ReauthMethod[] = [];
+  const forget = onReauthNeeded(async (proof) => {
     asked.push(proof);
     at.proven = true;
     return true;
@@ -40,7 +40,7 @@ test("what cannot be undone is sent again as it was, once the person has shown w
 
 test("who would rather not is told what was refused", async () => {
   const at = server();
-  const forget = onProofNeeded(async () => false);
+  const forget = onReauthNeeded(async () => false);
   await expect(rename()).rejects.toThrow("请输入动态口令。");
   forget();
   expect(at.sent).toHaveLength(1);

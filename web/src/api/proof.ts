@@ -1,13 +1,13 @@
 /** How a user re-authenticates: with a one-time code if a second factor is set up, otherwise with the password. */
-export type Proof = "code" | "password";
+export type ReauthMethod = "code" | "password";
 
 /** Asks the person; false: the person would rather not. */
-type Ask = (proof: Proof) => Promise<boolean>;
+type Ask = (proof: ReauthMethod) => Promise<boolean>;
 
 const asking = new Set<Ask>();
 
 /** Registers the prompt for re-authentication. Returns a function that removes it. */
-export function onProofNeeded(ask: Ask): () => void {
+export function onReauthNeeded(ask: Ask): () => void {
   asking.add(ask);
   return () => asking.delete(ask);
 }
@@ -16,7 +16,7 @@ export function onProofNeeded(ask: Ask): () => void {
  * Sends a request. If the server requires re-authentication for an irreversible action, it prompts the user and resends
  * the request with the same idempotency key.
  */
-export async function provingFetch(request: Request): Promise<Response> {
+export async function fetchWithReauth(request: Request): Promise<Response> {
   const again = request.method === "GET" ? undefined : request.clone();
   const answer = await fetch(request);
   const [ask] = asking;
@@ -36,7 +36,7 @@ export async function provingFetch(request: Request): Promise<Response> {
 /** The question that is open now: requests side by side wait for one answer. */
 let open: Promise<boolean> | undefined;
 
-function proofOf(body: string): Proof | undefined {
+function proofOf(body: string): ReauthMethod | undefined {
   const [, proof] = /"code":"proof\.(code|password)"/.exec(body) ?? [];
-  return proof as Proof | undefined;
+  return proof as ReauthMethod | undefined;
 }

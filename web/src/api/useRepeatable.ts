@@ -6,7 +6,7 @@ import { idempotent } from "./client";
  * Provides the Idempotency-Key header for a write that the user may retry. The same content keeps its key until a
  * response arrives, so a retry after a network failure takes effect once. Changed content gets a new key.
  */
-export function useRepeatable() {
+export function useIdempotencyKey() {
   const sent = useRef({ content: "", key: "" });
   return {
     header: (content: unknown) => {

@@ -2,7 +2,7 @@ import { FieldTimeOutlined, StepForwardOutlined } from "@ant-design/icons";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Tooltip } from "antd";
 import { api, data, once } from "../api/client";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import { moment } from "../lib/dates";
 import { useClock, useNow } from "./now";
 
@@ -18,7 +18,7 @@ export function DemoClock() {
       message.info(`时间已快进到 ${moment(c.now)}`);
       await client.invalidateQueries();
     },
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   if (!clock?.virtual) {
     return null;

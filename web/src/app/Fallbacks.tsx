@@ -25,7 +25,7 @@ export function NotFoundPage() {
 }
 
 /** Shown instead of a page that the user's role may not open. */
-export function ClosedPage() {
+export function ForbiddenPage() {
   return (
     <Result
       status="info"

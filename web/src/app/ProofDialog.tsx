@@ -1,8 +1,8 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Form, Input, Modal } from "antd";
 import { api } from "../api/client";
-import { sentenceOf } from "../api/errors";
-import type { Proof } from "../api/proof";
+import { errorMessage } from "../api/errors";
+import type { ReauthMethod } from "../api/proof";
 import { CodeInput } from "../components/CodeInput";
 
 interface Values {
@@ -10,7 +10,7 @@ interface Values {
   password?: string;
 }
 
-export default function ProofDialog({ proof, onClose }: { proof: Proof; onClose: (shown: boolean) => void }) {
+export default function ReauthDialog({ proof, onClose }: { proof: ReauthMethod; onClose: (shown: boolean) => void }) {
   const [form] = Form.useForm<Values>();
   const show = useMutation({
     mutationFn: (body: Values) => api.POST("/api/v1/session/proof", { body }),
@@ -37,7 +37,7 @@ export default function ProofDialog({ proof, onClose }: { proof: Proof; onClose:
             <Input.Password autoComplete="current-password" autoFocus maxLength={256} />
           </Form.Item>
         )}
-        {show.error && <Alert type="warning" showIcon title={sentenceOf(show.error)} />}
+        {show.error && <Alert type="warning" showIcon title={errorMessage(show.error)} />}
       </Form>
     </Modal>
   );

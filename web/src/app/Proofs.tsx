@@ -1,17 +1,17 @@
 import { lazy, Suspense, useEffect, useState } from "react";
-import { onProofNeeded, type Proof } from "../api/proof";
+import { onReauthNeeded, type ReauthMethod } from "../api/proof";
 
-const ProofDialog = lazy(() => import("./ProofDialog"));
+const ReauthDialog = lazy(() => import("./ProofDialog"));
 
 interface Asked {
-  proof: Proof;
+  proof: ReauthMethod;
   answer: (shown: boolean) => void;
 }
 
 /** Shows the re-authentication dialog when the server requires it for an irreversible action. */
-export function Proofs() {
+export function ReauthPrompt() {
   const [asked, setAsked] = useState<Asked>();
-  useEffect(() => onProofNeeded((proof) => new Promise((answer) => setAsked({ proof, answer }))), []);
+  useEffect(() => onReauthNeeded((proof) => new Promise((answer) => setAsked({ proof, answer }))), []);
   if (!asked) {
     return null;
   }
@@ -21,7 +21,7 @@ export function Proofs() {
   };
   return (
     <Suspense>
-      <ProofDialog proof={asked.proof} onClose={close} />
+      <ReauthDialog proof={asked.proof} onClose={close} />
     </Suspense>
   );
 }

@@ -1,8 +1,8 @@
 import { type ReactNode, Suspense } from "react";
 import { NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from "react-router";
-import { ClosedPage, Starting } from "./Fallbacks";
+import { ForbiddenPage, Starting } from "./Fallbacks";
 import type { MenuEntry } from "./feature";
-import { bottomOf, isClosed, menuOf } from "./menu";
+import { bottomOf, isForbidden, menuOf } from "./menu";
 import { More } from "./More";
 import { useMe } from "./session";
 import { TopBar } from "./TopBar";
@@ -12,7 +12,7 @@ export function Shell() {
   const menu = menuOf(me);
   const bar = bottomOf(menu);
   const navigation = useNavigation();
-  const closed = isClosed(me, useLocation().pathname);
+  const closed = isForbidden(me, useLocation().pathname);
   return (
     <div className="shell">
       <a className="skip" href="#main">
@@ -23,7 +23,7 @@ export function Shell() {
         <MenuList entries={menu} />
       </nav>
       <main id="main" tabIndex={-1} className="main" aria-busy={navigation.state === "loading"}>
-        <Suspense fallback={<Starting />}>{closed ? <ClosedPage /> : <Outlet />}</Suspense>
+        <Suspense fallback={<Starting />}>{closed ? <ForbiddenPage /> : <Outlet />}</Suspense>
       </main>
       <nav className="bottom" aria-label="常用入口">
         <MenuList entries={bar}>

@@ -5,10 +5,10 @@ import { ApiError } from "../api/errors";
 import { Failure } from "../components/Loaded";
 import { Starting } from "./Fallbacks";
 import { useLive } from "./live";
-import { Proofs } from "./Proofs";
+import { ReauthPrompt } from "./Proofs";
 import { expired, MeContext, useMeQuery, useOtherTabs } from "./session";
 
-const FirstPage = lazy(() => import("../features/account/FirstPage"));
+const AccountSetupPage = lazy(() => import("../features/account/FirstPage"));
 
 /** The route guard: redirects to the login page without a session, and subscribes to live updates with one. */
 export function SignedIn() {
@@ -24,8 +24,8 @@ export function SignedIn() {
   if (me.data?.first) {
     return (
       <Suspense fallback={<Starting />}>
-        <FirstPage key={me.data.first} what={me.data.first} onDone={() => me.refetch()} />
-        <Proofs />
+        <AccountSetupPage key={me.data.first} what={me.data.first} onDone={() => me.refetch()} />
+        <ReauthPrompt />
       </Suspense>
     );
   }
@@ -33,7 +33,7 @@ export function SignedIn() {
     return (
       <MeContext.Provider key={person} value={me.data}>
         <Outlet />
-        <Proofs />
+        <ReauthPrompt />
       </MeContext.Provider>
     );
   }

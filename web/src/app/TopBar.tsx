@@ -4,7 +4,7 @@ import { App, Button, Dropdown, Input, type InputRef, type MenuProps } from "ant
 import { useEffect, useRef, useState } from "react";
 import { Link, useNavigate } from "react-router";
 import { api, data } from "../api/client";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import { keys } from "../api/keys";
 import { Inbox } from "../features/inbox/Inbox";
 import { isTyping } from "../lib/keyboard";
@@ -91,7 +91,7 @@ function PostMenu() {
       await switchPost(id);
       navigate("/desk");
     } catch (error) {
-      message.warning(sentenceOf(error));
+      message.warning(errorMessage(error));
     }
   };
   const items: MenuProps["items"] = [

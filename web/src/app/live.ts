@@ -1,7 +1,7 @@
 import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { keys } from "../api/keys";
-import { keepOpen, whileSeen } from "./stream";
+import { keepOpen, whileVisible } from "./stream";
 
 const gather = 400;
 const pollEvery = 20_000;
@@ -47,7 +47,7 @@ export function useLive(enabled: boolean): void {
       });
       return source;
     };
-    const end = whileSeen(document, (wasHidden) =>
+    const end = whileVisible(document, (wasHidden) =>
       keepOpen(open, {
         up: (again) => {
           window.clearInterval(polling);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Me } from "../api/types";
-import { bottomOf, isAt, isClosed, menuOf } from "./menu";
+import { bottomOf, isAt, isForbidden, menuOf } from "./menu";
 
 const bottom = (menu: Me["menu"]) => bottomOf(menuOf({ menu } as Me)).map((e) => e.key);
 
@@ -24,6 +24,6 @@ it("closes the pages that a role has not, and no other", () => {
   const clerk = { menu: ["desk", "cases"] } as unknown as Me;
   const watcher = { menu: ["desk", "cases", "ops"] } as unknown as Me;
   const pages = ["/ops", "/ops/health", "/admin/users", "/polls/XW-BJ-2026-001", "/reports", "/desk"];
-  expect(pages.filter((p) => isClosed(clerk, p))).toEqual(["/ops", "/ops/health", "/admin/users"]);
-  expect(pages.filter((p) => isClosed(watcher, p))).toEqual(["/admin/users"]);
+  expect(pages.filter((p) => isForbidden(clerk, p))).toEqual(["/ops", "/ops/health", "/admin/users"]);
+  expect(pages.filter((p) => isForbidden(watcher, p))).toEqual(["/admin/users"]);
 });

@@ -43,7 +43,7 @@ export function isAt(entry: MenuEntry, pathname: string): boolean {
 }
 
 /** Whether a path is below a restricted menu entry that the user lacks. */
-export function isClosed(me: Me, pathname: string): boolean {
+export function isForbidden(me: Me, pathname: string): boolean {
   const closed = (e: MenuEntry) => ["ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
   return entries.some((e) => closed(e) && isAt(e, pathname));
 }

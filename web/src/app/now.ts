@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../api/client";
 import { ApiError } from "../api/errors";
 import { keys } from "../api/keys";
-import { dayOf, tellYear } from "../lib/dates";
+import { dayOf, setCurrentYear } from "../lib/dates";
 import { useMe } from "./session";
 
 /** Loads the platform's clock, which is virtual in a demonstration. There is none in production. */
@@ -40,7 +40,7 @@ export function useNow(): Date {
   const now = clock
     ? new Date(Date.parse(clock.now) + (Date.now() - clock.asked) * Math.max(clock.speed, 1))
     : new Date(Date.now() + drift);
-  tellYear(dayOf(now));
+  setCurrentYear(dayOf(now));
   return now;
 }
 

@@ -4,7 +4,7 @@ import { createContext, useContext, useEffect, useState } from "react";
 import { api, data, once } from "../api/client";
 import { keys } from "../api/keys";
 import type { Me } from "../api/types";
-import { onOtherTab, tellOtherTabs } from "./tabs";
+import { onOtherTab, notifyOtherTabs } from "./tabs";
 
 /** The navigation state that tells the login page that the session has just expired. */
 export const expired = "expired";
@@ -28,7 +28,7 @@ export function useSignOut() {
   const client = useQueryClient();
   return async () => {
     const { url = "/login" } = await data(api.DELETE("/api/v1/sso/session", {}));
-    tellOtherTabs();
+    notifyOtherTabs();
     client.clear();
     window.location.assign(url);
   };
@@ -41,7 +41,7 @@ export function useSwitchPost() {
     // Another post sees other cases: nothing of the old view may stay.
     client.clear();
     client.setQueryData(keys.me, me);
-    tellOtherTabs();
+    notifyOtherTabs();
   };
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { keepOpen, whileSeen } from "./stream";
+import { keepOpen, whileVisible } from "./stream";
 
 /** A stream as far as keepOpen looks at it. */
 class Source {
@@ -97,7 +97,7 @@ test("a hidden tab holds no connection, and catches up when it is seen again", (
     page.dispatchEvent(new Event("visibilitychange"));
   };
   const did: string[] = [];
-  const end = whileSeen(page as unknown as Document, (again) => {
+  const end = whileVisible(page as unknown as Document, (again) => {
     did.push(again ? "again" : "open");
     return () => did.push("close");
   });

@@ -5,7 +5,7 @@ const longestPause = 60_000;
 const closed = 2;
 
 /** What the owner of a stream is told. */
-interface Ears {
+interface StreamListeners {
   /** It is open; again: after a time without one, in which something may have changed. */
   up(again: boolean): void;
   down(): void;
@@ -15,7 +15,7 @@ interface Ears {
  * Keeps an event stream open until the returned function is called. Browsers reconnect after a network failure but not
  * after a 502, 503 or 429; then this reconnects, with backoff and jitter.
  */
-export function keepOpen(open: () => EventSource, ears: Ears, random = Math.random): () => void {
+export function keepOpen(open: () => EventSource, ears: StreamListeners, random = Math.random): () => void {
   let source: EventSource;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let pause = firstPause;
@@ -49,7 +49,7 @@ export function keepOpen(open: () => EventSource, ears: Ears, random = Math.rand
  * Runs `start` only while the page is visible. Without HTTP/2, all tabs share six connections to a site, and one stream
  * per tab would use them up.
  */
-export function whileSeen(page: Document, start: (again: boolean) => () => void): () => void {
+export function whileVisible(page: Document, start: (again: boolean) => () => void): () => void {
   let end = page.hidden ? undefined : start(false);
   const follow = () => {
     end?.();

@@ -24,7 +24,7 @@ export function changesByOthers(): number {
  * Broadcasts that the session has changed. Tabs share one session, so after a sign-in or a change of post the others
  * would otherwise show one user and act as another.
  */
-export function tellOtherTabs(): void {
+export function notifyOtherTabs(): void {
   tabs().postMessage("changed");
 }
 

@@ -1,13 +1,13 @@
 import type { Task } from "../api/types";
 import { useUnits } from "./useUnits";
-import { type Hearing, type Mark, markOf, marks, tally } from "../lib/answers";
+import { type StageAnswers, type Mark, markOf, marks, tally } from "../lib/answers";
 import "./pictures.css";
 
 /** Up to this many bodies have their names beside their dots. */
 const named = 12;
 
 /** Shows each unit's answer as a dot, with communities grouped by street. */
-export function AnswerDots({ of: h }: { of: Hearing }) {
+export function AnswerDots({ of: h }: { of: StageAnswers }) {
   const units = new Map(useUnits().data?.map((u) => [u.code, u]));
   const streets = new Map<string, Task[]>();
   for (const t of h.tasks) {

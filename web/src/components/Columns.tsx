@@ -11,7 +11,7 @@ interface Props {
 
 /** A bar chart of counts, with the overdue part hatched. Each bar is a button labelled with its numbers. */
 export function Columns({ title, unit, of, chosen, onChoose }: Props) {
-  const most = Math.max(1, ...of.map((c) => c.all));
+  const max = Math.max(1, ...of.map((c) => c.all));
   return (
     <figure className="columns">
       <figcaption>
@@ -25,7 +25,7 @@ export function Columns({ title, unit, of, chosen, onChoose }: Props) {
           <li key={c.key}>
             <button type="button" aria-pressed={c.key === chosen} onClick={() => onChoose(c.key)}>
               <span className="column-label">{c.label}</span>
-              <span className="column" style={{ flexBasis: (c.all / most) * 80 }}>
+              <span className="column" style={{ flexBasis: (c.all / max) * 80 }}>
                 <i className="column-late" style={{ flexBasis: `${(c.late / Math.max(c.all, 1)) * 100}%` }} />
               </span>
               <span className={c.all > 0 ? "num" : "num muted"}>

@@ -1,7 +1,7 @@
 import { type QueryKey, useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Form, Modal } from "antd";
 import type { ReactNode } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 
 interface Props<V> {
   open: boolean;
@@ -55,7 +55,7 @@ export function CreateModal<V>({
     >
       <Form form={form} layout="vertical" initialValues={initial} onFinish={(v) => save.mutate(v)}>
         {children}
-        {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+        {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       </Form>
     </Modal>
   );

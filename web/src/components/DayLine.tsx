@@ -1,6 +1,6 @@
 import type { DayMark } from "../api/types";
 import { shortDay } from "../lib/dates";
-import { markWords, nextOf } from "../lib/dayMarks";
+import { markLabels, nextOf } from "../lib/dayMarks";
 import "./days.css";
 
 interface Props {
@@ -24,14 +24,14 @@ export function DayLine({ line, moved }: Props) {
           <span className="day-when num">{shortDay(d.day)}</span>
           <span className="day-what">
             {d.title}
-            {d.state === "late" && <span className="tag tag-red">{markWords.late}</span>}
+            {d.state === "late" && <span className="tag tag-red">{markLabels.late}</span>}
             {d.state === "today" && <span className="tag tag-accent">今天</span>}
-            {d.state === "running" && <span className="tag tag-accent">{markWords.running}</span>}
-            {d.state === "held" && <span className="tag tag-yellow">{markWords.held}</span>}
+            {d.state === "running" && <span className="tag tag-accent">{markLabels.running}</span>}
+            {d.state === "held" && <span className="tag tag-yellow">{markLabels.held}</span>}
             {d.state === "coming" && d === next && <span className="tag tag-accent">下一项</span>}
             {d.provisional && <span className="tag tag-yellow">暂定</span>}
             {moved?.has(d.key) && <span className="tag tag-yellow">{was(moved.get(d.key))}</span>}
-            <span className="visually-hidden">，{markWords[d.state]}</span>
+            <span className="visually-hidden">，{markLabels[d.state]}</span>
             {d.risk && <span className="day-why day-risk">{d.risk}</span>}
             {d.basis.tag !== "D" && <span className="day-why muted">{d.basis.text}</span>}
           </span>

@@ -2,12 +2,12 @@ import { UploadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { Fragment, type ReactNode, useRef, useState } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import type { Question } from "../api/types";
 import { type Answers, Questions } from "./Questions";
 
 /** An uploaded spreadsheet with the user's answers and the server's report on it. Nothing is stored yet. */
-export interface Brought<R> {
+export interface CheckedFile<R> {
   file: File;
   answers: Answers;
   report: R;
@@ -24,7 +24,7 @@ interface Props<R> {
   /** Where the tables are to fill in. */
   tables: ReactNode;
   check: (file: File, answers: Answers) => Promise<R>;
-  children: (brought: Brought<R>) => ReactNode;
+  children: (brought: CheckedFile<R>) => ReactNode;
 }
 
 /**
@@ -40,7 +40,7 @@ export function FileImport<R extends { questions: Question[] }>({
   children,
 }: Props<R>) {
   const input = useRef<HTMLInputElement>(null);
-  const [read, setRead] = useState<Omit<Brought<R>, "open" | "onDone">>();
+  const [read, setRead] = useState<Omit<CheckedFile<R>, "open" | "onDone">>();
   const [stale, setStale] = useState(false); // an answer was changed after the report
   const reading = useMutation({
     mutationFn: async (v: { file: File; answers: Answers }) => ({ ...v, report: await check(v.file, v.answers) }),
@@ -80,7 +80,7 @@ export function FileImport<R extends { questions: Question[] }>({
         {tables}
       </div>
       <div aria-live="polite" className="stack">
-        {reading.error && <Alert type="warning" showIcon title={sentenceOf(reading.error)} />}
+        {reading.error && <Alert type="warning" showIcon title={errorMessage(reading.error)} />}
         {read && (
           <Fragment key={read.file.name + read.file.lastModified}>
             <Questions

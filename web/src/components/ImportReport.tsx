@@ -2,12 +2,12 @@ import type { UseMutationResult } from "@tanstack/react-query";
 import { Alert, App, Button, Checkbox, Input } from "antd";
 import { type ReactNode, useState } from "react";
 import type { idempotent } from "../api/client";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import { formOf } from "../api/upload";
-import { useRepeatable } from "../api/useRepeatable";
+import { useIdempotencyKey } from "../api/useRepeatable";
 import { compact } from "../lib/filters";
 import { Field } from "./Field";
-import { type Bad, BadCells, type Brought } from "./FileImport";
+import { type Bad, BadCells, type CheckedFile } from "./FileImport";
 import type { Answers } from "./Questions";
 
 /** What the report of a roll says, whatever the roll is for. */
@@ -39,7 +39,7 @@ export const importForm = (v: Import) =>
     ...compact({ why: v.why }),
   });
 
-interface Props extends Brought<Read> {
+interface Props extends CheckedFile<Read> {
   first: boolean;
   /** What a good row is counted as. */
   unit: "人" | "行";
@@ -58,7 +58,7 @@ export function ImportReport(p: Props) {
   const { message } = App.useApp();
   const [skipBad, setSkipBad] = useState(false);
   const [why, setWhy] = useState("");
-  const { header } = useRepeatable();
+  const { header } = useIdempotencyKey();
   const { good } = report;
   const blocked = missing({ open: p.open, good, bad: report.bad_rows > 0 && !skipBad, why: !first && !why.trim() });
   const save = () => {
@@ -117,7 +117,7 @@ export function ImportReport(p: Props) {
           )}
         </Field>
       )}
-      {store.error && <Alert type="warning" showIcon title={sentenceOf(store.error)} />}
+      {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         <Button type="primary" disabled={Boolean(blocked)} loading={store.isPending} onClick={save}>
           {good > 0 ? `确认导入 ${good} ${unit}` : "确认导入"}

@@ -1,7 +1,7 @@
 import { InboxOutlined, ReloadOutlined } from "@ant-design/icons";
 import { Button, Skeleton } from "antd";
 import type { ReactNode } from "react";
-import { ApiError, sentenceOf } from "../api/errors";
+import { ApiError, errorMessage } from "../api/errors";
 
 /** The placeholder of an empty list, with a hint on what to do. */
 export function EmptyState({ title, hint, action }: { title: string; hint?: ReactNode; action?: ReactNode }) {
@@ -24,7 +24,7 @@ export function Failure({ error, onRetry }: { error: unknown; onRetry?: () => vo
   return (
     <div className="empty" role="alert">
       <p className="empty-title">没有取到内容</p>
-      <p className="empty-hint">{unreachable(error) ? "连不上服务器，请检查网络，稍后重试。" : sentenceOf(error)}</p>
+      <p className="empty-hint">{unreachable(error) ? "连不上服务器，请检查网络，稍后重试。" : errorMessage(error)}</p>
       {onRetry && (
         <Button icon={<ReloadOutlined aria-hidden />} onClick={onRetry}>
           重试

@@ -1,13 +1,13 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Input, Radio } from "antd";
 import { type ReactNode, useState } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import { moment } from "../lib/dates";
 import { Field } from "./Field";
 import { EmptyState } from "./Loaded";
 
 /** An objection to a roll or a result, with its answer. */
-export interface Objecting {
+export interface ObjectionItem {
   id: string;
   who: string;
   /** The line of the list that it is about. */
@@ -22,7 +22,7 @@ export interface Objecting {
   by?: string;
 }
 
-export interface NewObjecting {
+export interface ObjectionInput {
   who: string;
   line?: string;
   text: string;
@@ -35,9 +35,9 @@ interface Props {
   hint: string;
   /** Of the line, such as 例如 3-1-302. */
   example: string;
-  items: Objecting[];
+  items: ObjectionItem[];
   may: boolean;
-  add: (o: NewObjecting) => Promise<unknown>;
+  add: (o: ObjectionInput) => Promise<unknown>;
   answer: (id: string, body: { answer: string; upheld: boolean }) => Promise<unknown>;
 }
 
@@ -64,7 +64,7 @@ export function ObjectionList({ id, title, empty, hint, example, items, may, add
   );
 }
 
-function Item({ of: o, mayAnswer, answer }: { of: Objecting; mayAnswer: boolean; answer: Props["answer"] }) {
+function Item({ of: o, mayAnswer, answer }: { of: ObjectionItem; mayAnswer: boolean; answer: Props["answer"] }) {
   const [answering, setAnswering] = useState(false);
   return (
     <li className="version">
@@ -143,7 +143,7 @@ function NewObjection({ example, add, onDone }: { example: string; add: Props["a
           />
         )}
       </Field>
-      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending} disabled={!who.trim() || !text.trim()}>
           登记
@@ -186,7 +186,7 @@ function Answer({ id, answer: send, onDone }: { id: string; answer: Props["answe
           />
         )}
       </Field>
-      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       <div className="row">
         <Button
           type="primary"

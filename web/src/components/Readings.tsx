@@ -4,7 +4,7 @@ import { moment } from "../lib/dates";
 const shown = 8;
 
 /** The access log of a roll: who viewed or printed it. */
-export function Readings({ of }: { of: Reading[] }) {
+export function AccessLog({ of }: { of: Reading[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="readings-title">
       <h2 id="readings-title">谁看过名单</h2>

@@ -1,6 +1,6 @@
 import { Alert, Button, Input } from "antd";
 import { type ReactNode, useState } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 
 interface Props {
   /** Of the text. */
@@ -62,7 +62,7 @@ export function ReasonForm({ label = "理由", optional, className = "ops-form",
           placeholder={p.placeholder}
         />
       </div>
-      {p.error && <Alert type="warning" showIcon title={sentenceOf(p.error)} />}
+      {p.error && <Alert type="warning" showIcon title={errorMessage(p.error)} />}
       {tried && p.missing.length > 0 && <Alert type="warning" showIcon title={p.missing.join("；")} />}
       <div className="row">
         <Button type="primary" danger={p.danger} htmlType="submit" loading={p.pending}>

@@ -27,7 +27,7 @@ export function Retention({ number }: { number: string }) {
   if (!kept?.parts.length) {
     return null;
   }
-  const deed = kept.hold ? "不再暂缓" : "暂缓删除";
+  const label = kept.hold ? "不再暂缓" : "暂缓删除";
   return (
     <section className="panel panel-pad stack" aria-labelledby="retention-title">
       <h2 id="retention-title">保存期限</h2>
@@ -54,14 +54,14 @@ export function Retention({ number }: { number: string }) {
           missing={why.trim() ? [] : ["请写明原因"]}
           error={save.error}
           pending={save.isPending}
-          submit={deed}
+          submit={label}
           onSend={() => save.mutateAsync({ held: !kept.hold, why })}
           onCancel={() => setWhy(undefined)}
         />
       ) : (
         kept.may_hold && (
           <div>
-            <Button onClick={() => setWhy("")}>{deed}…</Button>
+            <Button onClick={() => setWhy("")}>{label}…</Button>
           </div>
         )
       )}

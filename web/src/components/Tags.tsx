@@ -1,4 +1,4 @@
-import type { Left } from "../api/types";
+import type { TimeLeft } from "../api/types";
 import { useToday } from "../app/now";
 import { hourOf, shortDay } from "../lib/dates";
 import { holderTitle } from "../lib/names";
@@ -17,7 +17,7 @@ export function CardTag({ card }: { card?: string }) {
 interface DueProps {
   day?: string;
   due?: string | null;
-  left?: Left;
+  left?: TimeLeft;
   card?: string;
   paused?: boolean;
 }

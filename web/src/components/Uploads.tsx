@@ -1,7 +1,7 @@
 import { DeleteOutlined, PaperClipOutlined, UploadOutlined } from "@ant-design/icons";
 import { Button, Progress } from "antd";
 import { useEffect, useId, useRef, useState } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import type { Attachment } from "../api/types";
 import { attachmentUrl, upload } from "../api/upload";
 import { acceptedExtensions, fileProblem, formatBytes } from "../lib/files";
@@ -51,7 +51,7 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
         onChange(done.current);
       }
     } catch (error) {
-      update(key, { problem: sentenceOf(error) });
+      update(key, { problem: errorMessage(error) });
     }
   };
   const takeAll = (files: FileList | null) => {

@@ -1,6 +1,6 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
-import { api, data, freeData } from "../api/client";
+import { api, data, dataAs } from "../api/client";
 import { keys } from "../api/keys";
 import type { CaseDetail } from "../api/types";
 
@@ -8,7 +8,7 @@ import type { CaseDetail } from "../api/types";
 export function useCase(number: string) {
   return useQuery({
     queryKey: keys.case(number),
-    queryFn: () => freeData<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+    queryFn: () => dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
   });
 }
 

@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import type { Page } from "../api/types";
 
 /** Query options for printouts: no refetching, because each request is audited. */
-export const printed = {
+export const printQueryOptions = {
   staleTime: Number.POSITIVE_INFINITY,
   gcTime: 0,
   refetchOnWindowFocus: false,
@@ -15,7 +15,7 @@ export function usePages<T>(
   queryKey: QueryKey,
   read: (after: string | undefined) => Promise<Page<T>>,
   enabled = true,
-  options: Partial<typeof printed> = {},
+  options: Partial<typeof printQueryOptions> = {},
 ) {
   const query = useInfiniteQuery({
     ...options,

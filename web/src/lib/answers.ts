@@ -30,7 +30,7 @@ export function markOf(t: Task): Mark {
 }
 
 /** The latest task of each unit in one stage. */
-export interface Hearing {
+export interface StageAnswers {
   stage: string;
   title: string;
   tasks: Task[];
@@ -40,7 +40,7 @@ export interface Hearing {
  * Groups tasks by stage, in the order the stages began. A unit that was asked again counts once; added signers count
  * separately.
  */
-export function hearings(tasks: Task[]): Hearing[] {
+export function answersByStage(tasks: Task[]): StageAnswers[] {
   const stages = new Map<string, Map<string, Task>>();
   for (const t of tasks) {
     const said = stages.get(t.stage) ?? new Map<string, Task>();
@@ -54,7 +54,7 @@ export function hearings(tasks: Task[]): Hearing[] {
 }
 
 /** Whether a stage has enough answers to be shown as dots. */
-export const isMany = (h: Hearing) => h.tasks.length >= 3;
+export const isMany = (h: StageAnswers) => h.tasks.length >= 3;
 
 /** Counts the tasks by answer status, objections first. */
 export function tally(tasks: Task[]): [Mark, number][] {
@@ -64,7 +64,7 @@ export function tally(tasks: Task[]): [Mark, number][] {
 }
 
 /** The answers that a decider should read: objections and conditions first, then the newest. */
-export function voices(all: Hearing[]): Task[] {
+export function notableAnswers(all: StageAnswers[]): Task[] {
   const weight = (t: Task) => Object.keys(marks).indexOf(markOf(t));
   return all
     .flatMap((h) => h.tasks.filter((t) => t.state === "done" && (t.opinion || !isMany(h) || markOf(t) !== "agreed")))

@@ -22,7 +22,7 @@ export const dayFormats = [
 ];
 
 /** Parses a typed date, with or without its weekday. Undefined if it is not a valid date. */
-export function readDay(text: string): Day | undefined {
+export function parseDay(text: string): Day | undefined {
   const bare = text.normalize("NFKC").replace(/\s|\(?(周|星期).\)?/g, "");
   const [, year, month = "", date = ""] =
     /^(\d{4})(\d{2})(\d{2})$/.exec(bare) ?? /^(\d{4})[-./年](\d{1,2})[-./月](\d{1,2})日?$/.exec(bare) ?? [];
@@ -53,7 +53,7 @@ export function weekdayOf(day: Day): number {
 let present = dayOf(Date.now()).slice(0, 4);
 
 /** Sets the current year from the platform's clock, which in a demonstration differs from the browser's. */
-export function tellYear(today: Day): void {
+export function setCurrentYear(today: Day): void {
   present = today.slice(0, 4);
 }
 

@@ -1,7 +1,7 @@
 import type { DayMark } from "../api/types";
 
 /** The label of each state of a planned day. */
-export const markWords = {
+export const markLabels = {
   done: "已办",
   late: "已过期，还没有办",
   today: "今天",

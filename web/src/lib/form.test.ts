@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   briefFields,
   changesOf,
-  copied,
+  copyForm,
   type FieldSchema,
   type FormHints,
   formToSend,
@@ -157,7 +157,7 @@ it("says what differs between two wordings, as a person reads both", () => {
 describe("a copy of an application", () => {
   it("leaves out days, what is named, and what the form does not know", () => {
     const form = { title: "摸底", start: "2026-11-16", fen: 5, extra: "见附件", demands: { plaque: false }, gone: 1 };
-    expect(copied(schema, form, ["extra"])).toEqual({ title: "摸底", fen: 5, demands: { plaque: false } });
+    expect(copyForm(schema, form, ["extra"])).toEqual({ title: "摸底", fen: 5, demands: { plaque: false } });
   });
 });
 

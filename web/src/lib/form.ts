@@ -209,7 +209,7 @@ export function withDefaults(schema: FieldSchema, form: Record<string, unknown>)
  * Copies an earlier application into a new one, without its dates, the fields of later stages and the values fixed at
  * filing, such as a linked case.
  */
-export function copied(
+export function copyForm(
   schema: FieldSchema,
   form: Record<string, unknown>,
   without: readonly string[] = [],
@@ -220,7 +220,7 @@ export function copied(
       if (!s || s.format === "date" || without.includes(field)) {
         return [];
       }
-      return [[field, s.properties ? copied(s, value as Record<string, unknown>) : value]];
+      return [[field, s.properties ? copyForm(s, value as Record<string, unknown>) : value]];
     }),
   );
 }

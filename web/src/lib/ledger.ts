@@ -7,7 +7,7 @@ interface LedgerDay {
   note?: string;
 }
 
-export const ledgerWords: Record<string, string> = {
+export const ledgerLabels: Record<string, string> = {
   start: "起算",
   counted: "计入",
   off: "休息",

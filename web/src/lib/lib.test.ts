@@ -12,7 +12,7 @@ import {
   plainMoment,
   shortDay,
   spansOf,
-  tellYear,
+  setCurrentYear,
   withYears,
 } from "./dates";
 import { fileProblem, formatBytes } from "./files";
@@ -49,7 +49,7 @@ describe("money", () => {
 
 describe("dates", () => {
   it("carries the weekday", () => {
-    tellYear("2026-09-07");
+    setCurrentYear("2026-09-07");
     expect(shortDay("2026-09-23")).toBe("9月23日（周三）");
     expect(shortDay("2027-05-04")).toBe("2027年5月4日（周二）");
     expect(longDay("2026-09-23")).toBe("2026年9月23日（周三）");

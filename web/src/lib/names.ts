@@ -1,4 +1,4 @@
-import type { Deed } from "../api/types";
+import type { AuditEntry } from "../api/types";
 
 interface HolderLike {
   unit_name: string;
@@ -41,7 +41,7 @@ export const tags: Record<string, string> = {
 
 export const listKinds: Record<string, string> = { duty: "职责清单", assist: "协助清单", negative: "负面清单" };
 
-export const deedKinds: Record<Deed["kind"], string> = {
+export const auditKinds: Record<AuditEntry["kind"], string> = {
   account: "账号",
   post: "岗位",
   unit: "单位",

@@ -1,23 +1,23 @@
 import { expect, it } from "vitest";
-import { propose, standing, stillRefused } from "./proposals";
+import { applySuggestions, currentFindings, stillRefused } from "./proposals";
 
 it("fills what is empty, and follows its own proposal", () => {
-  expect(propose({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
-  expect(propose({ reason: "off_list" }, { reason: "negative" }, { reason: "off_list" })).toEqual({
+  expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
+  expect(applySuggestions({ reason: "off_list" }, { reason: "negative" }, { reason: "off_list" })).toEqual({
     reason: "negative",
   });
 });
 
 it("leaves what a person has chosen or cleared", () => {
   const chosen = { reason: "unfunded", words: [] };
-  expect(propose(chosen, { reason: "negative", words: ["下载率"] }, { reason: "off_list", words: ["下载"] })).toBe(
+  expect(applySuggestions(chosen, { reason: "negative", words: ["下载率"] }, { reason: "off_list", words: ["下载"] })).toBe(
     chosen,
   );
 });
 
 it("reaches into lists without touching the form it was given", () => {
   const form = { changes: [{ item: { title: "下载率指标" } }] };
-  const filled = propose(form, { "changes.0.item.keywords": ["下载率"] }, {});
+  const filled = applySuggestions(form, { "changes.0.item.keywords": ["下载率"] }, {});
   expect(filled).toEqual({ changes: [{ item: { title: "下载率指标", keywords: ["下载率"] } }] });
   expect(form.changes[0]?.item).toEqual({ title: "下载率指标" });
 });
@@ -27,8 +27,8 @@ it("holds nothing against a field that was changed after the check", () => {
   const stay = [block("rows.1.name"), block("title", { stops: true }), block("title", { level: "warn" }), block("")];
   const found = [block("title"), block("rows.0.name"), ...stay];
   const judged = { rows: [{ name: "" }, { name: "" }] };
-  expect(standing(found, judged, judged)).toEqual(found);
-  expect(standing(found, judged, { title: "公约", rows: [{ name: "甲" }, { name: "" }] })).toEqual(stay);
+  expect(currentFindings(found, judged, judged)).toEqual(found);
+  expect(currentFindings(found, judged, { title: "公约", rows: [{ name: "甲" }, { name: "" }] })).toEqual(stay);
 });
 
 it("forgets what the server refused at a field once the field is changed", () => {

@@ -23,7 +23,7 @@ function withValue(at: unknown, path: string[], value: unknown): unknown {
 const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
 
 /** Drops the blocking findings on fields that have changed since the check ran. */
-export function standing(findings: Finding[], judged: FormData | undefined, form: FormData): Finding[] {
+export function currentFindings(findings: Finding[], judged: FormData | undefined, form: FormData): Finding[] {
   const changed = (path: string[]) => !same(valueAt(judged, path), valueAt(form, path));
   return findings.filter((f) => !(f.level === "block" && !f.stops && f.field && changed(f.field.split("."))));
 }
@@ -40,7 +40,7 @@ export function stillRefused<T extends { path: string }>(refused: T[], sent: For
  * Applies the values that the check suggests to fields that are empty or still hold the previous suggestion. Values
  * that the user entered or cleared stay.
  */
-export function propose(form: FormData, proposed: Record<string, unknown>, last: Record<string, unknown>): FormData {
+export function applySuggestions(form: FormData, proposed: Record<string, unknown>, last: Record<string, unknown>): FormData {
   let filled: unknown = form;
   for (const [field, value] of Object.entries(proposed)) {
     const path = field.split(".");
@@ -53,7 +53,7 @@ export function propose(form: FormData, proposed: Record<string, unknown>, last:
   return filled as FormData;
 }
 
-export function useProposals(
+export function useSuggestions(
   proposed: Record<string, unknown> | undefined,
   form: FormData,
   onChange: (form: FormData) => void,
@@ -63,7 +63,7 @@ export function useProposals(
     if (!proposed) {
       return;
     }
-    const filled = propose(form, proposed, last.current);
+    const filled = applySuggestions(form, proposed, last.current);
     last.current = { ...last.current, ...proposed };
     if (filled !== form) {
       onChange(filled);

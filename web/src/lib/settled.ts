@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 
 /** Debounces a value by `delay` milliseconds. */
-export function useSettled<T>(value: T, delay: number): T {
+export function useDebounced<T>(value: T, delay: number): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(value), delay);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import {
-  buildingWords,
+  formatBuilding,
   codeProblem,
   groupedCode,
   parseArea,
   percentFloor,
   plainCode,
-  projectWords,
-  speakerWords,
+  formatProject,
+  formatSpeaker,
   squareMetres,
   unreachable,
   voterNumber,
@@ -74,15 +74,15 @@ describe("names on paper and screen", () => {
     ["3", "3 号楼"],
     ["3、4 号楼", "3、4 号楼"],
     ["", "未注明楼号"],
-  ])("building «%s»", (building, words) => expect(buildingWords(building)).toBe(words));
+  ])("building «%s»", (building, words) => expect(formatBuilding(building)).toBe(words));
   it.each([
     [["甲"], "甲", ""],
     [["甲"], "乙", "（由 乙 表决）"],
     [["甲", "乙"], "甲", "（由 甲 表决）"],
     [["甲"], undefined, ""],
-  ])("%j spoken for by %s", (names, speaker, words) => expect(speakerWords({ names, speaker })).toBe(words));
+  ])("%j spoken for by %s", (names, speaker, words) => expect(formatSpeaker({ names, speaker })).toBe(words));
   it("names the estate once", () => {
-    expect(projectWords({ estate: "听雨花园", title: "听雨花园：外墙" })).toBe("听雨花园：外墙");
-    expect(projectWords({ estate: "听雨花园", title: "外墙" })).toBe("听雨花园 外墙");
+    expect(formatProject({ estate: "听雨花园", title: "听雨花园：外墙" })).toBe("听雨花园：外墙");
+    expect(formatProject({ estate: "听雨花园", title: "外墙" })).toBe("听雨花园 外墙");
   });
 });

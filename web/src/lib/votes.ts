@@ -7,9 +7,9 @@ interface Ratio {
   strict: boolean;
 }
 
-export const choiceWords: Record<string, string> = { yes: "同意", no: "不同意", abstain: "弃权" };
-export const channelWords: Record<string, string> = { web: "网上", paper: "纸质", door: "入户" };
-export const animalWords: Record<string, string> = {
+export const choiceLabels: Record<string, string> = { yes: "同意", no: "不同意", abstain: "弃权" };
+export const channelLabels: Record<string, string> = { web: "网上", paper: "纸质", door: "入户" };
+export const pollKindLabels: Record<string, string> = {
   OWNER_278: "业主共同决定",
   RESIDENT_POLL: "居民表决",
   UNIT_LIFT: "单元加装电梯",
@@ -22,14 +22,14 @@ export const pollStates: Record<string, [string, string]> = {
   final: ["结果已定", "grey"],
   void: ["已作废", "grey"],
 };
-export const outcomeWords: Record<string, string> = {
+export const outcomeLabels: Record<string, string> = {
   passed: "通过",
   rejected: "未通过",
   invalid: "参与未达规定比例，表决不成立",
 };
 
 /** The labels for whether a vote can still pass; «!» marks a certain outcome. */
-export const chanceWords: Record<string, [string, string]> = {
+export const chanceLabels: Record<string, [string, string]> = {
   waiting: ["还没有开始", "grey"],
   open: ["还可以通过", "accent"],
   passes: ["照现在会通过", "accent"],
@@ -46,17 +46,17 @@ export function headUnit(counting: string | undefined): string {
 }
 
 /** Formats a building, which a roll gives as a bare number or as a name. */
-export function buildingWords(building: string): string {
+export function formatBuilding(building: string): string {
   return /^\d+$/.test(building) ? `${building} 号楼` : building || "未注明楼号";
 }
 
 /** The title of a vote, prefixed with its estate unless it already names it. */
-export function projectWords(p: { estate: string; title: string }): string {
+export function formatProject(p: { estate: string; title: string }): string {
   return p.title.includes(p.estate) ? p.title : `${p.estate} ${p.title}`;
 }
 
 /** Who votes on a voter's behalf, such as a chosen joint owner or a guardian, if the names do not show it. */
-export function speakerWords(v: { names: string[]; speaker?: string }): string {
+export function formatSpeaker(v: { names: string[]; speaker?: string }): string {
   return v.speaker && !(v.names.length === 1 && v.names[0] === v.speaker) ? `（由 ${v.speaker} 表决）` : "";
 }
 
@@ -86,7 +86,7 @@ export function percentFloor(part: number, whole: number): string {
 }
 
 /** Formats a threshold: 2/3 以上, 超过 1/2. */
-export function ratioWords(r: Ratio): string {
+export function formatRatio(r: Ratio): string {
   return r.strict ? `超过 ${r.num}/${r.den}` : `${r.num}/${r.den} 以上`;
 }
 

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from "react";
-import { ApiError, sentenceOf } from "../api/errors";
+import { ApiError, errorMessage } from "../api/errors";
 import type { VoteProof, VoteReceipt } from "../api/types";
 import { plainMoment } from "../lib/dates";
 import { saveText } from "../lib/files";
-import { choiceWords } from "../lib/votes";
+import { choiceLabels } from "../lib/votes";
 import { readProof } from "./api";
 import { Problem } from "./Screen";
 
@@ -36,7 +36,7 @@ export function Check({ receipt, verifier, now }: Props) {
       setProof(await proven(receipt, () => setEarly(true), gone));
     } catch (error) {
       const unknown = error instanceof ApiError && error.unknown;
-      setProblem(unknown ? "网络不通，还没有查到。您的票已经收到，稍后可以再查。" : sentenceOf(error));
+      setProblem(unknown ? "网络不通，还没有查到。您的票已经收到，稍后可以再查。" : errorMessage(error));
     } finally {
       setBusy(false);
       setEarly(false);
@@ -64,7 +64,7 @@ export function Check({ receipt, verifier, now }: Props) {
     <section className="r-check" aria-labelledby="check">
       <h2 id="check">查验结果</h2>
       <p role="status">
-        <strong>{`您的票：${choiceWords[receipt.choice]}，${plainMoment(receipt.at, now)} 收到`}</strong>
+        <strong>{`您的票：${choiceLabels[receipt.choice]}，${plainMoment(receipt.at, now)} 收到`}</strong>
       </p>
       <p>{`在表决记录里是第 ${proof.index + 1} 条，与您的回执一致。`}</p>
       <details>

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from "react";
-import { ApiError, sentenceOf } from "../api/errors";
+import { ApiError, errorMessage } from "../api/errors";
 import type { Choice, OpenedVote, VoteReceipt } from "../api/types";
 import { newKey } from "../lib/ids";
-import { choiceWords } from "../lib/votes";
+import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
 import { forget, type Pending, recall, remember } from "./pending";
 import { Problem, Screen } from "./Screen";
@@ -49,7 +49,7 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
         forget();
         pending.current = undefined;
       }
-      setProblem(error instanceof ApiError ? error : sentenceOf(error));
+      setProblem(error instanceof ApiError ? error : errorMessage(error));
     } finally {
       setBusy(false);
     }
@@ -84,11 +84,11 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
         <p className="r-question">{vote.poll.question}</p>
         <p className="r-chosen">
           <span className="r-quiet">您选择：</span>
-          <strong>{choiceWords[choice]}</strong>
+          <strong>{choiceLabels[choice]}</strong>
         </p>
         {trouble}
         <button type="button" className="r-button r-main-button" disabled={busy} onClick={() => void send()}>
-          {busy ? "正在提交，请稍候…" : unknown || pending.current ? "再提交一次" : `确认${choiceWords[choice]}，提交`}
+          {busy ? "正在提交，请稍候…" : unknown || pending.current ? "再提交一次" : `确认${choiceLabels[choice]}，提交`}
         </button>
         <button type="button" className="r-button" disabled={busy} onClick={() => setConfirming(false)}>
           返回重选
@@ -132,7 +132,7 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
                   setProblem(undefined);
                 }}
               />
-              <span>{choiceWords[value]}</span>
+              <span>{choiceLabels[value]}</span>
             </label>
           ))}
         </div>

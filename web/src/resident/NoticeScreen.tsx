@@ -1,6 +1,6 @@
 import type { OpenedVote } from "../api/types";
 import { endMoment, longMoment } from "../lib/dates";
-import { channelWords, choiceWords, squareMetres } from "../lib/votes";
+import { channelLabels, choiceLabels, squareMetres } from "../lib/votes";
 import { Screen } from "./Screen";
 
 interface Props {
@@ -25,7 +25,7 @@ export function NoticeScreen({ vote, onNext, onReceipt, onLeave }: Props) {
         {ballot && (
           <p>
             <strong>
-              您的票已{channelWords[ballot.channel]}表决：{choiceWords[ballot.choice]}。
+              您的票已{channelLabels[ballot.channel]}表决：{choiceLabels[ballot.choice]}。
             </strong>
           </p>
         )}

@@ -3,7 +3,7 @@ import type { OpenedVote, VoteReceipt } from "../api/types";
 import { Qr } from "../components/Qr";
 import { longMoment } from "../lib/dates";
 import { saveBlob } from "../lib/files";
-import { channelWords, choiceWords, groupedCode } from "../lib/votes";
+import { channelLabels, choiceLabels, groupedCode } from "../lib/votes";
 import { Check } from "./Check";
 import { drawReceipt } from "./picture";
 import { Problem, Screen } from "./Screen";
@@ -42,7 +42,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
         <p>
           {vote.poll.title}
           <br />
-          <strong>{choiceWords[receipt.choice]}</strong>（{channelWords[receipt.channel]}）
+          <strong>{choiceLabels[receipt.choice]}</strong>（{channelLabels[receipt.channel]}）
         </p>
         <p>{`${longMoment(receipt.at)} 收到，账本第 ${receipt.index + 1} 条。`}</p>
         {fresh && receipt.replaces && <p>您先前的那一票不再计入，以这一票为准。</p>}
@@ -67,7 +67,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
             <img
               className="r-picture"
               src={picture}
-              alt={`回执图片：${choiceWords[receipt.choice]}，回执号 ${groupedCode(receipt.tracker)}`}
+              alt={`回执图片：${choiceLabels[receipt.choice]}，回执号 ${groupedCode(receipt.tracker)}`}
             />
           </>
         )}
@@ -93,7 +93,7 @@ function Earlier({ receipts }: { receipts: VoteReceipt[] }) {
       <ul className="r-lines">
         {receipts.map((r) => (
           <li key={r.n}>
-            {longMoment(r.at)}：{choiceWords[r.choice]}（{channelWords[r.channel]}）
+            {longMoment(r.at)}：{choiceLabels[r.choice]}（{channelLabels[r.channel]}）
             <br />
             回执号 <span className="r-code">{groupedCode(r.tracker)}</span>
             <br />

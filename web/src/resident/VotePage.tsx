@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from "react";
-import { sentenceOf } from "../api/errors";
+import { errorMessage } from "../api/errors";
 import type { OpenedVote, VoteReceipt } from "../api/types";
-import { choiceWords, codeProblem, plainCode } from "../lib/votes";
+import { choiceLabels, codeProblem, plainCode } from "../lib/votes";
 import { openVote } from "./api";
 import { ChooseScreen } from "./ChooseScreen";
 import { CodeScreen } from "./CodeScreen";
@@ -52,7 +52,7 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
       // A ballot that was sent before the page was loaded anew waits for its answer.
       setWhere(recall(plain) && vote.poll.state === "open" ? "choose" : "notice");
     } catch (error) {
-      setProblem(sentenceOf(error));
+      setProblem(errorMessage(error));
     } finally {
       setBusy(false);
     }
@@ -110,7 +110,7 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
         onBack={() => setWhere("notice")}
         onDone={(r) => {
           setCast(r);
-          onSay(`您的票已收到：${choiceWords[r.choice]}。`);
+          onSay(`您的票已收到：${choiceLabels[r.choice]}。`);
           setWhere("receipt");
         }}
       />

@@ -1,7 +1,7 @@
 import type { VoteReceipt } from "../api/types";
 import { longMoment } from "../lib/dates";
 import { drawQr } from "../lib/qr";
-import { channelWords, choiceWords, groupedCode } from "../lib/votes";
+import { channelLabels, choiceLabels, groupedCode } from "../lib/votes";
 
 const width = 720;
 const margin = 48;
@@ -24,7 +24,7 @@ export function drawReceipt(receipt: VoteReceipt, title: string): Promise<Blob> 
   const above = wrapped(pen, [
     { text: "表决回执", px: 30, quiet: true },
     { text: title, px: 36, bold: true },
-    { text: `您的票：${choiceWords[receipt.choice]}（${channelWords[receipt.channel]}）`, px: 44, bold: true },
+    { text: `您的票：${choiceLabels[receipt.choice]}（${channelLabels[receipt.channel]}）`, px: 44, bold: true },
     { text: `${longMoment(receipt.at)} 收到`, px: 28 },
     { text: `表决记录第 ${receipt.index + 1} 条`, px: 28 },
     { text: "回执号", px: 28, quiet: true },

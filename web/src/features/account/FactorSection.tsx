@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Popconfirm } from "antd";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Factor } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
@@ -34,7 +34,7 @@ function Absent({ reload }: { reload: () => void }) {
 
 function InUse({ factor, reload }: { factor: Factor; reload: () => void }) {
   const { message } = App.useApp();
-  const onError = (error: unknown) => message.warning(sentenceOf(error));
+  const onError = (error: unknown) => message.warning(errorMessage(error));
   const drop = useMutation({
     mutationFn: () => api.DELETE("/api/v1/me/factor", { params: { header: once() } }),
     onSuccess: reload,

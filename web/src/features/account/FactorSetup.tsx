@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form } from "antd";
 import type { ReactNode } from "react";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { CodeInput } from "../../components/CodeInput";
 import { Qr } from "../../components/Qr";
 import { RecoveryCodes } from "./RecoveryCodes";
@@ -28,7 +28,7 @@ export function FactorSetup({ again, onDone, children }: Props) {
     return (
       <div className="stack">
         {children}
-        {prepare.error && <Alert type="warning" showIcon title={sentenceOf(prepare.error)} />}
+        {prepare.error && <Alert type="warning" showIcon title={errorMessage(prepare.error)} />}
         <div>
           <Button type={again ? "default" : "primary"} loading={prepare.isPending} onClick={() => prepare.mutate()}>
             {again ? "换了手机，重新设置" : "设置动态口令"}
@@ -52,7 +52,7 @@ export function FactorSetup({ again, onDone, children }: Props) {
           <CodeInput name="code" recovery={false} />
         </li>
       </ol>
-      {start.error && <Alert type="warning" showIcon title={sentenceOf(start.error)} className="account-alert" />}
+      {start.error && <Alert type="warning" showIcon title={errorMessage(start.error)} className="account-alert" />}
       <Button type="primary" htmlType="submit" loading={start.isPending}>
         启用
       </Button>

@@ -7,7 +7,7 @@ import "../login/login.css";
 import "./account.css";
 
 /** What somebody has to do before anything else: choose a password of his own, or set up the second factor that his post must have. */
-export default function FirstPage({ what, onDone }: { what: Me["first"]; onDone: () => void }) {
+export default function AccountSetupPage({ what, onDone }: { what: Me["first"]; onDone: () => void }) {
   const signOut = useSignOut();
   const password = what === "password";
   return (

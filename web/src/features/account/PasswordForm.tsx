@@ -1,7 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Input } from "antd";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 
 interface Values {
   old: string;
@@ -46,7 +46,7 @@ export function PasswordForm({ onChanged }: { onChanged: () => void }) {
       >
         <Input.Password autoComplete="new-password" maxLength={256} />
       </Form.Item>
-      {change.error && <Alert type="warning" showIcon title={sentenceOf(change.error)} className="account-alert" />}
+      {change.error && <Alert type="warning" showIcon title={errorMessage(change.error)} className="account-alert" />}
       <Button type="primary" htmlType="submit" loading={change.isPending}>
         修改密码
       </Button>

@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { App, Button } from "antd";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { OwnSession } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
@@ -18,7 +18,7 @@ export function SessionSection() {
         ? api.DELETE("/api/v1/me/sessions/{id}", { params: { header: once(), path: { id } } })
         : api.DELETE("/api/v1/me/sessions", { params: { header: once() } }),
     onSuccess: () => message.success("已退出"),
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
     onSettled: () => client.invalidateQueries({ queryKey: keys.sessions }),
   });
   return (

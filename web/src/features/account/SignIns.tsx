@@ -6,7 +6,7 @@ import { longMoment } from "../../lib/dates";
 
 /** Who has signed in with one's own account, or tried to. */
 export function SignIns() {
-  const query = useQuery({ queryKey: keys.deeds("own"), queryFn: () => data(api.GET("/api/v1/me/sign-ins")) });
+  const query = useQuery({ queryKey: keys.auditLog("own"), queryFn: () => data(api.GET("/api/v1/me/sign-ins")) });
   return (
     <section className="panel panel-pad stack" aria-labelledby="sign-ins">
       <h2 id="sign-ins">最近的登录</h2>

@@ -1,6 +1,6 @@
 import { Alert, App, Button, Drawer, Grid } from "antd";
 import { lazy, Suspense, useEffect, useMemo, useState } from "react";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
@@ -8,19 +8,19 @@ import { Corrections } from "../../components/Corrections";
 import { ActingTag } from "../../components/Tags";
 import { Uploads } from "../../components/Uploads";
 import { stillRefused } from "../../lib/proposals";
-import { AlikeCases } from "../lists/AlikeCases";
+import { SimilarCases } from "../lists/AlikeCases";
 import { ListPreview } from "../lists/ListPreview";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { DisputedSelect } from "./DisputedSelect";
-import { Papers, Question, Said } from "./Dossier";
-import { MatterBrief } from "./MatterBrief";
-import { goTo, missingIn } from "./missing";
+import { CaseFiles, TaskRequest, OtherAnswers } from "./Dossier";
+import { CaseSummary } from "./MatterBrief";
+import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
-import { givenBy } from "./offers";
-import { useOpinionMemory } from "./opinionMemory";
-import { Particulars } from "./Particulars";
+import { defaultInput } from "./offers";
+import { useOpinionDraft } from "./opinionMemory";
+import { ActionFields } from "./Particulars";
 import { type ActInput, useAct } from "./useAct";
 import { useCorrection } from "./useCorrection";
 import "./act.css";
@@ -108,11 +108,11 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   const corrects = chosen?.needs.form ?? false;
   const correction = useCorrection(detail, task, corrects);
-  const memory = useOpinionMemory(`${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}`);
+  const memory = useOpinionDraft(`${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}`);
   const kept = offers[0]?.action === "answer" ? task?.kept : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
   const [files, setFiles] = useState<Attachment[]>(kept?.attachments ?? []);
-  const [input, setInput] = useState<ActInput>(() => (chosen ? givenBy(chosen) : {}));
+  const [input, setInput] = useState<ActInput>(() => (chosen ? defaultInput(chosen) : {}));
   const [tried, setTried] = useState(false);
   const [uploading, setUploading] = useState(false);
 
@@ -132,7 +132,7 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
   const submit = async () => {
     setTried(true);
     if (!chosen || missing[0]) {
-      goTo(missing[0]?.field ?? "answers");
+      focusField(missing[0]?.field ?? "answers");
       return;
     }
     if (uploading) {
@@ -181,7 +181,7 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
     >
       <div className="act-column">
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
-        {isAnswer && task && !task.added && <Question detail={detail} task={task} />}
+        {isAnswer && task && !task.added && <TaskRequest detail={detail} task={task} />}
         {corrects ? (
           <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
             <CorrectionForm
@@ -196,18 +196,18 @@ export function ActForm({ detail, offers, onDone, onClose }: FormProps) {
             />
           </Suspense>
         ) : (
-          <MatterBrief detail={detail} />
+          <CaseSummary detail={detail} />
         )}
         {isAnswer && !corrects && <Corrections filing={detail.filing} last />}
         {isAnswer && <Slot name="answerBrief" props={{ detail, stage, answer: chosen?.answer }} />}
-        {isAnswer && !corrects && <Said detail={detail} />}
-        {isAnswer && !corrects && <Papers detail={detail} />}
-        <AlikeCases detail={detail} />
+        {isAnswer && !corrects && <OtherAnswers detail={detail} />}
+        {isAnswer && !corrects && <CaseFiles detail={detail} />}
+        <SimilarCases detail={detail} />
         {isAnswer && detail.procedure.lists && <ListPreview number={detail.case.number} stage={stage} />}
       </div>
       <div className="act-column">
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
-        {needs && <Particulars needs={needs} value={input} onChange={setInput} />}
+        {needs && <ActionFields needs={needs} value={input} onChange={setInput} />}
         {needs?.disputed && (
           <DisputedSelect
             filing={detail.filing}
@@ -287,7 +287,7 @@ function Trouble({ missing, error, kept }: { missing: string[]; error: Error | n
     <Alert
       type="warning"
       showIcon
-      title={sentenceOf(error)}
+      title={errorMessage(error)}
       description={kept && !saved ? "您填写的意见仍在上方，没有丢失。" : undefined}
     />
   );

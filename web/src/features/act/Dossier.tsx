@@ -3,11 +3,11 @@ import type { CaseDetail, Task } from "../../api/types";
 import { FileList } from "../../components/Uploads";
 import { hourOf, shortDay } from "../../lib/dates";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
-import { hearings, isMany, markOf, voices } from "../../lib/answers";
+import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
 import { useEvents } from "../../components/useCase";
 
 /** What is asked of the decider, until when, and on which basis. */
-export function Question({ detail, task }: { detail: CaseDetail; task: Task }) {
+export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }) {
   const basis = detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
   return (
     <section aria-label="请您办什么">
@@ -23,9 +23,9 @@ export function Question({ detail, task }: { detail: CaseDetail; task: Task }) {
 const shown = 3;
 
 /** What the others have said. No objection and no condition is folded away. */
-export function Said({ detail }: { detail: CaseDetail }) {
-  const heard = hearings(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
-  const said = voices(heard);
+export function OtherAnswers({ detail }: { detail: CaseDetail }) {
+  const heard = answersByStage(detail.tasks).filter((h) => h.tasks.some((t) => t.closed_at));
+  const said = notableAnswers(heard);
   const first = Math.max(shown, said.filter((t) => markOf(t) !== "agreed").length);
   if (heard.length === 0) {
     return null;
@@ -66,7 +66,7 @@ function Voices({ of }: { of: Task[] }) {
 }
 
 /** The files of the application and of every answer so far. */
-export function Papers({ detail }: { detail: CaseDetail }) {
+export function CaseFiles({ detail }: { detail: CaseDetail }) {
   const { number } = detail.case;
   const later = useEvents(number).data?.flatMap((e) => e.attachments ?? []) ?? [];
   const files = [...new Map([...detail.filing.attachments, ...later].map((f) => [f.id, f])).values()];

@@ -4,7 +4,7 @@ import { useUnitName } from "../../components/useUnitName";
 import { briefFields, type FieldSchema, linesOf } from "../../lib/form";
 
 /** The matter in five lines. */
-export function MatterBrief({ detail }: { detail: CaseDetail }) {
+export function CaseSummary({ detail }: { detail: CaseDetail }) {
   const { filing, case: c } = detail;
   const unitName = useUnitName();
   const lines = useMemo(() => {

@@ -12,7 +12,7 @@ interface Props {
  * A button that may not be used stays visible, can be reached by keyboard and says why, on hover, on focus and to a
  * screen reader; a really disabled button could do none of that.
  */
-export function OfferButton({ offer, loading, onClick }: Props) {
+export function ActionButton({ offer, loading, onClick }: Props) {
   const id = useId();
   const why = offer.allowed ? undefined : offer.why_not || "现在不能进行这项操作";
   return (

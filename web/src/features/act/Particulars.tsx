@@ -15,7 +15,7 @@ interface Props<T extends Chosen> {
 }
 
 /** What an action asks for besides an opinion: to whom, back to where, on what ground, whom to remove. */
-export function Particulars<T extends Chosen>({ needs, value, onChange }: Props<T>) {
+export function ActionFields<T extends Chosen>({ needs, value, onChange }: Props<T>) {
   return (
     <>
       {needs.target && (

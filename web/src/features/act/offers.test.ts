@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ActionOffer } from "../../api/types";
-import { answersOf, givenBy, groupOffers, isQuick } from "./offers";
+import { answersOf, defaultInput, groupActions, isQuick } from "./offers";
 
 const offer = (action: string, task?: string, needs: Partial<ActionOffer["needs"]> = {}): ActionOffer => ({
   action,
@@ -20,7 +20,7 @@ const offers = [
 ];
 
 it("keeps the answers of one task together and the case last", () => {
-  expect(groupOffers(offers).map((g) => [g.key, g.answers.length, g.others.length])).toEqual([
+  expect(groupActions(offers).map((g) => [g.key, g.answers.length, g.others.length])).toEqual([
     ["A/2", 2, 1],
     ["A/3", 1, 0],
     ["", 0, 1],
@@ -36,7 +36,7 @@ it("does at once only what decides nothing and asks nothing", () => {
 
 it("makes the choice where there is none, and begins with a display that is long enough", () => {
   const one = { notice: "n1", title: "清册公示", until: "2026-09-12" };
-  expect(givenBy(offer("republish", undefined, { notice: [one], least: 15 }))).toEqual({ notice: "n1", days: 15 });
-  expect(givenBy(offer("republish", undefined, { notice: [one, { ...one, notice: "n2" }] }))).toEqual({});
-  expect(givenBy(offer("withdraw"))).toEqual({});
+  expect(defaultInput(offer("republish", undefined, { notice: [one], least: 15 }))).toEqual({ notice: "n1", days: 15 });
+  expect(defaultInput(offer("republish", undefined, { notice: [one, { ...one, notice: "n2" }] }))).toEqual({});
+  expect(defaultInput(offer("withdraw"))).toEqual({});
 });

@@ -28,12 +28,12 @@ function asksAnything({ needs }: ActionOffer): boolean {
 }
 
 /** What one begins with: where there is no choice it is made, and a display is as long as it must be. */
-export function givenBy({ needs }: Pick<ActionOffer, "needs">): { notice?: string; days?: number } {
+export function defaultInput({ needs }: Pick<ActionOffer, "needs">): { notice?: string; days?: number } {
   const [notice, other] = needs.notice ?? [];
   return { ...(notice && !other && { notice: notice.notice }), ...(needs.least && { days: needs.least }) };
 }
 
-export interface OfferGroup {
+export interface ActionGroup {
   key: string;
   task?: string;
   answers: ActionOffer[];
@@ -41,8 +41,8 @@ export interface OfferGroup {
 }
 
 /** The offers of a case by task, in the server's order; those about the case as a whole come last. */
-export function groupOffers(actions: ActionOffer[]): OfferGroup[] {
-  const groups = new Map<string, OfferGroup>();
+export function groupActions(actions: ActionOffer[]): ActionGroup[] {
+  const groups = new Map<string, ActionGroup>();
   for (const offer of actions) {
     const key = offer.task ?? "";
     const group = groups.get(key) ?? { key, task: offer.task, answers: [], others: [] };

@@ -3,12 +3,12 @@ import { useMemo } from "react";
 const prefix = "opinion:";
 
 /** Whether a half-written opinion waits in this tab. */
-export function opinionKept(): boolean {
+export function hasOpinionDraft(): boolean {
   return Object.keys(sessionStorage).some((key) => key.startsWith(prefix));
 }
 
 /** Keeps a half-written opinion over a conflict, a reload and a lost line, in this tab only. */
-export function useOpinionMemory(name: string) {
+export function useOpinionDraft(name: string) {
   return useMemo(() => {
     const key = `${prefix}${name}`;
     return {

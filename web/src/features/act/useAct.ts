@@ -1,10 +1,10 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App } from "antd";
 import { api, data, type idempotent } from "../../api/client";
-import { settled } from "../../api/command";
+import { awaitCommand } from "../../api/command";
 import { ApiError } from "../../api/errors";
 import type { ActionOffer } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { refresh } from "../../app/live";
 
 /** What a person says with an action, in the words of the API. */
@@ -28,7 +28,7 @@ export interface ActInput {
 export function useAct(number: string) {
   const client = useQueryClient();
   const { message } = App.useApp();
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
 
   return useMutation({
     mutationFn: async ({ offer, input }: { offer: ActionOffer; input: ActInput }) => {
@@ -63,7 +63,7 @@ export async function sendAction(
   const result = offer.task
     ? await data(api.POST("/api/v1/tasks/{id}/actions", { params: { path: { id: offer.task }, header }, body }))
     : await data(api.POST("/api/v1/cases/{number}/actions", { params: { path: { number }, header }, body }));
-  return settled(result, waiting);
+  return awaitCommand(result, waiting);
 }
 
 function bodyOf(offer: ActionOffer, input: ActInput) {

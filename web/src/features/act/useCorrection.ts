@@ -3,8 +3,8 @@ import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
 import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
-import { standing, useProposals } from "../../lib/proposals";
-import { useSettled } from "../../lib/settled";
+import { currentFindings, useSuggestions } from "../../lib/proposals";
+import { useDebounced } from "../../lib/settled";
 
 /**
  * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,
@@ -40,7 +40,7 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
     }
   }, [task, key, text, changed]);
 
-  const settled = useSettled(text, 600);
+  const settled = useDebounced(text, 600);
   const check = useQuery({
     queryKey: ["correction", task, settled],
     enabled: Boolean(task) && (changed || asks),
@@ -57,12 +57,12 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
     () => Object.fromEntries(Object.entries(check.data?.proposed ?? {}).filter(([path]) => !isFixed(path, ui))),
     [check.data?.proposed, ui],
   );
-  useProposals(proposed, form, setForm);
+  useSuggestions(proposed, form, setForm);
   return {
     ui,
     form,
     setForm,
-    findings: changed || asks ? standing(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
+    findings: changed || asks ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */

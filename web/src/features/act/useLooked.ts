@@ -7,7 +7,7 @@ import { useMe } from "../../app/session";
  * Opening a task counts as having looked at it: nobody need say so. The key stands for the task as it is and for the person,
  * so that two windows record it once. Nothing depends on it: what fails is said the next time.
  */
-export function useLooked(detail: CaseDetail) {
+export function useMarkRead(detail: CaseDetail) {
   const user = useMe().user.id;
   const unread = detail.actions
     .filter((a) => a.action === "read" && a.allowed && a.task)

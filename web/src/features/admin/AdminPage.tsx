@@ -3,7 +3,7 @@ import { useNavigate, useParams } from "react-router";
 import { useMe } from "../../app/session";
 import { TemplateSection } from "../templates/TemplateSection";
 import { CalendarSection } from "./CalendarSection";
-import { DeedSection } from "./DeedSection";
+import { AuditSection } from "./DeedSection";
 import { RuleSection } from "./RuleSection";
 import { SignInSection } from "./SignInSection";
 import { StaffSection } from "./StaffSection";
@@ -22,7 +22,7 @@ const sections = [
 ];
 
 /** What auditors see in place of it. */
-const audited = [{ key: "deeds", label: "管理记录", children: <DeedSection /> }];
+const audited = [{ key: "deeds", label: "管理记录", children: <AuditSection /> }];
 
 export function Component() {
   const navigate = useNavigate();

@@ -2,13 +2,13 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { CalendarYear, YearTable } from "../../api/types";
 import { useCalendars } from "../../app/now";
 import { Loaded } from "../../components/Loaded";
 import { spansOf } from "../../lib/dates";
-import { redate } from "./calendarApi";
+import { recomputeDeadlines } from "./calendarApi";
 import { type Choice, DeadlineChanges } from "./DeadlineChanges";
 import { YearEditor } from "./YearEditor";
 import { emptyYear } from "./yearTable";
@@ -59,7 +59,7 @@ function Differing({ onDone }: { onDone: () => Promise<void> }) {
     queryFn: () => data(api.GET("/api/v1/calendars/changes")),
   });
   const order = useMutation({
-    mutationFn: () => redate(choice),
+    mutationFn: () => recomputeDeadlines(choice),
     onSuccess: async (said) => {
       message.success(said);
       setChoice({ cases: [], reason: "" });
@@ -73,7 +73,7 @@ function Differing({ onDone }: { onDone: () => Promise<void> }) {
     <section className="differing stack" aria-labelledby="differing">
       <h2 id="differing">与现行日历不一致的期限</h2>
       <DeadlineChanges changes={query.data.deadlines} total={query.data.total} choice={choice} onChoose={setChoice} />
-      {order.error && <Alert type="warning" showIcon title={sentenceOf(order.error)} />}
+      {order.error && <Alert type="warning" showIcon title={errorMessage(order.error)} />}
       <Button
         type="primary"
         className="differing-go"

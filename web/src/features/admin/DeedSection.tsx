@@ -2,9 +2,9 @@ import { DownloadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Select } from "antd";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
-import type { Deed } from "../../api/types";
+import type { AuditEntry } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
@@ -13,15 +13,15 @@ import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { longMoment } from "../../lib/dates";
 import { compact } from "../../lib/filters";
-import { deedKinds } from "../../lib/names";
+import { auditKinds } from "../../lib/names";
 
 /** What was done outside of cases: who did what to whom, from where, and what was before. */
-export function DeedSection() {
+export function AuditSection() {
   const [search, set] = useFilters();
   const of = (name: string) => search.get(name) ?? undefined;
-  const kind = Object.keys(deedKinds).find((k): k is Deed["kind"] => k === of("kind"));
+  const kind = Object.keys(auditKinds).find((k): k is AuditEntry["kind"] => k === of("kind"));
   const filter = compact({ person: of("person"), thing: of("thing"), kind, from: of("from"), to: of("to") });
-  const pages = usePages<Deed>(keys.deeds(filter), (after) =>
+  const pages = usePages<AuditEntry>(keys.auditLog(filter), (after) =>
     data(api.GET("/api/v1/deeds", { params: { query: { ...filter, ...(after && { after }) } } })),
   );
   return (
@@ -37,7 +37,7 @@ export function DeedSection() {
           导出 Excel
         </Button>
       </div>
-      <search className="admin-bar deed-filters" aria-label="筛选管理记录">
+      <search className="admin-bar audit-filters" aria-label="筛选管理记录">
         <SearchField
           value={of("person") ?? ""}
           onSearch={(person) => set({ person })}
@@ -59,24 +59,24 @@ export function DeedSection() {
           style={{ width: 130 }}
           options={[
             { value: "", label: "全部类别" },
-            ...Object.entries(deedKinds).map(([value, label]) => ({ value, label })),
+            ...Object.entries(auditKinds).map(([value, label]) => ({ value, label })),
           ]}
         />
-        <span className="deed-days">
+        <span className="audit-days">
           <DayInput label="从哪一天" value={of("from")} onChange={(from) => set({ from: from || undefined })} />
           至
           <DayInput label="到哪一天" value={of("to")} onChange={(to) => set({ to: to || undefined })} />
         </span>
       </search>
       <Loaded query={pages} rows={8}>
-        {(deeds) =>
-          deeds.length === 0 ? (
+        {(entries) =>
+          entries.length === 0 ? (
             <EmptyState title="没有符合条件的记录" hint="换一个人、对象或日期。" />
           ) : (
             <>
-              <ol className="deeds">
-                {deeds.map((d) => (
-                  <DeedLine key={d.seq} of={d} />
+              <ol className="audit-entries">
+                {entries.map((d) => (
+                  <AuditLine key={d.seq} of={d} />
                 ))}
               </ol>
               <LoadMore pages={pages} />
@@ -88,9 +88,9 @@ export function DeedSection() {
   );
 }
 
-function DeedLine({ of: d }: { of: Deed }) {
+function AuditLine({ of: d }: { of: AuditEntry }) {
   return (
-    <li className="deed">
+    <li className="audit-entry">
       <p className="muted num">{longMoment(d.at)}</p>
       <div>
         <p>
@@ -103,13 +103,13 @@ function DeedLine({ of: d }: { of: Deed }) {
           )}
         </p>
         {d.changes.map((c) => (
-          <p key={c.name} className="deed-change">
+          <p key={c.name} className="audit-change">
             {c.name}：{c.before && <del>{c.before}</del>} {c.after || "（无）"}
           </p>
         ))}
         <p className="muted">{[d.post, d.address && `从 ${d.address}`].filter(Boolean).join(" · ")}</p>
       </div>
-      <span className="tag tag-grey">{deedKinds[d.kind]}</span>
+      <span className="tag tag-grey">{auditKinds[d.kind]}</span>
     </li>
   );
 }
@@ -120,7 +120,7 @@ function Verify() {
   const v = verify.data;
   return (
     <>
-      {verify.error && <Alert type="warning" showIcon title={sentenceOf(verify.error)} />}
+      {verify.error && <Alert type="warning" showIcon title={errorMessage(verify.error)} />}
       {v?.ok && <Alert type="info" showIcon title={`${v.events} 条记录完整，没有改动`} />}
       {v && !v.ok && (
         <Alert

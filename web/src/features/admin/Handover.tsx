@@ -3,7 +3,7 @@ import { Alert, Button } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
 import type { OpenWork, Post } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
@@ -16,7 +16,7 @@ export function Handover({ user }: { user: string }) {
   const [open, setOpen] = useState(false);
   const [to, setTo] = useState<string>();
   const [reason, setReason] = useState("");
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
   const path = { id: user };
   const work = useQuery({
     queryKey: ["users", "handover", user],

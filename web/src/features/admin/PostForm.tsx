@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, App, Button, DatePicker, Form, Select } from "antd";
 import dayjs, { type Dayjs } from "dayjs";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { useToday } from "../../app/now";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useRoles } from "../../components/useRoles";
@@ -57,7 +57,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
           loading={roles.isPending}
           options={roles.data?.map((r) => ({ value: r.role, label: r.name }))}
           placeholder="选择岗位"
-          notFoundContent={roles.error ? sentenceOf(roles.error) : undefined}
+          notFoundContent={roles.error ? errorMessage(roles.error) : undefined}
         />
       </Form.Item>
       <Form.Item name="from" label="任职起" rules={[{ required: true, message: "请选择日期" }]}>
@@ -66,7 +66,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
       <Form.Item name="to" label="任职止" extra="不填表示没有止期">
         <DatePicker defaultPickerValue={dayjs(today)} format={dayFormats} style={{ width: "100%" }} />
       </Form.Item>
-      {create.error && <Alert type="warning" showIcon title={sentenceOf(create.error)} />}
+      {create.error && <Alert type="warning" showIcon title={errorMessage(create.error)} />}
       <Button htmlType="submit" loading={create.isPending}>
         任职
       </Button>

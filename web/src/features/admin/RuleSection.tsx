@@ -3,7 +3,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { useRef } from "react";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 
 /** What a new rule pack would change, before the program that brings it is installed. */
 export function RuleSection() {
@@ -41,7 +41,7 @@ export function RuleSection() {
         </Button>
       </div>
       <div className="stack" aria-live="polite">
-        {preview.error && <Alert type="warning" showIcon title={sentenceOf(preview.error)} />}
+        {preview.error && <Alert type="warning" showIcon title={errorMessage(preview.error)} />}
         {pack && (
           <>
             <h2>

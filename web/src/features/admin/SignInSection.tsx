@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Checkbox, Form, InputNumber } from "antd";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { SignInRules } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
@@ -25,7 +25,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       client.setQueryData(keys.signInRules, saved);
       message.success("登录规则已保存");
     },
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   return (
     <Form layout="vertical" requiredMark={false} initialValues={rules} onFinish={(v: SignInRules) => save.mutate(v)}>

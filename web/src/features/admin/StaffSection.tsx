@@ -3,10 +3,10 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { StaffReport } from "../../api/types";
 import { formOf } from "../../api/upload";
-import { BadCells, type Brought, FileImport } from "../../components/FileImport";
+import { BadCells, type CheckedFile, FileImport } from "../../components/FileImport";
 import type { Answers } from "../../components/Questions";
 import { useUnitName } from "../../components/useUnitName";
 import { shortDay } from "../../lib/dates";
@@ -57,7 +57,7 @@ function Rehearsal({
   report,
   onDone,
   onImported,
-}: Brought<StaffReport> & { onImported: (r: StaffReport) => void }) {
+}: CheckedFile<StaffReport> & { onImported: (r: StaffReport) => void }) {
   const client = useQueryClient();
   const unitName = useUnitName();
   const store = useMutation({
@@ -92,7 +92,7 @@ function Rehearsal({
         <p>新单位：{report.units.map((u) => `${u.name}（${u.code}，属${above(u.parent)}）`).join("、")}。</p>
       )}
       <People of={report.people} />
-      {store.error && <Alert type="warning" showIcon title={sentenceOf(store.error)} />}
+      {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         <Button type="primary" disabled={none} loading={store.isPending} onClick={() => store.mutate()}>
           确认导入

@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Drawer, Form, Input, Popconfirm } from "antd";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Unit } from "../../api/types";
 import { levels } from "../../lib/names";
@@ -30,7 +30,7 @@ function Details({ unit }: { unit: Unit }) {
       await client.invalidateQueries({ queryKey: keys.units });
       message.success("已修改");
     },
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   return (
     <div className="stack unit-details">

@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Drawer, Form, Input, Popconfirm } from "antd";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Person, Post } from "../../api/types";
 import { useToday } from "../../app/now";
 import { longDay } from "../../lib/dates";
@@ -42,13 +42,13 @@ function Details({ person }: { person: Person }) {
         message.success(password ? "密码已重置，请告知本人" : "已修改");
       }
     },
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   const resetFactor = useMutation({
     mutationFn: () =>
       data(api.DELETE("/api/v1/users/{id}/factor", { params: { header: once(), path: { id: person.user } } })),
     onSuccess: ({ waits }) => (waits ? message.info(waiting) : message.success("动态口令已清除，请告知本人重新设置")),
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   return (
     <div className="stack user-details">
@@ -123,7 +123,7 @@ function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
   const end = useMutation({
     mutationFn: () => api.DELETE("/api/v1/posts/{id}", { params: { header: once(), path: { id: post.id } } }),
     onSuccess: onEnded,
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   return (
     <li className="post">

@@ -3,7 +3,7 @@ import { Alert, Button, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
-import { everyRow } from "../../api/pages";
+import { fetchAllPages } from "../../api/pages";
 import type { Person } from "../../api/types";
 import { useToday } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -32,7 +32,7 @@ export function UserSection() {
   const query = useQuery({
     queryKey: [...keys.users(text), "all"],
     queryFn: () =>
-      everyRow(
+      fetchAllPages(
         (page) => data(api.GET("/api/v1/users", { params: { query: { ...(text && { text }), ...page } } })),
         (p) => p.user,
       ),

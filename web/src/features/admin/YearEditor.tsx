@@ -2,10 +2,10 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, App, Button, Input } from "antd";
 import { useRef, useState } from "react";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { CalendarChanges, YearTable } from "../../api/types";
 import { spansOf } from "../../lib/dates";
-import { redate } from "./calendarApi";
+import { recomputeDeadlines } from "./calendarApi";
 import { type Choice, DeadlineChanges } from "./DeadlineChanges";
 import { sumOf } from "./yearTable";
 import { YearPicture } from "./YearPicture";
@@ -49,7 +49,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
   const load = useMutation({
     mutationFn: async () => {
       await api.PUT("/api/v1/calendars/{year}", { params: { header: once(), path }, body: table });
-      return choice.cases.length > 0 ? redate(choice) : "";
+      return choice.cases.length > 0 ? recomputeDeadlines(choice) : "";
     },
     onSuccess: (said) => {
       message.success(`已载入 ${table.year} 年工作日历。${said}`);
@@ -88,7 +88,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
         <Button onClick={() => file.current?.click()}>选择文件</Button>
         <span className="muted">文件可以是通知文字，也可以是 .json（本系统的，或通行的 isOffDay 格式）。</span>
       </div>
-      {problem && <Alert type="warning" showIcon title={sentenceOf(problem)} />}
+      {problem && <Alert type="warning" showIcon title={errorMessage(problem)} />}
       {notes.map((n) => (
         <Alert key={n} type="info" showIcon title={n} />
       ))}

@@ -1,6 +1,6 @@
 import type { YearTable } from "../../api/types";
 import { shortDay, weekdayOf } from "../../lib/dates";
-import { type DayKind, daysOf, kindOf, kindWords, toggle } from "./yearTable";
+import { type DayKind, daysOf, kindOf, kindLabels, toggle } from "./yearTable";
 
 interface Props {
   table: YearTable;
@@ -17,7 +17,7 @@ export function YearPicture({ table, onChange }: Props) {
       <ul className="year-legend" aria-label="颜色的意思">
         {kinds.map((k) => (
           <li key={k}>
-            <span className={`day-sample day-${k}`} aria-hidden /> {kindWords[k]}
+            <span className={`day-sample day-${k}`} aria-hidden /> {kindLabels[k]}
           </li>
         ))}
       </ul>
@@ -38,7 +38,7 @@ export function YearPicture({ table, onChange }: Props) {
                   type="button"
                   className={`day-cell day-${kind}`}
                   style={i === 0 ? { gridColumnStart: ((weekdayOf(day) + 6) % 7) + 1 } : undefined}
-                  aria-label={`${shortDay(day)}，${kindWords[kind]}`}
+                  aria-label={`${shortDay(day)}，${kindLabels[kind]}`}
                   onClick={() => onChange(toggle(table, day))}
                 >
                   {Number(day.slice(8))}

@@ -4,7 +4,7 @@ import { addDays, type Day, weekdayOf } from "../../lib/dates";
 /** What a day of the year is. */
 export type DayKind = "work" | "weekend" | "off" | "makeup";
 
-export const kindWords: Record<DayKind, string> = { work: "上班", weekend: "周末", off: "放假", makeup: "补班" };
+export const kindLabels: Record<DayKind, string> = { work: "上班", weekend: "周末", off: "放假", makeup: "补班" };
 
 /** A year of which nothing is known but its weekends. */
 export function emptyYear(year: number): YearTable {

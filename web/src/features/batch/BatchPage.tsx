@@ -1,14 +1,14 @@
 import { Alert, App, Button, Progress } from "antd";
 import { useState } from "react";
 import { Link, useParams } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Batch } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
-import { useBatch, useBatchDeed } from "./api";
+import { useBatch, useBatchAction } from "./api";
 import { BatchItems } from "./BatchItems";
-import { batchStates, countWords, deeds, progress } from "./batch";
+import { batchStates, formatCounts, historyLabels, progress } from "./batch";
 import "../ops/ops.css";
 import "./batch.css";
 
@@ -73,7 +73,7 @@ function Head({ of: b }: { of: Batch }) {
         />
       )}
       <p className="num" role="status">
-        {countWords(b.counts)}
+        {formatCounts(b.counts)}
         {b.state === "draft" && "。还没有做任何事。"}
       </p>
       {b.why && <Alert type="warning" showIcon title={`已自动停止：${b.why}`} />}
@@ -86,11 +86,11 @@ function Head({ of: b }: { of: Batch }) {
 }
 
 function Buttons({ of: b }: { of: Batch }) {
-  const deed = useBatchDeed(b);
+  const action = useBatchAction(b);
   const { modal } = App.useApp();
   const go = async (what: "run" | "stop" | "resume") => {
     try {
-      await deed.mutateAsync({ what });
+      await action.mutateAsync({ what });
     } catch {
       // The alert below says what happened, and the page shows how it stands now.
     }
@@ -107,32 +107,32 @@ function Buttons({ of: b }: { of: Batch }) {
   const { may } = b;
   return (
     <>
-      {deed.error && !may.confirm && <Alert type="warning" showIcon title={sentenceOf(deed.error)} />}
+      {action.error && !may.confirm && <Alert type="warning" showIcon title={errorMessage(action.error)} />}
       {(may.run || may.stop || may.resume) && (
         <div className="row">
           {may.run && (
-            <Button type="primary" danger={b.second} onClick={run} loading={deed.isPending}>
+            <Button type="primary" danger={b.second} onClick={run} loading={action.isPending}>
               开始执行 {b.counts.planned} 件
             </Button>
           )}
           {may.stop && (
-            <Button onClick={() => go("stop")} loading={deed.isPending}>
+            <Button onClick={() => go("stop")} loading={action.isPending}>
               停止
             </Button>
           )}
           {may.resume && (
-            <Button type="primary" onClick={() => go("resume")} loading={deed.isPending}>
+            <Button type="primary" onClick={() => go("resume")} loading={action.isPending}>
               继续执行
             </Button>
           )}
         </div>
       )}
-      {may.confirm && <ConfirmForm of={b} deed={deed} />}
+      {may.confirm && <ConfirmForm of={b} action={action} />}
     </>
   );
 }
 
-function ConfirmForm({ of: b, deed }: { of: Batch; deed: ReturnType<typeof useBatchDeed> }) {
+function ConfirmForm({ of: b, action }: { of: Batch; action: ReturnType<typeof useBatchAction> }) {
   const [reason, setReason] = useState("");
   return (
     <ReasonForm
@@ -140,11 +140,11 @@ function ConfirmForm({ of: b, deed }: { of: Batch; deed: ReturnType<typeof useBa
       value={reason}
       onChange={setReason}
       missing={reason.trim() ? [] : ["请填写理由"]}
-      error={deed.error}
-      pending={deed.isPending}
+      error={action.error}
+      pending={action.isPending}
       submit="复核同意"
       danger
-      onSend={() => deed.mutateAsync({ what: "confirm", reason: reason.trim() })}
+      onSend={() => action.mutateAsync({ what: "confirm", reason: reason.trim() })}
     >
       <p>
         {b.by_name}提出对 {b.counts.planned} 件办件「{b.label}」。您同意以后，由提出人或另一位同事开始执行。
@@ -163,7 +163,7 @@ function History({ of: b }: { of: Batch }) {
           <li key={b.history.length - i}>
             <span className="muted num">{moment(e.at)}</span>
             <span className="pre">
-              <strong>{e.by_name || "系统"}</strong> {deeds[e.what] ?? e.what}
+              <strong>{e.by_name || "系统"}</strong> {historyLabels[e.what] ?? e.what}
               {e.text && `：${e.text}`}
             </span>
           </li>

@@ -6,7 +6,7 @@ import { LoadMore } from "../../components/LoadMore";
 import { moment } from "../../lib/dates";
 import { useOperates } from "../ops/api";
 import { useBatches } from "./api";
-import { batchStates, countWords } from "./batch";
+import { batchStates, formatCounts } from "./batch";
 import "../ops/ops.css";
 import "./batch.css";
 
@@ -68,7 +68,7 @@ function BatchLine({ of: b }: { of: Batch }) {
         {b.second && !b.confirmer && b.state === "draft" && <span className="tag tag-yellow">待复核</span>}
       </p>
       <p className="task-meta">
-        <span className="num">{countWords(b.counts)}</span>
+        <span className="num">{formatCounts(b.counts)}</span>
         <span>
           {b.by_name} 于 {moment(b.at)} 选定
         </span>

@@ -5,7 +5,7 @@ import type { BatchOrder, Remedy } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
 import { useFilters } from "../../components/useFilters";
-import { Particulars } from "../act/Particulars";
+import { ActionFields } from "../act/Particulars";
 import { useOperates } from "../ops/api";
 import { missingInOrder } from "../ops/remedies";
 import { useBatchRemedies, useMakeBatch } from "./api";
@@ -124,7 +124,7 @@ function Order({ source, offers }: { source: Source; offers: Remedy[] }) {
       {remedy?.second && (
         <Alert type="info" showIcon title="不能撤销，要由另一位同事（运行监控或督查岗位）复核以后才能开始。" />
       )}
-      {remedy && <Particulars key={remedy.remedy} needs={remedy.needs} value={input} onChange={setInput} />}
+      {remedy && <ActionFields key={remedy.remedy} needs={remedy.needs} value={input} onChange={setInput} />}
     </ReasonForm>
   );
 }

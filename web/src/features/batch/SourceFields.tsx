@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Segmented, Select, Tag } from "antd";
-import { api, data, freeData } from "../../api/client";
+import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Procedure } from "../../api/types";
 import { SearchField } from "../../components/SearchField";
@@ -60,7 +60,7 @@ function CaseFields({ search, set }: Props) {
   const procedure = useQuery({
     queryKey: keys.procedure(kind ?? ""),
     queryFn: () =>
-      freeData<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
+      dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
     enabled: Boolean(kind),
   });
   return (

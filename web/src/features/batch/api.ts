@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Batch, BatchItem, BatchOrder, IncidentKind } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
@@ -61,7 +61,7 @@ export function useBatchRemedies(kind?: IncidentKind) {
 /** Chooses the cases and rehearses. */
 export function useMakeBatch() {
   const client = useQueryClient();
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
   return useMutation({
     mutationFn: (body: BatchOrder) => data(api.POST("/api/v1/batches", { params: { header: header(body) }, body })),
     onSuccess: () => {
@@ -71,16 +71,16 @@ export function useMakeBatch() {
   });
 }
 
-type BatchDeed = { what: "run" | "stop" | "resume" } | { what: "confirm"; reason: string };
+type BatchAction = { what: "run" | "stop" | "resume" } | { what: "confirm"; reason: string };
 
 /** What is done with a batch. It is refused when somebody else was first; the page then shows what they did. */
-export function useBatchDeed(batch: Batch) {
+export function useBatchAction(batch: Batch) {
   const client = useQueryClient();
   const { id, version } = batch;
   return useMutation({
-    mutationFn: (deed: BatchDeed) => {
+    mutationFn: (action: BatchAction) => {
       const params = { path: { id }, header: once() };
-      switch (deed.what) {
+      switch (action.what) {
         case "run":
           return data(api.POST("/api/v1/batches/{id}/run", { params, body: { version } }));
         case "stop":
@@ -88,7 +88,7 @@ export function useBatchDeed(batch: Batch) {
         case "resume":
           return data(api.POST("/api/v1/batches/{id}/resume", { params, body: { version } }));
         default:
-          return data(api.POST("/api/v1/batches/{id}/confirm", { params, body: { version, reason: deed.reason } }));
+          return data(api.POST("/api/v1/batches/{id}/confirm", { params, body: { version, reason: action.reason } }));
       }
     },
     onSettled: () => client.invalidateQueries({ queryKey: keys.batches }),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { batchLink } from "../ops/batchLink";
-import { countWords, progress, sourceOf } from "./batch";
+import { formatCounts, progress, sourceOf } from "./batch";
 
 const counts = { total: 0, planned: 0, sent: 0, done: 0, skipped: 0, failed: 0 };
 
@@ -12,7 +12,7 @@ it("reckons progress from what has its result", () => {
 });
 
 it("says the numbers and leaves out what there is none of", () => {
-  expect(countWords({ ...counts, total: 4, done: 3, skipped: 1 })).toBe("共 4 件，已办 3 件，略过 1 件");
+  expect(formatCounts({ ...counts, total: 4, done: 3, skipped: 1 })).toBe("共 4 件，已办 3 件，略过 1 件");
 });
 
 it("reads from the address what is to be chosen", () => {

@@ -29,7 +29,7 @@ export function progress(counts: Counts): number {
 }
 
 /** The numbers in words; what there is none of stays away. */
-export function countWords(counts: Counts): string {
+export function formatCounts(counts: Counts): string {
   const words = itemStateNames.filter((s) => counts[s] > 0).map((s) => `${itemStates[s][0]} ${counts[s]} 件`);
   return [`共 ${counts.total} 件`, ...words].join("，");
 }
@@ -80,7 +80,7 @@ export function kindOf(source: Source): IncidentKind | undefined {
 }
 
 /** What happened to a batch, as its history says it. */
-export const deeds: Record<string, string> = {
+export const historyLabels: Record<string, string> = {
   made: "选定",
   confirmed: "复核同意",
   run: "开始执行",

@@ -1,11 +1,11 @@
 import { App, Button, Tooltip } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useFilters } from "../../components/useFilters";
-import { OfferButton } from "../act/OfferButton";
-import { groupOffers, isQuick, type OfferGroup, openTaskOf } from "../act/offers";
+import { ActionButton } from "../act/OfferButton";
+import { groupActions, isQuick, type ActionGroup, openTaskOf } from "../act/offers";
 import { useAct } from "../act/useAct";
 
 interface Props {
@@ -16,7 +16,7 @@ interface Props {
 /** Every action, by task, what one can do oneself first; one that may not be used stays visible and says why. */
 export function ActionPanel({ detail, onAct }: Props) {
   // The page says «read» by itself, and an amendment that is open has the buttons of its task.
-  const groups = groupOffers(detail.actions.filter((a) => a.action !== "read" && !openTaskOf(detail, a.stage)));
+  const groups = groupActions(detail.actions.filter((a) => a.action !== "read" && !openTaskOf(detail, a.stage)));
   const [all, setAll] = useState(false);
   const mine = groups.filter((g) => g.answers.some((a) => a.allowed || a.first));
   const whole = groups.filter((g) => !g.task);
@@ -50,7 +50,7 @@ export function ActionPanel({ detail, onAct }: Props) {
   );
 }
 
-function allowedOf(g: OfferGroup): ActionOffer[] {
+function allowedOf(g: ActionGroup): ActionOffer[] {
   return [...g.answers, ...g.others].filter((o) => o.allowed);
 }
 
@@ -105,14 +105,14 @@ function useQuick(detail: CaseDetail) {
         message.success(`已${offer.label.replace(/^已/, "")}`);
       }
     } catch (error) {
-      message.warning(sentenceOf(error), 6);
+      message.warning(errorMessage(error), 6);
     }
   };
   return { run, isRunning: (offer: ActionOffer) => act.isPending && act.variables?.offer === offer };
 }
 
 /** Of somebody else's task only what may be used is shown, unless the whole is asked for. */
-function Group({ group: all, detail, onAct, whole }: Props & { group: OfferGroup; whole: boolean }) {
+function Group({ group: all, detail, onAct, whole }: Props & { group: ActionGroup; whole: boolean }) {
   const { run, isRunning } = useQuick(detail);
   const group = whole ? all : { ...all, answers: [], others: all.others.filter((o) => o.allowed) };
   const { task, who } = holderOf(detail, group.task);
@@ -145,13 +145,13 @@ function Group({ group: all, detail, onAct, whole }: Props & { group: OfferGroup
       {!decidable && group.answers.length > 0 && (
         <div className="action-buttons">
           {group.answers.map((o) => (
-            <OfferButton key={`${o.action}:${o.answer}`} offer={o} onClick={() => onAct(group.answers)} />
+            <ActionButton key={`${o.action}:${o.answer}`} offer={o} onClick={() => onAct(group.answers)} />
           ))}
         </div>
       )}
       <div className="action-buttons">
         {group.others.map((o) => (
-          <OfferButton
+          <ActionButton
             key={`${o.action}:${o.stage ?? ""}`}
             offer={o}
             loading={isRunning(o)}

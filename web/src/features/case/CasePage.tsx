@@ -13,15 +13,15 @@ import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { ActDrawer } from "../act/ActDrawer";
 import { answersOf, openTaskOf } from "../act/offers";
-import { useLooked } from "../act/useLooked";
-import { AlikeCases } from "../lists/AlikeCases";
+import { useMarkRead } from "../act/useLooked";
+import { SimilarCases } from "../lists/AlikeCases";
 import { ActionPanel } from "./ActionPanel";
 import { ArchiveTab } from "./ArchiveTab";
 import { useCase } from "../../components/useCase";
 import { DaysTab } from "./DaysTab";
 import { DeadlineTab } from "./DeadlineTab";
-import { Family } from "./Family";
-import { InsideTab } from "./InsideTab";
+import { LinkedCases } from "./Family";
+import { RuntimeTab } from "./InsideTab";
 import { MaterialTab } from "./MaterialTab";
 import { NoticeTab } from "./NoticeTab";
 import { OpinionTab } from "./OpinionTab";
@@ -61,7 +61,7 @@ export function Component() {
 /** Where is it, who has it, what did everyone say? */
 function CaseView({ detail }: { detail: CaseDetail }) {
   const { case: c } = detail;
-  useLooked(detail);
+  useMarkRead(detail);
   const [search, set] = useFilters();
   const [acting, setActing] = useState<ActionOffer[]>();
   const tab = oneOf(search.get("tab"), tabs) ?? "events";
@@ -120,10 +120,10 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       <div className="case-columns">
         <div className="stack">
           <Receipt number={c.number} />
-          <AlikeCases detail={detail} />
+          <SimilarCases detail={detail} />
           <Waiting detail={detail} />
           <Slot name="casePanels" props={{ detail }} />
-          <Family of={detail.family} />
+          <LinkedCases of={detail.family} />
           <div className="panel case-tabs">
             <Tabs
               activeKey={tab}
@@ -151,7 +151,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
                 },
                 { key: "opinions", label: "意见", children: <OpinionTab detail={detail} /> },
                 { key: "archive", label: "档案", children: <ArchiveTab number={c.number} /> },
-                ...(watches ? [{ key: "inside", label: "运行", children: <InsideTab detail={detail} /> }] : []),
+                ...(watches ? [{ key: "inside", label: "运行", children: <RuntimeTab detail={detail} /> }] : []),
               ].map((item) => ({ ...item, destroyOnHidden: true }))}
             />
           </div>

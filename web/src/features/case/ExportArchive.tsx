@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Input } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { saveBlob } from "../../lib/files";
 
 /** The whole case as one signed file, with or without names. */
@@ -35,7 +35,7 @@ export function ExportArchive({ number }: { number: string }) {
           <Input id="black-words" value={typed} placeholder="用顿号或者空格分开" onChange={(e) => setTyped(e.target.value)} />
         </div>
       )}
-      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {save.data && (
         <p role="status" style={{ overflowWrap: "anywhere" }}>
           已导出，交出去以前请读一遍。核验用的公钥请另行告诉对方：<code>{save.data.key}</code>

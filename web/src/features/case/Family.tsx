@@ -3,7 +3,7 @@ import type { Family as Relatives } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 
 /** The cases linked with this one: the one that opened it, those it has opened, and the others of the same parent. */
-export function Family({ of }: { of?: Relatives }) {
+export function LinkedCases({ of }: { of?: Relatives }) {
   if (!of) {
     return null;
   }

@@ -1,18 +1,18 @@
 import { App, Button } from "antd";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
-import type { CaseDetail, Delivery, Inside } from "../../api/types";
+import { errorMessage } from "../../api/errors";
+import type { CaseDetail, Delivery, CaseRuntime } from "../../api/types";
 import { useMe } from "../../app/session";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { longMoment, moment } from "../../lib/dates";
 import { deliveryStates, runStates, unfinishedStates } from "./inside";
-import { useDeliveries, useInside, useResend } from "./api";
+import { useDeliveries, useCaseRuntime, useResend } from "./api";
 
 /** For those who keep it running: what the case waits for, what the engine is doing with it, and who was told. */
-export function InsideTab({ detail }: { detail: CaseDetail }) {
+export function RuntimeTab({ detail }: { detail: CaseDetail }) {
   const { number } = detail.case;
-  const inside = useInside(number);
+  const inside = useCaseRuntime(number);
   return (
     <div className="tab-pad stack inside">
       <section className="stack" aria-labelledby="inside-waits">
@@ -57,7 +57,7 @@ function Waits({ detail }: { detail: CaseDetail }) {
   );
 }
 
-function Engine({ of }: { of: Inside }) {
+function Engine({ of }: { of: CaseRuntime }) {
   return (
     <>
       <dl className="pairs">
@@ -143,7 +143,7 @@ function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
       await resend.mutateAsync(of.id);
       message.info("已排队重发");
     } catch (error) {
-      message.warning(sentenceOf(error));
+      message.warning(errorMessage(error));
     }
   };
   return (

@@ -1,6 +1,6 @@
 import { useToday } from "../../app/now";
 import type { CalendarDeadline } from "../../api/types";
-import { ledgerWords, weeksOf } from "../../lib/ledger";
+import { ledgerLabels, weeksOf } from "../../lib/ledger";
 
 const weekdays = ["周一", "周二", "周三", "周四", "周五", "周六", "周日"];
 
@@ -40,7 +40,7 @@ export function LedgerTable({ ledger, title, version }: Props) {
                       {day.date === today && <span className="visually-hidden">（今天）</span>}
                     </span>
                     <span className="ledger-word">
-                      {ledgerWords[day.status] ?? day.status}
+                      {ledgerLabels[day.status] ?? day.status}
                       {(day.status === "counted" || day.status === "due") && <b className="num"> {day.count}</b>}
                     </span>
                     {day.note && <span className="ledger-note">{day.note}</span>}

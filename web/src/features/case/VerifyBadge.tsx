@@ -1,7 +1,7 @@
 import { SafetyCertificateOutlined, WarningOutlined } from "@ant-design/icons";
 import { Button, Popover } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { CaseDetail } from "../../api/types";
 import { useVerification } from "./api";
 
@@ -25,7 +25,7 @@ export function VerifyBadge({ number, head }: { number: string; head: CaseDetail
       content={
         <div className="verify">
           <p>每条记录都带有前一条的摘要，逐条重算即可发现改动、缺失和插入。</p>
-          {error ? <p role="alert">{sentenceOf(error)}</p> : null}
+          {error ? <p role="alert">{errorMessage(error)}</p> : null}
           {data?.ok && (
             <dl className="pairs">
               <dt>记录条数</dt>

@@ -5,7 +5,7 @@ import { DueTag, HolderTag } from "../../components/Tags";
 import { lastDay, moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
 import { AnswerDots } from "../../components/AnswerDots";
-import { hearings, isMany, isOpen } from "../../lib/answers";
+import { answersByStage, isMany, isOpen } from "../../lib/answers";
 
 /** Of more tasks than this only the most pressing are listed at first. */
 const listed = 7;
@@ -24,7 +24,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
   return (
     <section className="panel" aria-labelledby="waiting-title">
       <h2 id="waiting-title">现在等谁</h2>
-      {hearings(detail.tasks)
+      {answersByStage(detail.tasks)
         .filter((h) => isMany(h) && h.tasks.some(isOpen))
         .map((h) => (
           <div key={h.stage} className="waiting-dots">

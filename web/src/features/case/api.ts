@@ -38,7 +38,7 @@ export function useVerification(number: string, enabled: boolean) {
 }
 
 /** What the engine knows of a case. Retries come and go without a word, so it is asked again now and then. */
-export function useInside(number: string) {
+export function useCaseRuntime(number: string) {
   return useQuery({
     queryKey: keys.case(number, "inside"),
     refetchInterval: 15_000,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Deadline, Task } from "../../api/types";
-import { hearings, tally, voices } from "../../lib/answers";
+import { answersByStage, tally, notableAnswers } from "../../lib/answers";
 import { barsOf } from "./bars";
 
 describe("who has answered", () => {
   const task = (seq: number, unit: string, more: Partial<Task>) =>
     ({ id: `t${seq}`, seq, stage: "hear", round: 1, state: "done", options: [], holder: { unit }, ...more }) as Task;
-  const heard = hearings([
+  const heard = answersByStage([
     task(1, "a", { answer: "object" }),
     task(2, "b", { answer: "object", opinion: "人手不够" }),
     task(3, "c", { answer: "agree", opinion: "可以" }),
@@ -19,7 +19,7 @@ describe("who has answered", () => {
   });
 
   it("puts an objection first, and leaves a bare consent to its dot", () => {
-    expect(voices(heard).map((t) => t.opinion)).toEqual(["人手不够", "可以"]);
+    expect(notableAnswers(heard).map((t) => t.opinion)).toEqual(["人手不够", "可以"]);
   });
 });
 

@@ -14,7 +14,7 @@ import { batchLink } from "../ops/batchLink";
 import { useOperates } from "../ops/api";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
-import { Standings } from "./Standings";
+import { StageCounts } from "./Standings";
 import "./cases.css";
 
 const cards = ["yellow", "red"] as const;
@@ -59,7 +59,7 @@ export function Component() {
       }
       above={
         filter.kind && (
-          <Standings
+          <StageCounts
             kind={filter.kind}
             chosen={filter.segment}
             onChoose={(segment) => set({ segment, open: "true", state: undefined })}

@@ -10,7 +10,7 @@ interface Props {
 }
 
 /** Where the open cases of a procedure stand; each part filters the list. */
-export function Standings({ kind, chosen, onChoose }: Props) {
+export function StageCounts({ kind, chosen, onChoose }: Props) {
   const all = useQuery({
     queryKey: keys.cases({ standing: kind }),
     queryFn: () => data(api.GET("/api/v1/procedures/{kind}/standing", { params: { path: { kind } } })),

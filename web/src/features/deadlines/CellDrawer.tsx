@@ -5,7 +5,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { DueTag, HolderTag } from "../../components/Tags";
 import { type BoardFilter, type CellChoice, useCell } from "./api";
-import { columnWords } from "./board";
+import { formatColumn } from "./board";
 
 interface Props {
   filter: BoardFilter;
@@ -18,7 +18,7 @@ interface Props {
 /** The tasks of one cell. It lies in the address, so that a link shows the same. */
 export function CellDrawer({ filter, cell, name, onClose }: Props) {
   const pages = useCell(filter, cell);
-  const title = [name, columnWords(cell.column)].filter(Boolean).join("：");
+  const title = [name, formatColumn(cell.column)].filter(Boolean).join("：");
   return (
     <Drawer open onClose={onClose} title={title} size={560} destroyOnHidden>
       <Loaded query={pages}>

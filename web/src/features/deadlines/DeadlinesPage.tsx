@@ -5,7 +5,7 @@ import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
 import { type BoardFilter, useBoard } from "./api";
-import { boardWords } from "./board";
+import { formatBoard } from "./board";
 import { CellDrawer } from "./CellDrawer";
 import { Grid } from "./Grid";
 import "./deadlines.css";
@@ -62,7 +62,7 @@ function Board({ of: b, open, clear }: BoardProps) {
   return (
     <>
       <p className="sentence-large" role="status">
-        {boardWords(b)}
+        {formatBoard(b)}
       </p>
       {b.units.length === 0 ? (
         <div className="panel">

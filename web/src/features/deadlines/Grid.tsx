@@ -1,5 +1,5 @@
 import type { DueBoard, DueUnit } from "../../api/types";
-import { type Column, cellOf, cellWords, columnsOf, columnWords } from "./board";
+import { type Column, cellOf, formatCell, columnsOf, formatColumn } from "./board";
 
 interface Props {
   board: DueBoard;
@@ -24,7 +24,7 @@ export function Grid({ board, open }: Props) {
                   <span className="due-note">{c.note}</span>
                 </span>
                 <span className="visually-hidden">
-                  {columnWords(c.key)}
+                  {formatColumn(c.key)}
                   {c.off ? "，休息日" : ""}
                 </span>
               </th>
@@ -71,7 +71,7 @@ function Row({ of: u, columns, today, open }: RowProps) {
               <button
                 type="button"
                 className={c.key === "overdue" ? "due-cell due-cell-late" : "due-cell"}
-                aria-label={`${u.name}，${columnWords(c.key)} ${cellWords(cell)}`}
+                aria-label={`${u.name}，${formatColumn(c.key)} ${formatCell(cell)}`}
                 onClick={() => open({ column: c.key, holder: u.unit || undefined })}
               >
                 <span className="num">{cell.count}</span>

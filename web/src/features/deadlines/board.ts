@@ -38,7 +38,7 @@ function weekday(day: Day, off: boolean): string {
 }
 
 /** What a column means in full, for a heading and a screen reader. */
-export function columnWords(column: string): string {
+export function formatColumn(column: string): string {
   switch (column) {
     case "overdue":
       return "已超期未办";
@@ -57,13 +57,13 @@ export function cellOf(unit: DueUnit, column: string): DueCell | undefined {
 }
 
 /** 3 件，其中黄牌 2 件. */
-export function cellWords(c: DueCell): string {
+export function formatCell(c: DueCell): string {
   const cards = [c.red ? `红牌 ${c.red} 件` : "", c.yellow ? `黄牌 ${c.yellow} 件` : ""].filter(Boolean);
   return [`${c.count} 件`, cards.length > 0 ? `其中${cards.join("、")}` : ""].filter(Boolean).join("，");
 }
 
 /** The answer of the page in one sentence. */
-export function boardWords(board: DueBoard): string {
+export function formatBoard(board: DueBoard): string {
   const n = (column: string) => cellOf(board.total, column)?.count ?? 0;
   const days = board.days.reduce((sum, d) => sum + n(d.day), 0);
   const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "没有超期未办的";

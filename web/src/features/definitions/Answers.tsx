@@ -3,8 +3,8 @@ import { useState } from "react";
 import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, Part, Pick, Picks, Say, Tick, Tool, Words } from "./controls";
-import { freshName, newAnswer, refusal, withRefusal } from "./fresh";
+import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, TextField } from "./controls";
+import { uniqueName, newAnswer, refusal, withRefusal } from "./fresh";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
 import { leading } from "./references";
@@ -12,7 +12,7 @@ import type { Answer, Editing, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
 import { lineOptions, namedOptions, optionsOf } from "./words";
 
-const mostAnswers = 10;
+const maxAnswers = 10;
 
 /** Whether another stage goes aside to this one, and so can be returned to. */
 const isAside = (at: Placed) => at.list.some((l) => l.ask?.answers.some((a) => a.aside && a.then === at.name));
@@ -48,17 +48,17 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
     ...lineOptions(d, reachOf(d, at)),
   ];
   return (
-    <Say lead="答复">
+    <FormRow lead="答复">
       {s.answers.map((a, i) => {
         const change = (next: Answer) => put(replaced(s.answers, i, next));
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: its code changes when it becomes the refusal
           <fieldset key={i} className="def-case def-answer" aria-label={`第 ${i + 1} 个答复`}>
             <div className="def-blanks">
-              <Words label="按钮文字" value={a.label} most={30} onChange={(label) => change({ ...a, label })} />
+              <TextField label="按钮文字" value={a.label} maxLength={30} onChange={(label) => change({ ...a, label })} />
               <span className="def-then">
                 然后
-                <Pick label="然后" value={a.then} options={targets(a)} onChange={(to) => change(leading(a, to))} />
+                <SelectField label="然后" value={a.then} options={targets(a)} onChange={(to) => change(leading(a, to))} />
               </span>
               <span className="def-tools">
                 <Button
@@ -76,7 +76,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
             {opened === i ? (
               <div className="def-form">
                 <Settings at={at} stage={s} value={a} onChange={change} />
-                <Say lead="次序">
+                <FormRow lead="次序">
                   <Tool
                     does="up"
                     label="答复上移"
@@ -88,7 +88,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                     onClick={i < s.answers.length - 1 ? () => rearrange(moved(s.answers, i, i + 1), i + 1) : undefined}
                   />
                   <span className="muted">第一个是通常的答复。</span>
-                </Say>
+                </FormRow>
               </div>
             ) : (
               marksOf(a).length > 0 && <p className="def-hint">{marksOf(a).join(" · ")}</p>
@@ -96,12 +96,12 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
           </fieldset>
         );
       })}
-      {s.answers.length < mostAnswers && (
+      {s.answers.length < maxAnswers && (
         <Add typing onClick={() => put([...s.answers, newAnswer(d, s)])}>
           加一个答复
         </Add>
       )}
-    </Say>
+    </FormRow>
   );
 }
 
@@ -112,57 +112,57 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
   const toStage = at.list.some((l) => l.ask && l.name === a.then && l.name !== at.name);
   return (
     <>
-      <Say lead="要求">
-        <Tick label="须写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
-        <Tick label="须有附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
-        <Tick label="红色按钮" value={a.danger} onChange={(danger) => put({ danger, opinion: danger || a.opinion })} />
-      </Say>
+      <FormRow lead="要求">
+        <CheckField label="须写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
+        <CheckField label="须有附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
+        <CheckField label="红色按钮" value={a.danger} onChange={(danger) => put({ danger, opinion: danger || a.opinion })} />
+      </FormRow>
       {(stage.sign === "all" || stage.sign === "in_turn") && (
-        <Say lead="会签">
-          <Tick
+        <FormRow lead="会签">
+          <CheckField
             label="一家这样答复，就算不同意"
             value={a.answer === refusal}
             onChange={(is) => edit((old) => withRefusal(old, at.name, is ? a.answer : undefined))}
           />
-        </Say>
+        </FormRow>
       )}
-      <Say lead="记作">
-        <Words
+      <FormRow lead="记作">
+        <TextField
           label="记入经过的说法"
           value={a.said}
-          most={20}
+          maxLength={20}
           placeholder={a.label}
           onChange={(said) => put({ said })}
         />
-      </Say>
-      <Say lead="何时可选">
+      </FormRow>
+      <FormRow lead="何时可选">
         <Conditions always="总是可选" value={a.when} onChange={(when) => put({ when })} />
-      </Say>
+      </FormRow>
       <NamingInput value={a.names} onChange={(names) => put({ names })} />
       {(toStage || a.aside) && (
-        <Say lead="先去后回" hint="如申请延期：那个环节的答复可以选「回到原环节」。">
-          <Tick label="那一步办完还回来，本环节的期限照走" value={a.aside} onChange={(aside) => put({ aside })} />
-        </Say>
+        <FormRow lead="先去后回" hint="如申请延期：那个环节的答复可以选「回到原环节」。">
+          <CheckField label="那一步办完还回来，本环节的期限照走" value={a.aside} onChange={(aside) => put({ aside })} />
+        </FormRow>
       )}
       {(own || Boolean(d.clocks?.length || a.clocks?.length)) && (
-        <Say lead="时限">
+        <FormRow lead="时限">
           <Acts own={own} value={a.clocks ?? []} onChange={(clocks) => put({ clocks })} />
-        </Say>
+        </FormRow>
       )}
       {(d.public || a.told || a.resident) && (
-        <Say lead="居民">
-          <Tick label="意见告知居民" value={a.told} onChange={(told) => put({ told })} />
+        <FormRow lead="居民">
+          <CheckField label="意见告知居民" value={a.told} onChange={(told) => put({ told })} />
           <Part>
             <span>居民自己答复的按钮</span>
-            <Words
+            <TextField
               label="居民自己答复的按钮"
               placeholder="不写就没有"
               value={a.resident}
-              most={20}
+              maxLength={20}
               onChange={(resident) => put({ resident })}
             />
           </Part>
-        </Say>
+        </FormRow>
       )}
     </>
   );
@@ -174,37 +174,37 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
   const { d, posts } = useEditor();
   const named = namedOptions(d);
   return (
-    <Say lead="派单" hint={value && "后面的环节可以由「被派的单位」办理。"}>
-      <Tick
+    <FormRow lead="派单" hint={value && "后面的环节可以由「被派的单位」办理。"}>
+      <CheckField
         label="答复时选一个单位，派给它"
         value={Boolean(value)}
         onChange={(is) =>
-          onChange(is ? { as: named[0]?.value ?? freshName(d, "n"), role: "department.clerk" } : undefined)
+          onChange(is ? { as: named[0]?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)
         }
       />
       {value && (
         <>
-          <Pick
+          <SelectField
             label="派给哪个岗位"
             value={value.role}
             options={postOptions(posts)}
             onChange={(role) => onChange({ ...value, role })}
           />
-          <Picks
+          <MultiSelectField
             label="可派给哪一级"
             placeholder="不限哪一级"
             value={value.levels}
             options={optionsOf(levels as Record<Level, string>)}
             onChange={(chosen) => onChange({ ...value, levels: chosen })}
           />
-          <Pick
+          <SelectField
             label="后面怎样称呼它"
             value={value.as}
             options={[...named, { value: "+", label: "另一个被派的单位" }]}
-            onChange={(as) => onChange({ ...value, as: as === "+" ? freshName(d, "n") : as })}
+            onChange={(as) => onChange({ ...value, as: as === "+" ? uniqueName(d, "n") : as })}
           />
         </>
       )}
-    </Say>
+    </FormRow>
   );
 }

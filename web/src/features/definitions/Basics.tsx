@@ -1,7 +1,7 @@
 import { ConfigProvider } from "antd";
 import { Conditions, subjectsOf } from "./Conditions";
 import { idOf, useEditor } from "./context";
-import { Add, Part, Pick, Picks, Say, Tick, Tool, Words } from "./controls";
+import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, TextField } from "./controls";
 import { openedToResidents } from "./fresh";
 import { replaced, without } from "./order";
 import { TextInput } from "./TextInput";
@@ -17,26 +17,26 @@ export function Basics() {
   return (
     <ConfigProvider componentDisabled={readOnly}>
       <div id={idOf("basics")} className="def-form def-basics">
-        <Say lead="名称">
-          <Words label="事项名称" value={d.name} most={20} onChange={(name) => put({ name })} />
-        </Say>
-        <Say lead="编号前缀" hint="2 至 4 个字母，用在办件的编号里，不能和别的事项相同。">
-          <Words label="编号前缀" value={d.prefix} most={4} onChange={(text) => put({ prefix: text.toUpperCase() })} />
-        </Say>
-        <Say lead="说明">
-          <Words label="一句话的说明" value={d.summary} most={120} onChange={(summary) => put({ summary })} />
-        </Say>
-        <Say lead="办理时长" hint="写给发起的人看；改了期限，请记得改这句话。">
-          <Words label="办理时长" value={d.duration} most={120} onChange={(duration) => put({ duration })} />
-        </Say>
-        <Say lead="要准备">
+        <FormRow lead="名称">
+          <TextField label="事项名称" value={d.name} maxLength={20} onChange={(name) => put({ name })} />
+        </FormRow>
+        <FormRow lead="编号前缀" hint="2 至 4 个字母，用在办件的编号里，不能和别的事项相同。">
+          <TextField label="编号前缀" value={d.prefix} maxLength={4} onChange={(text) => put({ prefix: text.toUpperCase() })} />
+        </FormRow>
+        <FormRow lead="说明">
+          <TextField label="一句话的说明" value={d.summary} maxLength={120} onChange={(summary) => put({ summary })} />
+        </FormRow>
+        <FormRow lead="办理时长" hint="写给发起的人看；改了期限，请记得改这句话。">
+          <TextField label="办理时长" value={d.duration} maxLength={120} onChange={(duration) => put({ duration })} />
+        </FormRow>
+        <FormRow lead="要准备">
           {prepare.map((thing, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: its words change under the caret
             <Part key={i}>
-              <Words
+              <TextField
                 label={`要准备的第 ${i + 1} 项`}
                 value={thing}
-                most={80}
+                maxLength={80}
                 onChange={(text) => put({ prepare: replaced(prepare, i, text) })}
               />
               <Tool does="remove" label="去掉这一项" onClick={() => put({ prepare: without(prepare, i) })} />
@@ -47,35 +47,35 @@ export function Basics() {
               加一项
             </Add>
           )}
-        </Say>
-        <Say lead="谁发起">
-          <Picks
+        </FormRow>
+        <FormRow lead="谁发起">
+          <MultiSelectField
             label="谁可以发起"
             value={d.starts}
             options={postOptions(posts)}
             onChange={(starts) => put({ starts })}
           />
-          <Tick
+          <CheckField
             label="居民也可以扫码提交，不用账号"
             value={d.public}
             onChange={(is) => (is ? edit(openedToResidents) : put({ public: undefined }))}
           />
-        </Say>
+        </FormRow>
         {(d.public || Boolean(d.discreet?.length)) && (
-          <Say lead="回避社区" hint="符合条件的（如：投诉）直接记在区里，社区看不到，除非派给它。">
+          <FormRow lead="回避社区" hint="符合条件的（如：投诉）直接记在区里，社区看不到，除非派给它。">
             <Conditions
               always="居民提交的，所在社区都看得到"
               subjects={subjectsOf(d).filter((o) => d.form.some((f) => f.name === o.value && !f.at))}
               value={d.discreet}
               onChange={(discreet) => put({ discreet })}
             />
-          </Say>
+          </FormRow>
         )}
-        <Say lead="办件标题">
+        <FormRow lead="办件标题">
           <TextInput label="办件的标题" value={d.title} onChange={(title) => put({ title })} />
-        </Say>
-        <Say lead="涉及社区" hint="步骤里的「所在社区」「所在街道」按它来找。">
-          <Pick
+        </FormRow>
+        <FormRow lead="涉及社区" hint="步骤里的「所在社区」「所在街道」按它来找。">
+          <SelectField
             label="涉及的社区"
             value={d.concerned}
             options={[
@@ -87,18 +87,18 @@ export function Basics() {
             ]}
             onChange={(concerned) => put({ concerned })}
           />
-        </Say>
-        <Say lead="超期报给">
+        </FormRow>
+        <FormRow lead="超期报给">
           <WhoInput label="超期报给" value={d.above} onChange={(above) => put({ above })} />
-        </Say>
-        <Say lead="暂停计时">
-          <Pick
+        </FormRow>
+        <FormRow lead="暂停计时">
+          <SelectField
             label="谁可以暂停时钟"
             value={d.pauses}
             options={[{ value: "", label: "不另设岗位" }, ...postOptions(posts)]}
             onChange={(pauses) => put({ pauses })}
           />
-        </Say>
+        </FormRow>
       </div>
     </ConfigProvider>
   );

@@ -1,7 +1,7 @@
 import { Button } from "antd";
 import { units } from "../../lib/names";
 import { useEditor } from "./context";
-import { Say, Tick, Words } from "./controls";
+import { FormRow, CheckField, TextField } from "./controls";
 import { addClock } from "./fresh";
 import { Item } from "./Item";
 import { moved, replaced } from "./order";
@@ -66,25 +66,25 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
   const supervision = { who: { role: "supervision", at: "district" }, why: `督办：已超过${k.title}` };
   return (
     <>
-      <Say lead="名称">
-        <Words label="时限的名称" value={k.title} most={20} onChange={(title) => put({ title })} />
-      </Say>
-      <Say lead="多久">
+      <FormRow lead="名称">
+        <TextField label="时限的名称" value={k.title} maxLength={20} onChange={(title) => put({ title })} />
+      </FormRow>
+      <FormRow lead="多久">
         <Periods value={k.within} onChange={(within) => put({ within })} />
-      </Say>
+      </FormRow>
       <BasisInput value={k.basis} onChange={(basis) => put({ basis })} />
-      <Say lead="超期督办">
-        <Tick label="告知" value={Boolean(late)} onChange={(is) => put({ late: is ? supervision : undefined })} />
+      <FormRow lead="超期督办">
+        <CheckField label="告知" value={Boolean(late)} onChange={(is) => put({ late: is ? supervision : undefined })} />
         {late && (
           <>
             <WhoInput label="超期告知" value={late.who} onChange={(who) => put({ late: { ...late, who } })} />
-            <Words label="督办的说明" value={late.why} most={200} onChange={(why) => put({ late: { ...late, why } })} />
+            <TextField label="督办的说明" value={late.why} maxLength={200} onChange={(why) => put({ late: { ...late, why } })} />
           </>
         )}
-      </Say>
-      <Say lead="超期失效" hint="写了说明，办件一超期就以这句话结束；不写就继续办。">
-        <Words label="失效的说明" value={k.lapses} most={200} onChange={(lapses) => put({ lapses })} />
-      </Say>
+      </FormRow>
+      <FormRow lead="超期失效" hint="写了说明，办件一超期就以这句话结束；不写就继续办。">
+        <TextField label="失效的说明" value={k.lapses} maxLength={200} onChange={(lapses) => put({ lapses })} />
+      </FormRow>
     </>
   );
 }

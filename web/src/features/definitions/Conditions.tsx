@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useEditor } from "./context";
-import { Add, Figure, Part, Pick, Picks, Tool } from "./controls";
+import { Add, NumberField, Part, SelectField, MultiSelectField, Tool } from "./controls";
 import { newTest } from "./fresh";
 import { fieldOf, placesOf, replaced, without } from "./order";
 import type { Definition, Editing, Option, Test } from "./types";
@@ -65,7 +65,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
   const { d } = useEditor();
   const type = fieldOf(d, t.of)?.type;
   const holds = (words: Record<"holds" | "fails", string>) => (
-    <Pick
+    <SelectField
       label="是或不是"
       value={t.not ? "fails" : "holds"}
       options={optionsOf(words)}
@@ -75,7 +75,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
   );
   return (
     <>
-      <Pick
+      <SelectField
         label="条件看什么"
         value={t.of}
         options={subjects}
@@ -89,7 +89,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
       ) : (
         <>
           {holds({ holds: "是", fails: "不是" })}
-          <Picks
+          <MultiSelectField
             label="其中之一"
             value={t.is}
             options={possible(d, t.of)}
@@ -114,7 +114,7 @@ function Comparison({ value: t, onChange, locked }: One) {
   const atLeast = (n = 0) => onChange({ ...plain, at_least: n });
   return (
     <>
-      <Pick
+      <SelectField
         label="怎样比"
         value={share?.strict ? (t.not ? "stays" : "exceeds") : t.not ? "misses" : "reaches"}
         options={share ? ways : ways.slice(0, 2)}
@@ -128,7 +128,7 @@ function Comparison({ value: t, onChange, locked }: One) {
         }
       />
       {(share || wholes.length > 0) && (
-        <Pick
+        <SelectField
           label="和什么比"
           value={share?.of}
           options={[{ value: "", label: "一个数" }, ...wholes]}
@@ -141,14 +141,14 @@ function Comparison({ value: t, onChange, locked }: One) {
       {share ? (
         <span className="def-fraction">
           <span>的</span>
-          <Figure
+          <NumberField
             label="分子"
             value={share.num || undefined}
             locked={locked}
             onChange={(num = 0) => onChange({ ...t, share: { ...share, num } })}
           />
           <span>/</span>
-          <Figure
+          <NumberField
             label="分母"
             value={share.den || undefined}
             locked={locked}
@@ -163,7 +163,7 @@ function Comparison({ value: t, onChange, locked }: One) {
           onChange={(fen) => onChange({ ...plain, at_least: fen })}
         />
       ) : (
-        <Figure label="数目" value={t.at_least} locked={locked} onChange={(n) => onChange({ ...plain, at_least: n })} />
+        <NumberField label="数目" value={t.at_least} locked={locked} onChange={(n) => onChange({ ...plain, at_least: n })} />
       )}
     </>
   );

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { Link, useLocation, useParams } from "react-router";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
-import { useDefinition, useDefinitions, useProof } from "./api";
+import { useDefinition, useDefinitions, useDryRun } from "./api";
 import { Basics } from "./Basics";
 import { ClockList } from "./ClockList";
 import { type Editor, EditorContext, idOf, nameOf, type Tab, tabOf } from "./context";
@@ -11,7 +11,7 @@ import "./definitions.css";
 import { FieldList } from "./FieldList";
 import { OrderList } from "./OrderList";
 import { PublishButton, Review } from "./Publishing";
-import { Rehearsal } from "./Rehearsal";
+import { DryRun } from "./Rehearsal";
 import { Saving, Unsaved } from "./Saving";
 import { PublicAddress, States } from "./Standing";
 import type { Post, View } from "./types";
@@ -64,7 +64,7 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
   const goTo = useGoingTo();
   useEffect(() => goTo(copied ? { name: "basics", typing: true } : undefined), [copied, goTo]);
   const d = draft.definition;
-  const proving = useProof(view.kind, view.version, d, way, from);
+  const proving = useDryRun(view.kind, view.version, d, way, from);
   const readOnly = !view.may_edit || Boolean(view.proposer);
   const editor: Editor = {
     kind: view.kind,
@@ -141,7 +141,7 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
               ]}
             />
           </div>
-          <Rehearsal view={view} proving={proving} onWay={setWay} from={from} onFrom={setFrom} />
+          <DryRun view={view} proving={proving} onWay={setWay} from={from} onFrom={setFrom} />
         </div>
       </div>
     </EditorContext>

@@ -1,8 +1,8 @@
 import { useMutation } from "@tanstack/react-query";
 import { App, Button } from "antd";
 import { Link, useNavigate } from "react-router";
-import { sentenceOf } from "../../api/errors";
-import { useRepeatable } from "../../api/useRepeatable";
+import { errorMessage } from "../../api/errors";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { create, useDefinitions } from "./api";
 import "./definitions.css";
@@ -10,7 +10,7 @@ import { ImportButton } from "./ImportButton";
 import { PublicAddress, States } from "./Standing";
 import type { Row } from "./types";
 
-const mostStages = 6;
+const maxStages = 6;
 
 /** What somebody is working on, or waits for, comes first. */
 const urgency = (row: Row) => Number(Boolean(row.proposer)) + Number(row.drafted) - Number(Boolean(row.retired));
@@ -25,7 +25,7 @@ export function Component() {
   const query = useDefinitions();
   const navigate = useNavigate();
   const { message } = App.useApp();
-  const repeatable = useRepeatable();
+  const repeatable = useIdempotencyKey();
   const making = useMutation({
     mutationFn: (from: { template?: string; file?: string }) => create(from, repeatable.header(from)),
     onSuccess: (made, from) => navigate(`/definitions/${made.kind}`, { state: from.template && "copied" }),
@@ -83,8 +83,8 @@ export function Component() {
                       <h3>{t.name}</h3>
                       <p>{t.summary}</p>
                       <p className="muted">
-                        {t.stages.slice(0, mostStages).join("、")}
-                        {t.stages.length > mostStages && ` 等 ${t.stages.length} 个环节`}
+                        {t.stages.slice(0, maxStages).join("、")}
+                        {t.stages.length > maxStages && ` 等 ${t.stages.length} 个环节`}
                       </p>
                       {may_edit && (
                         <Button
@@ -93,7 +93,7 @@ export function Component() {
                           onClick={() =>
                             making.mutate(
                               { template: t.template },
-                              { onError: (e) => void message.error(sentenceOf(e)) },
+                              { onError: (e) => void message.error(errorMessage(e)) },
                             )
                           }
                         >

@@ -2,7 +2,7 @@ import { App } from "antd";
 import { MoneyInput } from "../../components/MoneyInput";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, Figure, Fixed, More, Part, Pick, Picks, Say, Tick, Tool, WholeWords, Words } from "./controls";
+import { Add, NumberField, Fixed, More, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, BlurTextField, TextField } from "./controls";
 import { days, typed, unused } from "./fresh";
 import { moved, without } from "./order";
 import { PeriodInput } from "./Periods";
@@ -29,11 +29,11 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
   const ticks = fieldOptions(d.form.filter((o) => o.type === "yes" && o !== f));
   return (
     <>
-      <Say lead="名称">
-        <Words label="栏目的名称" value={f.title} most={30} onChange={(title) => put({ title })} />
-      </Say>
-      <Say lead="类型" hint={stays && "法定的期限或人数要用到这个栏目，不能删除，也不能换类型。"}>
-        <Pick
+      <FormRow lead="名称">
+        <TextField label="栏目的名称" value={f.title} maxLength={30} onChange={(title) => put({ title })} />
+      </FormRow>
+      <FormRow lead="类型" hint={stays && "法定的期限或人数要用到这个栏目，不能删除，也不能换类型。"}>
+        <SelectField
           label="栏目的类型"
           value={f.type}
           options={optionsOf(fieldTypes)}
@@ -41,55 +41,55 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           onChange={(type) => put(typed(f, type))}
         />
         {(f.type === "unit" || f.type === "units") && (
-          <Pick
+          <SelectField
             label="选哪一级单位"
             value={f.level}
             options={optionsOf({ community: "社区", street: "街道", department: "区级部门" })}
             onChange={(level) => put({ level })}
           />
         )}
-        {f.type !== "yes" && <Tick label="可以不填" value={f.optional} onChange={(optional) => put({ optional })} />}
-      </Say>
+        {f.type !== "yes" && <CheckField label="可以不填" value={f.optional} onChange={(optional) => put({ optional })} />}
+      </FormRow>
       {f.type === "choice" && <Choices field={f} onChange={(choices) => put({ choices })} />}
-      <Say lead="说明">
-        <Words label="填写说明" value={f.help} most={200} placeholder="可以不写" onChange={(help) => put({ help })} />
-      </Say>
-      <Say lead="谁来填">
-        <Pick
+      <FormRow lead="说明">
+        <TextField label="填写说明" value={f.help} maxLength={200} placeholder="可以不写" onChange={(help) => put({ help })} />
+      </FormRow>
+      <FormRow lead="谁来填">
+        <SelectField
           label="在哪一步填写"
           value={f.at}
           options={[{ value: "", label: "发起人，在发起时" }, ...stageOptions(d)]}
           onChange={(at) => put({ at })}
         />
-      </Say>
+      </FormRow>
       <More
         title="限制、条件、保密"
         used={f.most || f.within || f.ahead || f.when?.length || f.only?.length || f.type === "phone"}
       >
         {f.type === "money" && (
-          <Say lead="最多">
+          <FormRow lead="最多">
             <MoneyInput aria-label="上限" placeholder="不限" value={f.most} onChange={(most) => put({ most })} />
-          </Say>
+          </FormRow>
         )}
         {f.type in counted && (
-          <Say lead="最多">
-            <Figure label="上限" placeholder="默认" value={f.most} onChange={(most) => put({ most })} />
+          <FormRow lead="最多">
+            <NumberField label="上限" placeholder="默认" value={f.most} onChange={(most) => put({ most })} />
             <span>{counted[f.type]}</span>
-          </Say>
+          </FormRow>
         )}
         {(bounds.length > 0 || f.within) && (
-          <Say lead={f.type === "date" ? "不早于" : "不超过"}>
-            <Pick
+          <FormRow lead={f.type === "date" ? "不早于" : "不超过"}>
+            <SelectField
               label="以哪个栏目为限"
               value={f.within}
               options={[{ value: "", label: "不限" }, ...fieldOptions(bounds)]}
               onChange={(within) => put({ within })}
             />
-          </Say>
+          </FormRow>
         )}
         {f.type === "date" && (
-          <Say lead="提前">
-            <Tick
+          <FormRow lead="提前">
+            <CheckField
               label="距填写那天至少"
               value={Boolean(f.ahead)}
               locked={f.ahead?.fixed}
@@ -98,23 +98,23 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
             {f.ahead && (
               <PeriodInput label="提前多久" not={["hour"]} value={f.ahead} onChange={(ahead) => put({ ahead })} />
             )}
-          </Say>
+          </FormRow>
         )}
-        <Say lead="何时填" hint={deciding.length === 0 && "前面有单选或勾选的栏目时，可以按它决定填不填。"}>
+        <FormRow lead="何时填" hint={deciding.length === 0 && "前面有单选或勾选的栏目时，可以按它决定填不填。"}>
           <Conditions always="总是要填" subjects={deciding} value={f.when} onChange={(when) => put({ when })} />
-        </Say>
-        <Say lead="谁能看" hint="选了环节就是保密：只有这些环节的人、发起人、督查和审计能看。">
-          <Picks
+        </FormRow>
+        <FormRow lead="谁能看" hint="选了环节就是保密：只有这些环节的人、发起人、督查和审计能看。">
+          <MultiSelectField
             label="哪些环节能看"
             placeholder="能看这件办件的人"
             value={f.only}
             options={stageOptions(d)}
             onChange={(only) => put({ only, shared: only.length > 0 ? f.shared : undefined })}
           />
-        </Say>
+        </FormRow>
         {(f.shared || (Boolean(f.only?.length) && ticks.length > 0)) && (
-          <Say lead="本人同意">
-            <Pick
+          <FormRow lead="本人同意">
+            <SelectField
               label="勾了哪一项就不保密"
               value={f.shared}
               options={[
@@ -123,7 +123,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
               ]}
               onChange={(shared) => put({ shared })}
             />
-          </Say>
+          </FormRow>
         )}
       </More>
     </>
@@ -138,16 +138,16 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
   const fixed = fixedTests(d).flatMap((t) => (t.of === field.name ? (t.is ?? []) : []));
   const put = (i: number, choice: Choice) => edit((old) => putChoice(old, field.name, i, choice));
   return (
-    <Say lead="选项" hint="几个选项归为一类（如：紧急），条件和期限就可以按类来定。">
+    <FormRow lead="选项" hint="几个选项归为一类（如：紧急），条件和期限就可以按类来定。">
       {choices.map((c, i) => {
         const locked = fixed.includes(c.title) || fixed.includes(c.group ?? "");
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: its words change under the caret
           <Part key={i}>
-            <WholeWords
+            <BlurTextField
               label={`第 ${i + 1} 个选项`}
               value={c.title}
-              most={40}
+              maxLength={40}
               locked={locked}
               onChange={(title) =>
                 title && !titles.includes(title)
@@ -156,11 +156,11 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
               }
             />
             <span className="def-group">
-              <WholeWords
+              <BlurTextField
                 label={`第 ${i + 1} 个选项的类别`}
                 placeholder="类别"
                 value={c.group}
-                most={20}
+                maxLength={20}
                 locked={locked}
                 onChange={(group) => put(i, { ...c, group })}
               />
@@ -177,6 +177,6 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
       <Add typing onClick={() => onChange([...choices, { title: unused("新的选项", titles) }])}>
         加一个选项
       </Add>
-    </Say>
+    </FormRow>
   );
 }

@@ -1,10 +1,10 @@
 import { App, Button } from "antd";
 import { useRef, useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { printable, textOf } from "./decode";
 
 // The server takes 96 KB of UTF-8; in UTF-16 that is twice as much.
-const mostBytes = 200 << 10;
+const maxBytes = 200 << 10;
 
 /** Reads the file of a definition, and hands on its text. */
 export function ImportButton({ children, onText }: { children: string; onText: (text: string) => Promise<unknown> }) {
@@ -13,7 +13,7 @@ export function ImportButton({ children, onText }: { children: string; onText: (
   const [busy, setBusy] = useState(false);
   const read = async (file: File) => {
     const refuse = (content: string) => modal.warning({ title: `没有导入 ${file.name}`, content, okText: "知道了" });
-    if (file.size > mostBytes) {
+    if (file.size > maxBytes) {
       return refuse("文件太大，不像是事项定义。请选择从「事项设计」导出的文件。");
     }
     setBusy(true);
@@ -22,7 +22,7 @@ export function ImportButton({ children, onText }: { children: string; onText: (
       const readable = text.trim() !== "" && printable(text) === text;
       await (readable ? onText(text) : refuse("文件是空的，或者不是纯文字。请选择从「事项设计」导出的文件。"));
     } catch (error) {
-      refuse(sentenceOf(error));
+      refuse(errorMessage(error));
     }
     setBusy(false);
   };

@@ -2,8 +2,8 @@ import { DownOutlined, ExclamationCircleOutlined, UpOutlined } from "@ant-design
 import { App, Button, ConfigProvider } from "antd";
 import type { ReactNode } from "react";
 import { idOf, nameOf, useEditor } from "./context";
-import { doing, Fixed } from "./controls";
-import { mendOf } from "./mend";
+import { softDisabled, Fixed } from "./controls";
+import { quickFixOf } from "./mend";
 import type { Definition, Flaw } from "./types";
 
 interface Props {
@@ -74,17 +74,17 @@ export function Item({
           {notes.map((f) => (
             <li key={f.message}>
               <ExclamationCircleOutlined aria-hidden /> {flaws.includes(f) ? f.message : `提醒：${f.message}`}{" "}
-              <MendButton flaw={f} />
+              <QuickFixButton flaw={f} />
             </li>
           ))}
         </ul>
       )}
       {isOpen && !readOnly && (
         <div className="def-foot">
-          <Button size="small" {...doing(up)}>
+          <Button size="small" {...softDisabled(up)}>
             上移
           </Button>
-          <Button size="small" {...doing(down)}>
+          <Button size="small" {...softDisabled(down)}>
             下移
           </Button>
           {tools}
@@ -108,9 +108,9 @@ export function Item({
   );
 }
 
-export function MendButton({ flaw }: { flaw: Flaw }) {
+export function QuickFixButton({ flaw }: { flaw: Flaw }) {
   const { d, edit, readOnly } = useEditor();
-  const mend = readOnly ? undefined : mendOf(d, flaw);
+  const mend = readOnly ? undefined : quickFixOf(d, flaw);
   return mend ? (
     <Button size="small" className="def-mend" onClick={() => edit(() => mend.mended)}>
       {mend.label}

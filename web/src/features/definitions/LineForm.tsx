@@ -1,6 +1,6 @@
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Figure, Pick, Picks, Say, Tick, Words } from "./controls";
+import { NumberField, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
 import { days, ownBasis } from "./fresh";
 import { OpenForm } from "./OpenForm";
 import { type Placed, putLine, reachOf } from "./order";
@@ -21,7 +21,7 @@ export function LineForm({ at }: { at: Placed }) {
   const put = (some: Line) => edit((old) => putLine(old, { ...l, ...some }));
   const locked = isFixed(d, l);
   const when = (
-    <Say
+    <FormRow
       lead="何时"
       hint={
         Boolean(l.when?.length) && "不符合的，跳过这一步。条件可以看单选、勾选、整数、金额栏目，或者某个环节的答复。"
@@ -33,7 +33,7 @@ export function LineForm({ at }: { at: Placed }) {
         locked={locked}
         onChange={(tests) => put({ when: tests })}
       />
-    </Say>
+    </FormRow>
   );
   const { ask, show, copy, wait, clock, enter, open, each, every, side, go, end } = l;
   // An empty text is not stored: a line without any verb is one whose words have been deleted.
@@ -49,69 +49,69 @@ export function LineForm({ at }: { at: Placed }) {
       {open && <OpenForm value={open} onChange={(v) => put({ open: v })} />}
       {copy && (
         <>
-          <Say lead="抄送给">
+          <FormRow lead="抄送给">
             <WhoInput label="抄送给" at={at} value={copy.who} onChange={(who) => put({ copy: { ...copy, who } })} />
-          </Say>
-          <Say lead="说明">
+          </FormRow>
+          <FormRow lead="说明">
             <TextInput
               label="抄送的说明"
               at={at}
               value={copy.why}
               onChange={(why) => put({ copy: { ...copy, why } })}
             />
-          </Say>
+          </FormRow>
         </>
       )}
       {clock && (
-        <Say lead="时限" hint="时限的长短在「全程时限」里定。">
+        <FormRow lead="时限" hint="时限的长短在「全程时限」里定。">
           <ActInput value={clock} locked={locked} onChange={(v) => put({ clock: v })} />
-        </Say>
+        </FormRow>
       )}
       {each && (
-        <Say lead="单位" hint="申请表里这个栏目所选的每个单位同时办理下面的步骤，都办完再往下走。">
-          <Pick
+        <FormRow lead="单位" hint="申请表里这个栏目所选的每个单位同时办理下面的步骤，都办完再往下走。">
+          <SelectField
             label="哪个栏目里的单位"
             value={each.of}
             options={fieldOptions(d.form.filter((f) => f.type === "units"))}
             onChange={(of) => put({ each: { ...each, of } })}
           />
-        </Say>
+        </FormRow>
       )}
       {phase && (
-        <Say lead="说明" hint="从这里起，办件显示为执行中。">
+        <FormRow lead="说明" hint="从这里起，办件显示为执行中。">
           <TextInput label="转入执行的说明" at={at} value={l.phase ?? ""} onChange={(v) => put({ phase: v })} />
-        </Say>
+        </FormRow>
       )}
       {go && (
-        <Say lead="转到">
-          <Pick
+        <FormRow lead="转到">
+          <SelectField
             label="转到哪一步"
             value={go}
             options={lineOptions(d, reachOf(d, at)).filter((o) => o.value !== at.name)}
             locked={locked}
             onChange={(to) => put({ go: to })}
           />
-        </Say>
+        </FormRow>
       )}
       {end && (
         <>
-          <Say lead="结果">
-            <Pick
+          <FormRow lead="结果">
+            <SelectField
               label="怎样办结"
               value={end.state}
               options={optionsOf(endings)}
               locked={locked}
               onChange={(state) => put({ end: { ...end, state } })}
             />
-          </Say>
-          <Say lead="说明">
+          </FormRow>
+          <FormRow lead="说明">
             <TextInput
               label="办结的说明"
               at={at}
               value={end.text}
               onChange={(text) => put({ end: { ...end, text } })}
             />
-          </Say>
+          </FormRow>
         </>
       )}
       {!go && when}
@@ -122,30 +122,30 @@ export function LineForm({ at }: { at: Placed }) {
 function NoticeForm({ value: n, onChange, at }: Of<"show">) {
   return (
     <>
-      <Say lead="标题">
+      <FormRow lead="标题">
         <TextInput label="标题" at={at} value={n.title} onChange={(title) => onChange({ ...n, title })} />
-      </Say>
-      <Say lead="正文" hint="所有人都能看到，请不要放个人信息。">
+      </FormRow>
+      <FormRow lead="正文" hint="所有人都能看到，请不要放个人信息。">
         <TextInput label="正文" lines at={at} value={n.text} onChange={(text) => onChange({ ...n, text })} />
-      </Say>
-      <Say lead="落款">
-        <Words
+      </FormRow>
+      <FormRow lead="落款">
+        <TextField
           label="落款"
           placeholder="不写就是发起的单位"
           value={n.signed}
-          most={40}
+          maxLength={40}
           onChange={(signed) => onChange({ ...n, signed })}
         />
-      </Say>
-      <Say lead="公示期">
-        <Tick
+      </FormRow>
+      <FormRow lead="公示期">
+        <CheckField
           label="期满再往下走"
           value={Boolean(n.for)}
           locked={n.for?.fixed}
           onChange={(is) => onChange({ ...n, for: is ? days(7) : undefined, basis: n.basis ?? ownBasis })}
         />
         {n.for && <PeriodInput label="公示期" value={n.for} onChange={(period) => onChange({ ...n, for: period })} />}
-      </Say>
+      </FormRow>
       {(n.for || n.basis) && <BasisInput value={n.basis} onChange={(basis) => onChange({ ...n, basis })} />}
     </>
   );
@@ -155,11 +155,11 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
   const dates = fieldOptions(useEditor().d.form.filter((f) => f.type === "date"));
   return (
     <>
-      <Say lead="等什么">
-        <Words label="等什么" value={w.title} most={30} onChange={(title) => onChange({ ...w, title })} />
-      </Say>
-      <Say lead="等多久">
-        <Pick
+      <FormRow lead="等什么">
+        <TextField label="等什么" value={w.title} maxLength={30} onChange={(title) => onChange({ ...w, title })} />
+      </FormRow>
+      <FormRow lead="等多久">
+        <SelectField
           label="等到什么时候"
           value={w.until}
           options={[{ value: "", label: "一段时间" }, ...dates.map((o) => ({ ...o, label: `等到「${o.label}」` }))]}
@@ -169,7 +169,7 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
         {!w.until && (
           <PeriodInput label="等多久" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
         )}
-      </Say>
+      </FormRow>
       <BasisInput value={w.basis} onChange={(basis) => onChange({ ...w, basis })} />
     </>
   );
@@ -178,7 +178,7 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
 function EveryForm({ value: e, onChange }: Of<"every">) {
   return (
     <>
-      <Say lead="每过">
+      <FormRow lead="每过">
         <PeriodInput
           label="间隔"
           not={["hour", "workday"]}
@@ -186,9 +186,9 @@ function EveryForm({ value: e, onChange }: Of<"every">) {
           onChange={(period) => onChange({ ...e, period })}
         />
         <span>办一次，共</span>
-        <Figure label="次数" value={e.times || undefined} onChange={(times = 0) => onChange({ ...e, times })} />
+        <NumberField label="次数" value={e.times || undefined} onChange={(times = 0) => onChange({ ...e, times })} />
         <span>次</span>
-      </Say>
+      </FormRow>
       <BasisInput value={e.basis} onChange={(basis) => onChange({ ...e, basis })} />
     </>
   );
@@ -199,43 +199,43 @@ function EntryForm({ value: e, onChange }: Of<"enter">) {
   const [first = "", ...rest] = e.fields;
   return (
     <>
-      <Say lead="台账">
-        <Words label="台账的名称" value={e.register} most={20} onChange={(register) => onChange({ ...e, register })} />
-      </Say>
-      <Say lead="行的名称">
-        <Pick
+      <FormRow lead="台账">
+        <TextField label="台账的名称" value={e.register} maxLength={20} onChange={(register) => onChange({ ...e, register })} />
+      </FormRow>
+      <FormRow lead="行的名称">
+        <SelectField
           label="哪个栏目是这一行的名称"
           value={first}
           options={fieldOptions(form.filter((f) => f.type === "text"))}
           onChange={(name) => onChange({ ...e, fields: [name, ...rest.filter((other) => other !== name)] })}
         />
-      </Say>
-      <Say lead="还记">
-        <Picks
+      </FormRow>
+      <FormRow lead="还记">
+        <MultiSelectField
           label="还记哪些栏目"
           value={rest}
           options={fieldOptions(form.filter((f) => f.name !== first))}
           onChange={(names) => onChange({ ...e, fields: [first, ...names] })}
         />
-      </Say>
-      <Say lead="状态">
-        <Words
+      </FormRow>
+      <FormRow lead="状态">
+        <TextField
           label="台账里的状态"
           placeholder="如：进行中；可以不填"
           value={e.state}
-          most={10}
+          maxLength={10}
           onChange={(state) => onChange({ ...e, state })}
         />
-      </Say>
-      <Say lead="没有办完">
-        <Words
+      </FormRow>
+      <FormRow lead="没有办完">
+        <TextField
           label="办件没有再记这本台账就结束时的状态"
           placeholder="如：已中止；不填就保持原样"
           value={e.otherwise}
-          most={10}
+          maxLength={10}
           onChange={(otherwise) => onChange({ ...e, otherwise })}
         />
-      </Say>
+      </FormRow>
     </>
   );
 }

@@ -3,7 +3,7 @@ import { Loaded } from "../../components/Loaded";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useProcedure, useProcedures } from "../launch/api";
 import { useEditor } from "./context";
-import { Figure, Part, Pick, Say, Tick, Words } from "./controls";
+import { NumberField, Part, SelectField, FormRow, CheckField, TextField } from "./controls";
 import type { Editing, Open } from "./types";
 import { fieldOptions } from "./words";
 
@@ -14,17 +14,17 @@ export function OpenForm({ value, onChange }: Editing<Open>) {
     <Loaded query={useProcedures()} rows={1}>
       {(cards) => (
         <>
-          <Say
+          <FormRow
             lead="发起"
             hint="以本件发起人的名义发起。后面的步骤可以按它的结果加条件。没有发起成，或者没有结论就结束的，交申请单位重新发起或者终止。"
           >
-            <Pick
+            <SelectField
               label="发起哪个事项"
               value={value.kind}
               options={cards.filter((c) => c.kind !== kind).map((c) => ({ value: c.kind, label: c.name }))}
               onChange={(other) => onChange({ kind: other })}
             />
-          </Say>
+          </FormRow>
           {cards.some((c) => c.kind === value.kind) && <Taken value={value} onChange={onChange} />}
         </>
       )}
@@ -67,7 +67,7 @@ function Taken({ value, onChange }: Editing<Open>) {
       {({ schema: { properties = {}, required = [] }, stages, ui }) => {
         const filed = Object.keys(properties).filter((name) => !stages.some((s) => s.asks?.includes(name)));
         return (
-          <Say lead="带过去">
+          <FormRow lead="带过去">
             {[...new Set([...filed, ...Object.keys({ ...value.take, ...value.set })])].map((name) => {
               const field = properties[name] as Theirs | undefined;
               const title = field?.title ?? "已经没有的栏目";
@@ -79,7 +79,7 @@ function Taken({ value, onChange }: Editing<Open>) {
                   <span>
                     它的「{title}」{required.includes(name) && "（必填）"}取自
                   </span>
-                  <Pick
+                  <SelectField
                     label={`${title}取自`}
                     value={fixed === undefined ? value.take?.[name] : constant}
                     options={[
@@ -97,7 +97,7 @@ function Taken({ value, onChange }: Editing<Open>) {
                 </Part>
               );
             })}
-          </Say>
+          </FormRow>
         );
       }}
     </Loaded>
@@ -110,7 +110,7 @@ function Constant({ field, widget, value, onChange }: { field: Theirs; widget: s
   if (choices) {
     const chosen = choices.find((c) => c.const === value || c.title === value);
     return (
-      <Pick
+      <SelectField
         label={label}
         value={String(chosen?.const ?? value)}
         options={choices.map((c) => ({ value: String(c.const), label: c.title ?? String(c.const) }))}
@@ -119,19 +119,19 @@ function Constant({ field, widget, value, onChange }: { field: Theirs; widget: s
     );
   }
   if (field.type === "boolean") {
-    return <Tick label={`勾上「${field.title}」`} value={value === true} onChange={onChange} />;
+    return <CheckField label={`勾上「${field.title}」`} value={value === true} onChange={onChange} />;
   }
   if (field.type === "integer") {
     const number = typeof value === "number" ? value : undefined;
     return widget === "money" ? (
       <MoneyInput aria-label={label} value={number} onChange={(fen) => fen !== undefined && onChange(fen)} />
     ) : (
-      <Figure label={label} value={number} onChange={(n) => onChange(n ?? 0)} />
+      <NumberField label={label} value={number} onChange={(n) => onChange(n ?? 0)} />
     );
   }
   return field.format === "date" || widget === "date" ? (
     <DayInput label={label} value={String(value)} onChange={onChange} />
   ) : (
-    <Words label={label} most={field.maxLength ?? 200} value={String(value)} onChange={onChange} />
+    <TextField label={label} maxLength={field.maxLength ?? 200} value={String(value)} onChange={onChange} />
   );
 }

@@ -1,7 +1,7 @@
 import { CloseOutlined, PlusOutlined } from "@ant-design/icons";
 import { useState } from "react";
 import { useEditor } from "./context";
-import { Add, Pick, Tool } from "./controls";
+import { Add, SelectField, Tool } from "./controls";
 import { type Addition, additions, addLine } from "./fresh";
 import { Item } from "./Item";
 import { LineForm } from "./LineForm";
@@ -84,7 +84,7 @@ function LineItem({ at, places }: { at: Placed; places: Placed[] }) {
       down={index < at.list.length - 1 ? by(2) : undefined}
       remove={holdsFixed(d, name) ? undefined : (old) => removeLine(old, name)}
       tools={
-        <Pick
+        <SelectField
           key={at.no}
           label="移到别处"
           placeholder="移到…"

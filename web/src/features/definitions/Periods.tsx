@@ -2,11 +2,11 @@
 import { tags } from "../../lib/names";
 import { Conditions, subjectsOf } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, Figure, Fixed, Part, Pick, Say, Tool, Words } from "./controls";
+import { Add, NumberField, Fixed, Part, SelectField, FormRow, Tool, TextField } from "./controls";
 import { newTest, workdays } from "./fresh";
 import { moved, replaced, without } from "./order";
 import type { Act, Basis, Editing, Period } from "./types";
-import { actWords, clockOptions, optionsOf } from "./words";
+import { actLabels, clockOptions, optionsOf } from "./words";
 
 const units = optionsOf<Period["unit"]>({ hour: "小时", workday: "个工作日", day: "日", month: "个月", year: "年" });
 
@@ -14,13 +14,13 @@ export function PeriodInput(props: Editing<Period> & { label: string; not?: Peri
   const { value, onChange, label, not = [] } = props;
   return (
     <>
-      <Figure
+      <NumberField
         label={label}
         value={value.n || undefined}
         locked={value.fixed}
         onChange={(n = 0) => onChange({ ...value, n })}
       />
-      <Pick
+      <SelectField
         label={`${label}的单位`}
         value={value.unit}
         options={units.filter((o) => o.value === value.unit || !not.includes(o.value))}
@@ -83,21 +83,21 @@ export function Periods({ value, onChange }: Editing<Period[]>) {
 export function BasisInput({ value, onChange }: { value: Basis | undefined; onChange: (basis: Basis) => void }) {
   const basis = value ?? { text: "", tag: "D" };
   return (
-    <Say lead="依据">
-      <Words
+    <FormRow lead="依据">
+      <TextField
         label="依据"
         value={basis.text}
-        most={300}
+        maxLength={300}
         placeholder="哪部法规的哪一条，或者本区设定"
         onChange={(text) => onChange({ ...basis, text })}
       />
-      <Pick
+      <SelectField
         label="依据有多可靠"
         value={basis.tag}
         options={optionsOf(tags)}
         onChange={(tag) => onChange({ ...basis, tag })}
       />
-    </Say>
+    </FormRow>
   );
 }
 
@@ -107,14 +107,14 @@ export function ActInput({ value, onChange, own, locked }: Editing<Act> & { own?
   const ofStage = own || value.clock === "stage" ? [{ value: "stage", label: "原环节的期限" }] : [];
   return (
     <>
-      <Pick
+      <SelectField
         label="对时限做什么"
         value={value.do}
-        options={optionsOf(actWords)}
+        options={optionsOf(actLabels)}
         locked={locked}
         onChange={(does) => onChange({ do: does, clock: value.clock, by: does === "extend" ? workdays(5) : undefined })}
       />
-      <Pick
+      <SelectField
         label="哪个时限"
         value={value.clock}
         options={[...clockOptions(d), ...ofStage]}
@@ -125,11 +125,11 @@ export function ActInput({ value, onChange, own, locked }: Editing<Act> & { own?
         <PeriodInput label="延长多久" value={value.by ?? workdays(0)} onChange={(by) => onChange({ ...value, by })} />
       )}
       {value.do === "pause" && (
-        <Words
+        <TextField
           label="暂停的事由"
           placeholder="暂停的事由"
           value={value.why}
-          most={30}
+          maxLength={30}
           onChange={(why) => onChange({ ...value, why })}
         />
       )}

@@ -2,9 +2,9 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, App, Button, Modal } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { ReasonForm } from "../../components/ReasonForm";
-import { type Proving, publish, review, save } from "./api";
+import { type DryRunQuery, publish, review, save } from "./api";
 import { Changes } from "./Changes";
 import { useEditor } from "./context";
 import { againstOf } from "./Rehearsal";
@@ -15,7 +15,7 @@ import { Warnings } from "./Warnings";
 interface Props {
   view: View;
   draft: Draft;
-  proving: Proving;
+  proving: DryRunQuery;
 }
 
 function Consequences({ view, proving: { proof } }: Omit<Props, "draft">) {
@@ -83,7 +83,7 @@ export function PublishButton({ view, draft, proving }: Props) {
           <Warnings warnings={proving.proof?.warnings ?? []} onShow={() => setOpen(false)} />
           {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，同意以后才生效。</p>}
           {(flaw || sending.error) && (
-            <Alert type="warning" showIcon title={flaw?.message ?? sentenceOf(sending.error)} />
+            <Alert type="warning" showIcon title={flaw?.message ?? errorMessage(sending.error)} />
           )}
         </div>
       </Modal>
@@ -111,7 +111,7 @@ export function Review({ view, draft, proving }: Props) {
         {view.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}
       </h2>
       {(view.may_confirm || !view.may_edit) && <Consequences view={view} proving={proving} />}
-      {error && <Alert type="warning" showIcon title={sentenceOf(error)} />}
+      {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
       {reason !== undefined ? (
         <ReasonForm
           id="def-reason"

@@ -4,17 +4,17 @@ import { DayInput } from "../../components/DayInput";
 import { Field } from "../../components/Field";
 import { Failure } from "../../components/Loaded";
 import { clockTime, dayOf, daysBetween, shortDay } from "../../lib/dates";
-import type { Proving } from "./api";
+import type { DryRunQuery } from "./api";
 import { Changes } from "./Changes";
 import { useEditor } from "./context";
-import { MendButton } from "./Item";
-import { mendOf } from "./mend";
+import { QuickFixButton } from "./Item";
+import { quickFixOf } from "./mend";
 import type { Flaw, Proof, View } from "./types";
 import { Warnings } from "./Warnings";
 
 interface Props {
   view: View;
-  proving: Proving;
+  proving: DryRunQuery;
   onWay: (way: number) => void;
   from: string;
   onFrom: (day: string) => void;
@@ -24,7 +24,7 @@ interface Props {
 export const againstOf = (view: View) => (view.version > 0 ? `第 ${view.version} 版` : "模板");
 
 /** Beside the definition, and following every change: what is wrong, what would happen on which day, and what has changed. */
-export function Rehearsal({ view, proving: { proof, current, error, retry }, ...playing }: Props) {
+export function DryRun({ view, proving: { proof, current, error, retry }, ...playing }: Props) {
   return (
     <aside className="panel def-side" aria-label="检查和预演" aria-busy={!current}>
       {error ? (
@@ -60,7 +60,7 @@ export function Rehearsal({ view, proving: { proof, current, error, retry }, ...
 function Flaws({ proof, current }: { proof: Proof; current: boolean }) {
   const { show, d } = useEditor();
   // One lost clock makes many flaws: the one that leads to its cure comes first.
-  const first = proof.flaws.find((f) => f.clock && mendOf(d, f)) ?? proof.flaws[0];
+  const first = proof.flaws.find((f) => f.clock && quickFixOf(d, f)) ?? proof.flaws[0];
   const rest = proof.flaws.filter((f) => f !== first);
   const Sign = !current ? LoadingOutlined : first ? ExclamationCircleOutlined : CheckCircleOutlined;
   const one = (f: Flaw) => (
@@ -68,7 +68,7 @@ function Flaws({ proof, current }: { proof: Proof; current: boolean }) {
       <button type="button" onClick={() => show(f)}>
         {f.message}
       </button>
-      <MendButton flaw={f} />
+      <QuickFixButton flaw={f} />
     </div>
   );
   return (

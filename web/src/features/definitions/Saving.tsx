@@ -1,7 +1,7 @@
 import { Alert, App, Button } from "antd";
 import { useEffect } from "react";
-import { sentenceOf } from "../../api/errors";
-import { doing } from "./controls";
+import { errorMessage } from "../../api/errors";
+import { softDisabled } from "./controls";
 import type { View } from "./types";
 import { type Draft, isStale, typingIn } from "./useDraft";
 
@@ -24,8 +24,8 @@ export function Saving({ view, draft: { dirty, trouble, undo, redo } }: { view: 
       <span className="muted def-saved">
         {trouble ? "没有存上" : dirty ? "正在保存…" : view.drafted ? "草稿已保存" : ""}
       </span>
-      <Button {...doing(undo)}>撤销</Button>
-      <Button {...doing(redo)}>重做</Button>
+      <Button {...softDisabled(undo)}>撤销</Button>
+      <Button {...softDisabled(redo)}>重做</Button>
     </>
   );
 }
@@ -34,7 +34,7 @@ export function Saving({ view, draft: { dirty, trouble, undo, redo } }: { view: 
 export function Unsaved({ draft: { trouble, settle } }: { draft: Draft }) {
   const { message } = App.useApp();
   const keep = (whose: "mine" | "theirs") => () =>
-    settle(whose).catch((error: unknown) => message.error(sentenceOf(error)));
+    settle(whose).catch((error: unknown) => message.error(errorMessage(error)));
   if (!trouble) {
     return null;
   }
@@ -52,6 +52,6 @@ export function Unsaved({ draft: { trouble, settle } }: { draft: Draft }) {
       }
     />
   ) : (
-    <Alert type="warning" showIcon title={`草稿没有存上，稍后自动再试，请不要关闭这一页。${sentenceOf(trouble)}`} />
+    <Alert type="warning" showIcon title={`草稿没有存上，稍后自动再试，请不要关闭这一页。${errorMessage(trouble)}`} />
   );
 }

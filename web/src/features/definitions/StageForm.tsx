@@ -1,6 +1,6 @@
 import { Answers } from "./Answers";
 import { useEditor } from "./context";
-import { More, Pick, Picks, Say, Tick, Words } from "./controls";
+import { More, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
 import { signed, workdays } from "./fresh";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
@@ -25,31 +25,31 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
   const asks = d.form.filter((f) => f.at === at.name);
   return (
     <>
-      <Say lead="名称">
-        <Words label="环节的名称" value={s.title} most={20} onChange={(title) => put({ title })} />
-      </Say>
-      <Say lead="由">
+      <FormRow lead="名称">
+        <TextField label="环节的名称" value={s.title} maxLength={20} onChange={(title) => put({ title })} />
+      </FormRow>
+      <FormRow lead="由">
         <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
-      </Say>
-      <Say lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
-        <Words label="办什么" value={s.does} most={60} placeholder="如：审核申请" onChange={(does) => put({ does })} />
-      </Say>
+      </FormRow>
+      <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
+        <TextField label="办什么" value={s.does} maxLength={60} placeholder="如：审核申请" onChange={(does) => put({ does })} />
+      </FormRow>
       <Time value={s} onChange={onChange} />
       <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
       <Answers at={at} value={s} onChange={onChange} />
       {(earlier.length > 0 || Boolean(s.back?.length)) && (
-        <Say lead="可退回">
-          <Picks
+        <FormRow lead="可退回">
+          <MultiSelectField
             label="可以退回到"
             value={s.back}
             options={lineOptions(d, earlier)}
             placeholder="不能退回"
             onChange={(back) => put({ back })}
           />
-        </Say>
+        </FormRow>
       )}
-      <Say lead="到期未办">
-        <Pick
+      <FormRow lead="到期未办">
+        <SelectField
           label="到期没有答复"
           value={s.silence}
           options={[
@@ -59,37 +59,37 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           ]}
           onChange={(silence) => put({ silence })}
         />
-      </Say>
+      </FormRow>
       <More title="会签、补正、超期报给谁" used={s.sign || s.corrects || s.binding}>
-        <Say lead="有几家时">
-          <Pick
+        <FormRow lead="有几家时">
+          <SelectField
             label="几家怎样办理"
             value={s.sign}
             options={signs}
             onChange={(sign) => edit((old) => signed(old, at.name, sign || undefined))}
           />
-        </Say>
-        <Say lead="答复时">
-          <Tick label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
-          <Tick label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />
-        </Say>
-        <Say lead="超期报给">
-          <Tick
+        </FormRow>
+        <FormRow lead="答复时">
+          <CheckField label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
+          <CheckField label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />
+        </FormRow>
+        <FormRow lead="超期报给">
+          <CheckField
             label="和整个事项不同"
             value={Boolean(s.above)}
             onChange={(own) => put({ above: own ? d.above : undefined })}
           />
           {s.above && <WhoInput label="超期报给" value={s.above} onChange={(above) => put({ above })} />}
-        </Say>
-        <Say lead="所属阶段" hint="办件页的进度条上，同一阶段的环节合成一格。">
-          <Words
+        </FormRow>
+        <FormRow lead="所属阶段" hint="办件页的进度条上，同一阶段的环节合成一格。">
+          <TextField
             label="所属阶段"
             value={s.segment}
-            most={20}
+            maxLength={20}
             placeholder={s.title}
             onChange={(segment) => put({ segment })}
           />
-        </Say>
+        </FormRow>
       </More>
     </>
   );
@@ -115,8 +115,8 @@ function Time({ value: s, onChange }: Editing<Stage>) {
   }).filter((o) => o.value === how || !((o.value === "on" && !clocks[0]) || (o.value === "due" && !dates[0])));
   const none = { within: undefined, on: undefined, due: undefined, undated: undefined };
   return (
-    <Say lead="期限">
-      <Pick
+    <FormRow lead="期限">
+      <SelectField
         label="期限怎样定"
         value={how}
         options={ways}
@@ -125,20 +125,20 @@ function Time({ value: s, onChange }: Editing<Stage>) {
       />
       {how === "within" && <Periods value={s.within ?? []} onChange={(within) => onChange({ ...s, within })} />}
       {how === "on" && (
-        <Pick label="跟随哪个时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
+        <SelectField label="跟随哪个时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
       )}
       {how === "due" && (
-        <Pick label="哪个日期" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />
+        <SelectField label="哪个日期" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />
       )}
       {how === "undated" && (
-        <Words
+        <TextField
           label="没有期限的原因"
           placeholder="为什么没有期限"
           value={s.undated}
-          most={100}
+          maxLength={100}
           onChange={(undated) => onChange({ ...s, undated })}
         />
       )}
-    </Say>
+    </FormRow>
   );
 }

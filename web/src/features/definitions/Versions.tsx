@@ -1,6 +1,6 @@
 import { App, Button } from "antd";
 import { useNavigate } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { longMoment } from "../../lib/dates";
 import { discard, download, fetchDefinition, retire, save } from "./api";
 import { Changes } from "./Changes";
@@ -13,7 +13,7 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
   const { kind, name } = view;
   const { message, modal } = App.useApp();
   const navigate = useNavigate();
-  const tried = (work: Promise<unknown>) => work.catch((error: unknown) => void message.error(sentenceOf(error)));
+  const tried = (work: Promise<unknown>) => work.catch((error: unknown) => void message.error(errorMessage(error)));
   const ask = (title: string, content: string, okText: string, work: () => Promise<unknown>) =>
     modal.confirm({
       title,

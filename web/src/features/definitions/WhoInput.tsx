@@ -1,5 +1,5 @@
 import { useEditor } from "./context";
-import { Pick } from "./controls";
+import { SelectField } from "./controls";
 import { fieldOf, type Placed } from "./order";
 import type { Editing, Option, Post, Who } from "./types";
 import { namedOptions, optionsOf } from "./words";
@@ -36,7 +36,7 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
   };
   return (
     <>
-      <Pick
+      <SelectField
         label={`${label}：哪里的`}
         value={value.at}
         options={[
@@ -50,7 +50,7 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
       {!isNamed(value.at) && (
         <>
           <span>的</span>
-          <Pick
+          <SelectField
             label={`${label}：岗位`}
             value={value.role}
             options={postOptions(posts)}

@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import { saveBlob } from "../../lib/files";
-import { useSettled } from "../../lib/settled";
+import { useDebounced } from "../../lib/settled";
 import type { Definition } from "./types";
 
 export function useDefinitions() {
@@ -18,9 +18,9 @@ export function useDefinition(kind: string) {
 }
 
 /** The check and the rehearsal, asked once the typing has stopped for a moment. The changes in it depend on the version in force. */
-export function useProof(kind: string, version: number, definition: Definition, way: number, from: string) {
+export function useDryRun(kind: string, version: number, definition: Definition, way: number, from: string) {
   const now = JSON.stringify(definition);
-  const text = useSettled(now, 300);
+  const text = useDebounced(now, 300);
   const query = useQuery({
     queryKey: keys.definitionProof(kind, version, text, way, from),
     queryFn: ({ signal }) =>
@@ -43,7 +43,7 @@ export function useProof(kind: string, version: number, definition: Definition, 
   };
 }
 
-export type Proving = ReturnType<typeof useProof>;
+export type DryRunQuery = ReturnType<typeof useDryRun>;
 
 const at = (kind: string, header = once()) => ({ path: { kind }, header });
 

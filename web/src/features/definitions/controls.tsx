@@ -16,7 +16,7 @@ interface Blank<T, Given = T> {
 }
 
 /** One sentence, with what it is about before it. */
-export function Say({ lead, hint, children }: { lead: string; hint?: ReactNode; children: ReactNode }) {
+export function FormRow({ lead, hint, children }: { lead: string; hint?: ReactNode; children: ReactNode }) {
   return (
     <div className="def-say">
       <span className="def-lead">{lead}</span>
@@ -33,13 +33,13 @@ export function Part({ children }: { children: ReactNode }) {
   return <div className="def-blanks def-part">{children}</div>;
 }
 
-export function Words({ label, value, onChange, locked, placeholder, most }: Blank<string> & { most: number }) {
+export function TextField({ label, value, onChange, locked, placeholder, maxLength }: Blank<string> & { maxLength: number }) {
   return (
     <Input
-      className={most > 30 ? "def-long" : "def-short"}
+      className={maxLength > 30 ? "def-long" : "def-short"}
       aria-label={label}
       value={value}
-      maxLength={most}
+      maxLength={maxLength}
       placeholder={placeholder}
       disabled={locked || undefined}
       onChange={(e) => onChange(printable(e.target.value))}
@@ -48,7 +48,7 @@ export function Words({ label, value, onChange, locked, placeholder, most }: Bla
 }
 
 /** Words that count when the field is left: conditions follow them, and must not follow half a word. */
-export function WholeWords({ label, value, onChange, locked, placeholder, most }: Blank<string> & { most: number }) {
+export function BlurTextField({ label, value, onChange, locked, placeholder, maxLength }: Blank<string> & { maxLength: number }) {
   const [typed, setTyped] = useState<string>();
   const done = () => {
     if (typed !== undefined && typed.trim() !== (value ?? "")) {
@@ -61,7 +61,7 @@ export function WholeWords({ label, value, onChange, locked, placeholder, most }
       className="def-short"
       aria-label={label}
       value={typed ?? value}
-      maxLength={most}
+      maxLength={maxLength}
       placeholder={placeholder}
       disabled={locked || undefined}
       onChange={(e) => setTyped(printable(e.target.value))}
@@ -71,7 +71,7 @@ export function WholeWords({ label, value, onChange, locked, placeholder, most }
   );
 }
 
-export function Figure({ label, value, onChange, locked, placeholder }: Blank<number | undefined, number>) {
+export function NumberField({ label, value, onChange, locked, placeholder }: Blank<number | undefined, number>) {
   return (
     <InputNumber
       className="def-figure"
@@ -89,7 +89,7 @@ export function Figure({ label, value, onChange, locked, placeholder }: Blank<nu
   );
 }
 
-export function Tick({ label, value, onChange, locked }: Blank<boolean>) {
+export function CheckField({ label, value, onChange, locked }: Blank<boolean>) {
   return (
     <Checkbox checked={Boolean(value)} disabled={locked || undefined} onChange={(e) => onChange(e.target.checked)}>
       {label}
@@ -112,7 +112,7 @@ const listing = {
 const searched = (options: Option[]) => options.length > 9 && { optionFilterProp: "label" };
 
 /** An option with the empty value stands for what the format leaves out. */
-export function Pick<T extends string>(props: Blank<T> & { options: Option<T>[] }) {
+export function SelectField<T extends string>(props: Blank<T> & { options: Option<T>[] }) {
   const { label, value, onChange, options, locked, placeholder = "请选择" } = props;
   return (
     <Select<T>
@@ -129,7 +129,7 @@ export function Pick<T extends string>(props: Blank<T> & { options: Option<T>[] 
   );
 }
 
-export function Picks<T extends string>(props: Blank<T[]> & { options: Option<T>[] }) {
+export function MultiSelectField<T extends string>(props: Blank<T[]> & { options: Option<T>[] }) {
   const { label, value = [], onChange, options, locked, placeholder = "请选择" } = props;
   return (
     <Select<T[]>
@@ -189,7 +189,7 @@ export function Tool({ does, label, onClick }: { does: keyof typeof icons; label
 }
 
 /** For a button that can run out of things to do while the keyboard is on it: a disabled one would drop it. */
-export const doing = (onClick?: () => void) => ({
+export const softDisabled = (onClick?: () => void) => ({
   onClick,
   "aria-disabled": !onClick,
   className: onClick ? undefined : "button-off",

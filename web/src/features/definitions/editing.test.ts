@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { type Addition, additions, addLine, openedToResidents, signed, typed, withRefusal } from "./fresh";
-import { mendOf } from "./mend";
+import { quickFixOf } from "./mend";
 import { moveLine, placeOf, placesOf, putLine, reachOf } from "./order";
-import { holdsFixed, mapAnswers, namesOf, putChoice, removeClock, removeLine, swept } from "./references";
+import { holdsFixed, mapAnswers, namesOf, putChoice, removeClock, removeLine, pruneReferences } from "./references";
 import { lineOf, sample } from "./sample";
 import type { Definition } from "./types";
 
 const numbers = (d: Definition) => placesOf(d).map((p) => `${p.no} ${p.name}`);
-const edited = (change: (d: Definition) => Definition, d = sample) => swept(d, change(d));
+const edited = (change: (d: Definition) => Definition, d = sample) => pruneReferences(d, change(d));
 const withoutField = (name: string) => edited((d) => ({ ...d, form: d.form.filter((f) => f.name !== name) }));
 
 describe("the order", () => {
@@ -131,17 +131,17 @@ describe("a mend", () => {
   const flaw = { code: "clock.lost", message: "", line: "handle", clock: "total" };
 
   it("starts a lost clock on the answer that leads back, and on no other", () => {
-    const mend = mendOf(sample, flaw);
+    const mend = quickFixOf(sample, flaw);
     expect(mend?.label).toBe("「again」时重新起算");
     expect(acts(mend?.mended)).toEqual(["again start"]);
   });
 
   it("is not offered where only a return leads back", () => {
-    expect(mendOf(mendOf(sample, flaw)?.mended ?? sample, flaw)).toBeUndefined();
+    expect(quickFixOf(quickFixOf(sample, flaw)?.mended ?? sample, flaw)).toBeUndefined();
   });
 
   it("resumes a clock that stands", () => {
     const d = putLine(sample, { name: "replied", clock: { do: "pause", clock: "total", why: "等回访" } });
-    expect(acts(mendOf(d, { ...flaw, code: "clock.held" })?.mended)).toEqual(["again resume"]);
+    expect(acts(quickFixOf(d, { ...flaw, code: "clock.held" })?.mended)).toEqual(["again resume"]);
   });
 });

@@ -8,7 +8,7 @@ import { fieldTypes, possible } from "./words";
  * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions
  * would be compared by it. It has no underscore, by which the form tells nested fields.
  */
-export function freshName(d: Definition, first: string): string {
+export function uniqueName(d: Definition, first: string): string {
   const text = JSON.stringify(d);
   for (;;) {
     const name = `${first}${Math.floor(Math.random() * 10)}${Math.random().toString(36).slice(2, 7)}`;
@@ -49,7 +49,7 @@ export function typed(f: Field, type: Field["type"]): Field {
 
 export function newField(d: Definition, type: Field["type"], title = fieldTypes[type]): Field {
   const taken = d.form.map((f) => f.title);
-  return typed({ name: freshName(d, "f"), title: unused(title, taken), type }, type);
+  return typed({ name: uniqueName(d, "f"), title: unused(title, taken), type }, type);
 }
 
 /** Residents choose their community: that is how their matter finds its people. */
@@ -61,19 +61,19 @@ export function openedToResidents(d: Definition): Definition {
 
 function newClock(d: Definition): Clock {
   const taken = (d.clocks ?? []).map((k) => k.title);
-  return { name: freshName(d, "k"), title: unused("全程时限", taken), within: [workdays(15)], basis: ownBasis };
+  return { name: uniqueName(d, "k"), title: unused("全程时限", taken), within: [workdays(15)], basis: ownBasis };
 }
 
 /** A clock comes with the line that starts it. */
 export function addClock(d: Definition): [Definition, string] {
   const clock = newClock(d);
-  const start: Line = { name: freshName(d, "s"), clock: { do: "start", clock: clock.name } };
+  const start: Line = { name: uniqueName(d, "s"), clock: { do: "start", clock: clock.name } };
   return [insertLine({ ...d, clocks: [...(d.clocks ?? []), clock] }, { index: 0 }, start), clock.name];
 }
 
 export function newAnswer(d: Definition, stage: Stage): Answer {
   const taken = stage.answers.map((a) => a.label);
-  return { answer: freshName(d, "a"), label: unused("新的答复", taken) };
+  return { answer: uniqueName(d, "a"), label: unused("新的答复", taken) };
 }
 
 export function newTest(d: Definition, of: string): Test {
@@ -90,7 +90,7 @@ export function withRefusal(d: Definition, stage: string, code: string | undefin
   if (code === refusal) {
     return d;
   }
-  const none = recode(d, stage, refusal, freshName(d, "a"));
+  const none = recode(d, stage, refusal, uniqueName(d, "a"));
   return code ? recode(none, stage, code, refusal) : none;
 }
 
@@ -139,7 +139,7 @@ export type Addition = KeysOf<(typeof additions)[keyof typeof additions]>;
 /** Adds a line, with the field or the clock without which it makes no sense. It answers with the name of the line. */
 export function addLine(old: Definition, spot: Spot, what: Addition): [Definition, string] {
   let d = old;
-  const name = freshName(d, "s");
+  const name = uniqueName(d, "s");
   const empty = insertLine(d, spot, { name });
   const here = placeOf(empty, name);
   const ends = (here ? reachOf(empty, here) : []).filter((p) => p.line.end && !p.line.when?.length);
@@ -159,7 +159,7 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
     answers,
   });
   const handles = (title: string, by = who) => stage(title, "办理", [{ answer: "done", label: "已办好" }], by);
-  const inner = (title: string, by = who): Line[] => [{ name: freshName(d, "s"), ask: handles(title, by) }];
+  const inner = (title: string, by = who): Line[] => [{ name: uniqueName(d, "s"), ask: handles(title, by) }];
   const needs = (type: Field["type"], title: string, fits: (f: Field) => boolean = () => true) => {
     const field = d.form.find((f) => f.type === type && fits(f)) ?? newField(d, type, title);
     d = d.form.includes(field) ? d : { ...d, form: [...d.form, field] };
@@ -169,7 +169,7 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
     approve: () => {
       let to = ends.find((p) => p.line.end?.state === "rejected")?.name;
       if (!to) {
-        to = freshName(d, "s");
+        to = uniqueName(d, "s");
         d = insertLine(d, { index: d.order.length }, { name: to, end: { state: "rejected", text: "没有批准" } });
       }
       const no = leading({ answer: refusal, label: "不同意", opinion: true, danger: true }, to);

@@ -7,12 +7,12 @@ export interface History<T> {
   typing?: unknown;
 }
 
-const mostSteps = 200;
+const maxSteps = 200;
 
-export const begun = <T>(present: T): History<T> => ({ past: [], present, future: [] });
+export const newHistory = <T>(present: T): History<T> => ({ past: [], present, future: [] });
 
 export function changed<T>(h: History<T>, present: T, typing?: unknown): History<T> {
-  const past = typing && typing === h.typing ? h.past : [...h.past, h.present].slice(-mostSteps);
+  const past = typing && typing === h.typing ? h.past : [...h.past, h.present].slice(-maxSteps);
   return { past, present, future: [], typing };
 }
 

@@ -4,12 +4,12 @@ import { listsOf, type Placed, placesOf } from "./order";
 import { mapAnswers } from "./references";
 import type { Act, Answer, Definition, Flaw } from "./types";
 
-export interface Mend {
+export interface QuickFix {
   label: string;
   mended: Definition;
 }
 
-export function mendOf(d: Definition, flaw: Flaw): Mend | undefined {
+export function quickFixOf(d: Definition, flaw: Flaw): QuickFix | undefined {
   if (flaw.code === "order.open_end") {
     return { label: "在最后加一步办结", mended: addLine(d, { index: d.order.length }, "end")[0] };
   }

@@ -44,7 +44,7 @@ export function namesOf(d: Definition): string[] {
 }
 
 /** Clears away what a change has left without a meaning. Every change goes through it, so no form has to think of it. */
-export function swept(before: Definition, after: Definition): Definition {
+export function pruneReferences(before: Definition, after: Definition): Definition {
   const stays = new Set(namesOf(after));
   const gone = new Set(namesOf(before).filter((name) => !stays.has(name)));
   const kept = (name: string) => !gone.has(name);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { printable, textOf } from "./decode";
-import { begun, changed, redone, undone } from "./history";
+import { newHistory, changed, redone, undone } from "./history";
 import { layoutOf } from "./layout";
 import { placeOf } from "./order";
 import { sample } from "./sample";
@@ -45,7 +45,7 @@ describe("a file", () => {
 });
 
 it("undoes what was typed into one field as a whole", () => {
-  const typed = changed(changed(changed(begun(""), "甲", "name"), "甲乙", "name"), "甲乙丙", "help");
+  const typed = changed(changed(changed(newHistory(""), "甲", "name"), "甲乙", "name"), "甲乙丙", "help");
   expect(undone(typed).present).toBe("甲乙");
   expect(undone(undone(typed)).present).toBe("");
   expect(redone(undone(typed)).present).toBe("甲乙丙");

@@ -2,10 +2,10 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { fetchDefinition, save } from "./api";
-import { begun, changed, type History, redone, undone } from "./history";
-import { swept } from "./references";
+import { newHistory, changed, type History, redone, undone } from "./history";
+import { pruneReferences } from "./references";
 import type { Definition, View } from "./types";
 
 const saveAfter = 800;
@@ -26,12 +26,12 @@ export function typingIn(): Element | undefined {
 export function useDraft(view: View) {
   const { kind } = view;
   const client = useQueryClient();
-  const [history, setHistory] = useState(() => begun(view.definition));
+  const [history, setHistory] = useState(() => newHistory(view.definition));
   const [saved, setSaved] = useState(view.definition);
   const [trouble, setTrouble] = useState<unknown>();
   // Requests outlive a rendering, and go one after the other: each needs the revision that the last has brought.
   const now = useRef({ history, saved, view, queue: Promise.resolve() as Promise<unknown> });
-  const repeatable = useRef(useRepeatable());
+  const repeatable = useRef(useIdempotencyKey());
 
   const step = useCallback((to: (h: History<Definition>) => History<Definition>) => {
     now.current.history = to(now.current.history);
@@ -114,7 +114,7 @@ export function useDraft(view: View) {
     trouble: dirty ? trouble : undefined,
     flush,
     edit: (change: (d: Definition) => Definition) =>
-      step((h) => changed(h, swept(h.present, change(h.present)), typingIn())),
+      step((h) => changed(h, pruneReferences(h.present, change(h.present)), typingIn())),
     undo: history.past.length > 0 ? () => step(undone) : undefined,
     redo: history.future.length > 0 ? () => step(redone) : undefined,
     /** Does something to the definition as it stands on the page. */

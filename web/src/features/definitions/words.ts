@@ -20,7 +20,7 @@ export const fieldTypes: Record<Field["type"], string> = {
 
 export const endings = { completed: "已办结", rejected: "未通过", refused: "不予受理", withdrawn: "已撤销" };
 
-export const actWords: Record<Act["do"], string> = {
+export const actLabels: Record<Act["do"], string> = {
   start: "起算",
   stop: "结束",
   pause: "暂停",
@@ -37,7 +37,7 @@ export function titleOf(d: Definition, l: Line): string {
     return `${endings[l.end.state]}：${l.end.text.replace(/\{[^}]*\}/g, "…").slice(0, 14)}`;
   }
   if (l.clock) {
-    return `${actWords[l.clock.do]}${d.clocks?.find((k) => k.name === l.clock?.clock)?.title ?? "时限"}`;
+    return `${actLabels[l.clock.do]}${d.clocks?.find((k) => k.name === l.clock?.clock)?.title ?? "时限"}`;
   }
   const others: [unknown, string][] = [
     [l.show, l.show?.for ? "公示" : "公告"],

@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Popconfirm } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Delegation } from "../../api/types";
 import { keys } from "../../api/keys";
 import { useToday } from "../../app/now";
@@ -68,7 +68,7 @@ function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
   const revoke = useMutation({
     mutationFn: () => api.DELETE("/api/v1/delegations/{id}", { params: { header: once(), path: { id: d.id } } }),
     onSettled: () => client.invalidateQueries({ queryKey: keys.delegations }),
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   const state = d.revoked ? "已收回" : d.end < today ? "已到期" : d.begin > today ? "未开始" : "生效中";
   const kinds = d.kinds.map((k) => procedures.find((p) => p.kind === k)?.name ?? k).join("、") || "全部事项";

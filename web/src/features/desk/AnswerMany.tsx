@@ -2,13 +2,13 @@ import { useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Modal } from "antd";
 import { useRef, useState } from "react";
 import { idempotent } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { ActionOffer, TaskRow } from "../../api/types";
 import { refresh } from "../../app/live";
 import { newKey } from "../../lib/ids";
 import { OpinionBox } from "../act/OpinionBox";
 import { sendAction } from "../act/useAct";
-import { manyOf, sharedBy } from "./walk";
+import { bulkAnswersOf, sharedAnswers } from "./walk";
 
 interface Props {
   chosen: TaskRow[];
@@ -20,7 +20,7 @@ interface Props {
 /** What can be done with the ticked tasks. */
 export function AnswerMany({ chosen, alike, onChoose }: Props) {
   const [answer, setAnswer] = useState<ActionOffer>();
-  const answers = sharedBy(chosen);
+  const answers = sharedAnswers(chosen);
   return (
     <section className="many" aria-label="一起办理">
       <strong className="num">已选 {chosen.length} 件</strong>
@@ -72,7 +72,7 @@ function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
     setFailed([]);
     for (const [i, row] of rows.entries()) {
       setDone(i);
-      const offer = manyOf(row).find((a) => a.answer === answer.answer);
+      const offer = bulkAnswersOf(row).find((a) => a.answer === answer.answer);
       try {
         if (offer) {
           await sendAction(
@@ -84,7 +84,7 @@ function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
           );
         }
       } catch (error) {
-        wrong.push({ row, why: sentenceOf(error) });
+        wrong.push({ row, why: errorMessage(error) });
       }
     }
     setDone(undefined);

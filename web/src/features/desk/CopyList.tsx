@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Switch } from "antd";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Copy } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -51,7 +51,7 @@ function CopyItem({ copy }: { copy: Copy }) {
         client.invalidateQueries({ queryKey: keys.copies() }),
         client.invalidateQueries({ queryKey: keys.counts }),
       ]),
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   const to = `/cases/${encodeURIComponent(copy.case)}`;
   return (

@@ -5,9 +5,9 @@ import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
 import { answersOf } from "../act/offers";
-import { useLooked } from "../act/useLooked";
+import { useMarkRead } from "../act/useLooked";
 import { useCase } from "../../components/useCase";
-import { beside } from "./walk";
+import { adjacentTasks } from "./walk";
 
 interface Props {
   /** The tasks in the order of the list, and how many there are with those that are not shown yet. */
@@ -27,7 +27,7 @@ export function Decide({ rows, total, task, onTask }: Props) {
   if (seen !== rows && rows.some((r) => r.task.id === task)) {
     setSeen(rows);
   }
-  const { before, after } = beside(seen, task);
+  const { before, after } = adjacentTasks(seen, task);
   const left = total - 1;
 
   const done = () => {
@@ -85,7 +85,7 @@ function One({ task, onDone, onClose }: OneProps) {
 }
 
 function Form({ detail, task, onDone, onClose }: OneProps & { detail: CaseDetail }) {
-  useLooked(detail);
+  useMarkRead(detail);
   const offers = answersOf(detail.actions, task);
   const first = offers[0];
   if (!first || !offers.some((o) => o.allowed)) {

@@ -5,7 +5,7 @@ import type { TaskRow } from "../../api/types";
 import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { added, holderTitle, signs } from "../../lib/names";
-import { decides } from "./walk";
+import { canAnswer } from "./walk";
 
 interface Props {
   row: TaskRow;
@@ -26,7 +26,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
   const to = `/cases/${encodeURIComponent(task.case)}`;
   // What an answer stands on comes before it.
   const first = mine ? row.actions?.find((a) => a.first)?.first : undefined;
-  const direct = decides(row) && !first;
+  const direct = canAnswer(row) && !first;
   const unread = mine && !task.read_at;
   const whose = task.for ? ` 代 ${task.for}` : "";
   return (

@@ -8,7 +8,7 @@ import { type TaskFilter, useTasks } from "./api";
 import { Decide } from "./Decide";
 import { TaskItem } from "./TaskItem";
 import { useRowKeys } from "./useRowKeys";
-import { alike, decides, manyOf } from "./walk";
+import { alike, canAnswer, bulkAnswersOf } from "./walk";
 
 export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Counts }) {
   const pages = useTasks(filter);
@@ -38,7 +38,7 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
                     key={row.task.id}
                     row={row}
                     onDecide={decide}
-                    ticked={manyOf(row).length > 0 ? ticked.includes(row.task.id) : undefined}
+                    ticked={bulkAnswersOf(row).length > 0 ? ticked.includes(row.task.id) : undefined}
                     onTick={tick}
                   />
                 ))}
@@ -51,14 +51,14 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
       {first && (
         <AnswerMany
           chosen={chosen}
-          alike={rows.filter((r) => alike(r, first) && manyOf(r).length > 0)}
+          alike={rows.filter((r) => alike(r, first) && bulkAnswersOf(r).length > 0)}
           onChoose={(some) => setTicked(some.map((r) => r.task.id))}
         />
       )}
       {filter.box !== "done" && (
         <Decide
           rows={rows}
-          total={whole && filter.box === "todo" ? counts.todo : rows.filter(decides).length}
+          total={whole && filter.box === "todo" ? counts.todo : rows.filter(canAnswer).length}
           task={search.get("task") ?? undefined}
           onTask={(task) => set({ task })}
         />

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { TaskRow } from "../../api/types";
-import { beside, sharedBy } from "./walk";
+import { adjacentTasks, sharedAnswers } from "./walk";
 
 const row = (id: string, more: object = {}, offer: object = {}) =>
   ({
@@ -20,17 +20,17 @@ describe("the way through the desk", () => {
     row("e", {}, { allowed: false }),
   ];
   it("passes over what is not one's own", () => {
-    expect(beside(rows, "a")).toEqual({ before: undefined, after: "c" });
-    expect(beside(rows, "c")).toEqual({ before: "a", after: "e" }); // which can be refused
-    expect(beside(rows, "e")).toEqual({ before: "c", after: undefined });
+    expect(adjacentTasks(rows, "a")).toEqual({ before: undefined, after: "c" });
+    expect(adjacentTasks(rows, "c")).toEqual({ before: "a", after: "e" }); // which can be refused
+    expect(adjacentTasks(rows, "e")).toEqual({ before: "c", after: undefined });
   });
   it("begins with the first when a task is not in the list", () => {
-    expect(beside(rows, "z").after).toBe("a");
+    expect(adjacentTasks(rows, "z").after).toBe("a");
   });
 });
 
 describe("one answer for many", () => {
-  const answers = (...rows: TaskRow[]) => sharedBy(rows).map((a) => a.answer);
+  const answers = (...rows: TaskRow[]) => sharedAnswers(rows).map((a) => a.answer);
   it("is what each of them can get, at one stage", () => {
     expect(answers(row("a"), row("b"))).toEqual(["accept"]);
     expect(answers(row("a"), row("b", { stage: "decision" }))).toEqual([]);

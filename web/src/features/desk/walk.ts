@@ -1,9 +1,9 @@
 import type { ActionOffer, TaskRow } from "../../api/types";
 
 /** The tasks before and after one that can be decided too. */
-export function beside(rows: TaskRow[], task: string | undefined): { before?: string; after?: string } {
+export function adjacentTasks(rows: TaskRow[], task: string | undefined): { before?: string; after?: string } {
   const at = rows.findIndex((r) => r.task.id === task);
-  const open = (r: TaskRow) => r.task.id !== task && decides(r);
+  const open = (r: TaskRow) => r.task.id !== task && canAnswer(r);
   return {
     before: rows.slice(0, Math.max(at, 0)).filter(open).at(-1)?.task.id,
     after: rows.slice(at + 1).find(open)?.task.id,
@@ -11,20 +11,20 @@ export function beside(rows: TaskRow[], task: string | undefined): { before?: st
 }
 
 /** Whether one can answer a task now. */
-export function decides({ task, actions }: TaskRow): boolean {
+export function canAnswer({ task, actions }: TaskRow): boolean {
   return task.state === "open" && task.my && (actions ?? []).some((a) => a.allowed);
 }
 
 /** The answers that a task can get together with others. */
-export function manyOf(row: TaskRow): ActionOffer[] {
-  return decides(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed) : [];
+export function bulkAnswersOf(row: TaskRow): ActionOffer[] {
+  return canAnswer(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed) : [];
 }
 
 /** The answers that all of some tasks can get at once: they are of one procedure and at one stage. */
-export function sharedBy(rows: TaskRow[]): ActionOffer[] {
+export function sharedAnswers(rows: TaskRow[]): ActionOffer[] {
   const [first, ...others] = rows;
   return first
-    ? manyOf(first).filter((a) => others.every((r) => alike(r, first) && manyOf(r).some((o) => o.answer === a.answer)))
+    ? bulkAnswersOf(first).filter((a) => others.every((r) => alike(r, first) && bulkAnswersOf(r).some((o) => o.answer === a.answer)))
     : [];
 }
 

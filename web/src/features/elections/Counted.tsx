@@ -3,7 +3,7 @@ import type { CountedBallot } from "../../api/types";
 import { longMoment } from "../../lib/dates";
 
 /** The result of a ballot: who is elected, and each candidate's votes. */
-export function Counted({ result: r }: { result: CountedBallot }) {
+export function BallotResult({ result: r }: { result: CountedBallot }) {
   return (
     <>
       <p className="sentence-large">{r.text}</p>

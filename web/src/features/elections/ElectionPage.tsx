@@ -8,7 +8,7 @@ import { isOpen } from "../../lib/answers";
 import { useCase } from "../../components/useCase";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
-import { Counted } from "./Counted";
+import { BallotResult } from "./Counted";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
 import { seatedOf, share, votedOn } from "./days";
@@ -158,7 +158,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       <Turnout of={b} />
       {!b.result && <Recount number={board.case.number} />}
       {b.result ? (
-        <Counted result={b.result} />
+        <BallotResult result={b.result} />
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}

@@ -12,7 +12,7 @@ import { VotingNow } from "./attendance/VotingNow";
 import { Committees } from "./Committees";
 import { nextOf } from "../../lib/dayMarks";
 import { share } from "./days";
-import { Ending } from "./Ending";
+import { ExpiringTerms } from "./Ending";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 
@@ -49,7 +49,7 @@ export function Component() {
       above={
         <>
           <VotingNow filter={filter} />
-          <Ending filter={filter} />
+          <ExpiringTerms filter={filter} />
         </>
       }
       below={<Committees filter={filter} />}

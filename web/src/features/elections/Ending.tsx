@@ -7,7 +7,7 @@ import { renewalLink } from "./renewal";
 import "../../components/days.css";
 
 /** Lists the communities whose committee's term ends soon and whose election has not started. */
-export function Ending({ filter }: { filter: { unit?: string } }) {
+export function ExpiringTerms({ filter }: { filter: { unit?: string } }) {
   const today = useToday();
   const terms = useTerms(filter).data?.items ?? [];
   const soon = terms.filter((t) => t.soon);

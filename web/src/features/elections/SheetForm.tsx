@@ -1,8 +1,8 @@
 import { Alert, Button, Checkbox, Input, InputNumber } from "antd";
 import { useId, useState } from "react";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { useCount } from "./api";
 import { blank, type Figures, inputOf, missingIn, type OfficeFigures, type OtherFigures, replaced } from "./sheet";
 
@@ -17,7 +17,7 @@ interface Props {
 export function SheetForm({ number, ballot, sheet, onDone }: Props) {
   const [figures, setFigures] = useState<Figures>(() => blank(ballot, sheet.mine));
   const [problem, setProblem] = useState<string>();
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
   const count = useCount(number, ballot.n);
   const set = (more: Partial<Figures>) => setFigures((old) => ({ ...old, ...more }));
   const setOffice = (i: number, office: OfficeFigures) => set({ offices: replaced(figures.offices, i, office) });
@@ -37,7 +37,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
       if (!(error instanceof ApiError && error.unknown)) {
         answered();
       }
-      setProblem(sentenceOf(error));
+      setProblem(errorMessage(error));
     }
   };
 

@@ -3,7 +3,7 @@ import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { TermList } from "../../api/types";
 import { DayInput } from "../../components/DayInput";
@@ -117,7 +117,7 @@ function Terms({ list }: { list: TermList }) {
           ))}
         </tbody>
       </table>
-      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {list.items.some((t) => t.may) && (
         <div className="panel-pad">
           <Button type="primary" htmlType="submit" disabled={count === 0} loading={save.isPending}>

@@ -1,7 +1,7 @@
 import { type QueryKey, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Select } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Assumption, Forecast, ForecastStep } from "../../api/types";
 import { useToday } from "../../app/now";
 import { DayInput } from "../../components/DayInput";
@@ -28,7 +28,7 @@ export function WhatIf({ of, ask }: Props) {
           <div className="stack" aria-busy={tried.isFetching}>
             <Assume steps={f.steps} assumed={assumed} onChange={setAssumed} />
             {tried.error ? (
-              <Alert type="warning" showIcon title={sentenceOf(tried.error)} />
+              <Alert type="warning" showIcon title={errorMessage(tried.error)} />
             ) : (
               <p className="forecast-end" role="status">
                 {assumed.length > 0 ? "照这样，" : "各家用足期限的话，"}

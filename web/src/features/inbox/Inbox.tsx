@@ -2,7 +2,7 @@ import { BellOutlined } from "@ant-design/icons";
 import { App, Badge, Button, Drawer, Grid, Switch } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Counts, Message } from "../../api/types";
 import { features } from "../../app/features";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -51,7 +51,7 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
     try {
       await read.mutateAsync(what);
     } catch (error) {
-      message.warning(sentenceOf(error));
+      message.warning(errorMessage(error));
     }
   };
   return (

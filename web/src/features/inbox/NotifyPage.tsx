@@ -1,7 +1,7 @@
 import { Alert, App, Button, Checkbox, Input, Select, TimePicker } from "antd";
 import dayjs from "dayjs";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { NotifyChoice } from "../../api/types";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
@@ -121,8 +121,8 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
         />
       )}
       {trial.data?.sent && <Alert type="success" showIcon title="机器人收下了测试消息，请到群里看一看。" />}
-      {trial.error && <Alert type="warning" showIcon title={sentenceOf(trial.error)} />}
-      {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+      {trial.error && <Alert type="warning" showIcon title={errorMessage(trial.error)} />}
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {tried && missing.length > 0 && <Alert type="warning" showIcon title={missing.join("；")} />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>

@@ -2,7 +2,7 @@ import { PlusOutlined } from "@ant-design/icons";
 import { Alert, App, Button, Input } from "antd";
 import { useEffect, useState } from "react";
 import { Link, useNavigate, useParams } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { newKey } from "../../lib/ids";
@@ -23,8 +23,8 @@ const draftOf = (s: System): Draft => ({ key: newKey(), title: s.title, lines: s
 const systemOf = (d: Draft): System => ({ title: d.title, indicators: d.lines.map((l) => l.of) });
 const weightOf = (d: Draft) => d.lines.reduce((n, l) => n + l.of.weight, 0);
 
-const mostSystems = 10;
-const mostInSystem = 20;
+const maxSystems = 10;
+const maxInSystem = 20;
 
 /** The administrator says what his district measures. */
 export function Component() {
@@ -76,7 +76,7 @@ function Editor({ district, of }: { district: string; of: Editing }) {
       <div className="row">
         <Button
           icon={<PlusOutlined aria-hidden />}
-          disabled={drafts.length >= mostSystems}
+          disabled={drafts.length >= maxSystems}
           onClick={() => setDrafts([...drafts, { key: newKey(), title: "", lines: [blank()] }])}
         >
           添加体系
@@ -84,7 +84,7 @@ function Editor({ district, of }: { district: string; of: Editing }) {
         <Button onClick={() => setDrafts(of.default.map(draftOf))}>填回平台默认的指标</Button>
       </div>
       <div className="panel panel-pad stack indicator-save">
-        {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+        {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
         <div className="row">
           <Button
             type="primary"
@@ -141,7 +141,7 @@ function SystemFields({ of: d, choices, onChange, onRemove }: SystemProps) {
       <div>
         <Button
           icon={<PlusOutlined aria-hidden />}
-          disabled={d.lines.length >= mostInSystem}
+          disabled={d.lines.length >= maxInSystem}
           onClick={() => setLines([...d.lines, blank()])}
         >
           添加指标

@@ -8,7 +8,7 @@ import { compact } from "../../lib/filters";
 import { tags } from "../../lib/names";
 import { type Scored, type Scores, useScores } from "./api";
 import { SourceDrawer } from "./SourceDrawer";
-import { fraction, lack, periods, points, summary, target, targetAsSet } from "./words";
+import { fraction, noDataReason, periods, points, summary, target, targetAsSet } from "./words";
 import "./indicators.css";
 
 /** How does a unit stand, and on what? */
@@ -137,7 +137,7 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
         ) : (
           <>
             <span className="muted">没有数据</span>
-            <span className="indicator-sub">{lack(i)}</span>
+            <span className="indicator-sub">{noDataReason(i)}</span>
           </>
         )}
       </td>

@@ -2,7 +2,7 @@ import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tansta
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { components } from "../../api/schema";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { usePages } from "../../components/usePages";
 
 type S = components["schemas"];
@@ -55,7 +55,7 @@ export function useEditing(district: string) {
 
 export function useSaveSheet(district: string) {
   const client = useQueryClient();
-  const write = useRepeatable();
+  const write = useIdempotencyKey();
   return useMutation({
     mutationFn: (body: S["IndicatorSheet"]) =>
       api.PUT("/api/v1/indicators/sheets/{district}", {

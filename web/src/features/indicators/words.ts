@@ -29,7 +29,7 @@ export function targetAsSet(i: Scored): string {
 }
 
 /** Why an indicator has no data. */
-export function lack(i: Scored): string {
+export function noDataReason(i: Scored): string {
   if (i.absent) {
     return "本区还没有这个事项";
   }

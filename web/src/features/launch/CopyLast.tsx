@@ -1,11 +1,11 @@
 import { CopyOutlined } from "@ant-design/icons";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { App, Button } from "antd";
-import { api, data, freeData } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { api, data, dataAs } from "../../api/client";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { CaseDetail, FormData, Procedure } from "../../api/types";
-import { copied } from "../../lib/form";
+import { copyForm } from "../../lib/form";
 
 interface Props {
   procedure: Procedure;
@@ -22,12 +22,12 @@ export function CopyLast({ procedure, onCopy }: Props) {
   }).data?.items[0];
   const copy = useMutation({
     mutationFn: (number: string) =>
-      freeData<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+      dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
     onSuccess: ({ filing }) => {
-      onCopy(copied(procedure.schema, filing.form, [...(procedure.fixed ?? []), ...(procedure.ui.later ?? [])]));
+      onCopy(copyForm(procedure.schema, filing.form, [...(procedure.fixed ?? []), ...(procedure.ui.later ?? [])]));
       message.success("已复制，请填写日期，核对其他内容");
     },
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   if (!last) {
     return null;

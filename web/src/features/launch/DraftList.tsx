@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App, Button, Popconfirm } from "antd";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Draft } from "../../api/types";
 import { moment } from "../../lib/dates";
@@ -40,7 +40,7 @@ function DraftItem({ draft, name }: { draft: Draft; name: string }) {
   const remove = useMutation({
     mutationFn: () => api.DELETE("/api/v1/drafts/{id}", { params: { header: once(), path: { id: draft.id } } }),
     onSettled: () => client.invalidateQueries({ queryKey: keys.drafts }),
-    onError: (error) => message.warning(sentenceOf(error)),
+    onError: (error) => message.warning(errorMessage(error)),
   });
   const title = draft.title || "未命名";
   const opinion = opinionOf(draft);

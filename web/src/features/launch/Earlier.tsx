@@ -6,8 +6,8 @@ import { keys } from "../../api/keys";
 import type { FormData, Procedure } from "../../api/types";
 import { useUnitName } from "../../components/useUnitName";
 import { dayOf, shortDay } from "../../lib/dates";
-import { copied, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
-import { useSettled } from "../../lib/settled";
+import { copyForm, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
+import { useDebounced } from "../../lib/settled";
 import { useCase } from "../../components/useCase";
 
 interface Props {
@@ -18,7 +18,7 @@ interface Props {
 
 /** Offers for the empty fields what the last case of the same subject has said. Nothing is filled in unasked. */
 export function Earlier(props: Props) {
-  const text = useSettled(subjectOf(props.form), 600);
+  const text = useDebounced(subjectOf(props.form), 600);
   const query = { kind: props.procedure.kind, text, sort: "started", limit: 1 } as const;
   const found = useQuery({
     queryKey: keys.cases(query),
@@ -31,7 +31,7 @@ export function Earlier(props: Props) {
 function Offer({ procedure: { schema, ui, fixed }, form, onTake, number }: Props & { number: string }) {
   const earlier = useCase(number).data;
   const unitName = useUnitName();
-  const given = copied(schema, earlier?.filing.form ?? {}, fixed ?? []);
+  const given = copyForm(schema, earlier?.filing.form ?? {}, fixed ?? []);
   const fields = Object.keys(schema.properties ?? {}).filter(
     (f) => given[f] && isEmpty(form[f]) && isAsked(f, form, ui),
   );

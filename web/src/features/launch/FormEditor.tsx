@@ -3,15 +3,15 @@ import { Alert, App, Button } from "antd";
 import { useCallback, useMemo, useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
 import { api, data, idempotent } from "../../api/client";
-import { settled } from "../../api/command";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { awaitCommand } from "../../api/command";
+import { ApiError, errorMessage } from "../../api/errors";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
 import { useMe } from "../../app/session";
 import { Uploads } from "../../components/Uploads";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
-import { standing, stillRefused, useProposals } from "../../lib/proposals";
+import { currentFindings, stillRefused, useSuggestions } from "../../lib/proposals";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck } from "./api";
 import { CheckPanel } from "./CheckPanel";
@@ -52,7 +52,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
   const onCreated = useCallback((id: string) => setSearch({ draft: id }, { replace: true }), [setSearch]);
   const draft = useDraft(kind, opened, content, onCreated);
   const check = useCheck(kind, sent, draft.id());
-  useProposals(check.data?.proposed, form, setForm);
+  useSuggestions(check.data?.proposed, form, setForm);
   // What was wrong with the empty form says nothing about one that has just been filled in.
   const [copied, setCopied] = useState(false);
   if (copied && check.judged) {
@@ -75,7 +75,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
           body: { kind, form: filed, files: content.files, ...(draft.id() ? { draft: draft.id() } : {}) },
         }),
       );
-      return settled(result, () => message.loading("已收到，正在登记，请稍候…"));
+      return awaitCommand(result, () => message.loading("已收到，正在登记，请稍候…"));
     },
     onSuccess: (result) => {
       refresh(client, [result.number]);
@@ -138,7 +138,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             procedure={procedure}
             form={form}
             onChange={setForm}
-            findings={standing(findings, judgement?.of, sent)}
+            findings={currentFindings(findings, judgement?.of, sent)}
             refused={refused}
             showAll={tried}
           />
@@ -151,7 +151,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             <Alert
               type="warning"
               showIcon
-              title={sentenceOf(submit.error)}
+              title={errorMessage(submit.error)}
               description={
                 refused.length > 0 ? (
                   <ul>

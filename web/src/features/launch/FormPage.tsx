@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, useParams, useSearchParams } from "react-router";
-import { api, freeData } from "../../api/client";
+import { api, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, Procedure } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -62,7 +62,7 @@ function Opened({ procedure, draft, title, communities }: Start) {
     gcTime: 0,
     queryFn: () =>
       draft
-        ? freeData<Draft>(api.GET("/api/v1/drafts/{id}", { params: { path: { id: draft } } }))
+        ? dataAs<Draft>(api.GET("/api/v1/drafts/{id}", { params: { path: { id: draft } } }))
         : Promise.resolve(null),
   });
   return (

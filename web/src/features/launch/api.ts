@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
-import { api, data, freeData } from "../../api/client";
+import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
-import { useSettled } from "../../lib/settled";
+import { useDebounced } from "../../lib/settled";
 
 export function useProcedures() {
   return useQuery({
@@ -15,19 +15,19 @@ export function useProcedures() {
 export function useProcedure(kind: string) {
   return useQuery({
     queryKey: keys.procedure(kind),
-    queryFn: () => freeData<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind } } })),
+    queryFn: () => dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind } } })),
     staleTime: 60_000,
   });
 }
 
 export function useDrafts() {
-  return useQuery({ queryKey: keys.drafts, queryFn: () => freeData<Draft[]>(api.GET("/api/v1/drafts")) });
+  return useQuery({ queryKey: keys.drafts, queryFn: () => dataAs<Draft[]>(api.GET("/api/v1/drafts")) });
 }
 
 /** The running check of a form, asked once the typing has stopped for a moment. It never writes. */
 export function useCheck(kind: string, form: FormData, draft: string | undefined) {
   const now = JSON.stringify(form);
-  const text = useSettled(now, 600);
+  const text = useDebounced(now, 600);
   const query = useQuery({
     queryKey: ["check", kind, text],
     queryFn: async () => {

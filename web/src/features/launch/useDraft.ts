@@ -1,7 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useCallback, useEffect, useRef, useState } from "react";
-import { api, freeData, once } from "../../api/client";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { api, dataAs, once } from "../../api/client";
+import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Draft, FormData } from "../../api/types";
 import { changesByOthers } from "../../app/tabs";
@@ -46,13 +46,13 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
     try {
       const at = known.current;
       const draft = at
-        ? await freeData<Draft>(
+        ? await dataAs<Draft>(
             api.PUT("/api/v1/drafts/{id}", {
               params: { header: once(), path: { id: at.id } },
               body: { version: at.version, ...body },
             }),
           )
-        : await freeData<Draft>(api.POST("/api/v1/drafts", { params: { header: once() }, body: { kind, ...body } }));
+        : await dataAs<Draft>(api.POST("/api/v1/drafts", { params: { header: once() }, body: { kind, ...body } }));
       known.current = { id: draft.id, version: draft.version };
       saved.current = now;
       setState({ is: "saved", at: new Date(draft.saved) });
@@ -62,12 +62,12 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
       }
     } catch (error) {
       if (error instanceof ApiError && error.code === "draft.stale" && known.current) {
-        const newer = await freeData<Draft>(
+        const newer = await dataAs<Draft>(
           api.GET("/api/v1/drafts/{id}", { params: { path: { id: known.current.id } } }),
         ).catch(() => undefined);
-        setState(newer ? { is: "stale", newer } : { is: "failed", why: sentenceOf(error) });
+        setState(newer ? { is: "stale", newer } : { is: "failed", why: errorMessage(error) });
       } else {
-        setState({ is: "failed", why: sentenceOf(error) });
+        setState({ is: "failed", why: errorMessage(error) });
       }
     }
   }, [client, kind, onCreated]);

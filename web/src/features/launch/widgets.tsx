@@ -7,7 +7,7 @@ import { useToday } from "../../app/now";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useDayCells } from "../../components/useDayCells";
 import { unitTitle, useUnits } from "../../components/useUnits";
-import { dayFormats, readDay, shortDay } from "../../lib/dates";
+import { dayFormats, parseDay, shortDay } from "../../lib/dates";
 import { parseYuan } from "../../lib/money";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
@@ -133,9 +133,9 @@ function DateWidget(props: Props) {
   const cells = useDayCells();
   const [typing, setTyping] = useState(false);
   const typed = useRef("");
-  const day = typeof value === "string" && readDay(value) ? dayjs(value) : null;
+  const day = typeof value === "string" && parseDay(value) ? dayjs(value) : null;
   const commit = (picked: unknown) => {
-    const next = typed.current ? (readDay(typed.current) ?? typed.current) : picked;
+    const next = typed.current ? (parseDay(typed.current) ?? typed.current) : picked;
     if (next !== value) {
       onChange(next);
     }

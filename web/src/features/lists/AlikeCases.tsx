@@ -3,14 +3,14 @@ import { useState } from "react";
 import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { useAlike } from "./api";
+import { useSimilarCases } from "./api";
 
 const few = 3;
 
 /** Warns that the same work is being applied for elsewhere: communities are not to do it twice. */
-export function AlikeCases({ detail }: { detail: CaseDetail }) {
+export function SimilarCases({ detail }: { detail: CaseDetail }) {
   const { number, state } = detail.case;
-  const alike = useAlike(number, Boolean(detail.procedure.compares) && state === "running").data ?? [];
+  const alike = useSimilarCases(number, Boolean(detail.procedure.compares) && state === "running").data ?? [];
   const [all, setAll] = useState(false);
   if (alike.length === 0) {
     return null;

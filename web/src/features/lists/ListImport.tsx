@@ -2,13 +2,13 @@ import { DownloadOutlined } from "@ant-design/icons";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Input } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ListReport } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { Field } from "../../components/Field";
-import { BadCells, type Brought, FileImport } from "../../components/FileImport";
-import { countWords } from "./changes";
+import { BadCells, type CheckedFile, FileImport } from "../../components/FileImport";
+import { formatCounts } from "./changes";
 import { Changes } from "./DiffView";
 import { checkList, importList, tableUrl } from "./importApi";
 import "./lists.css";
@@ -33,11 +33,11 @@ export function ListImport({ district, first }: { district: string; first: boole
   );
 }
 
-function Report({ district, file, answers, report, onDone }: Brought<ListReport> & { district: string }) {
+function Report({ district, file, answers, report, onDone }: CheckedFile<ListReport> & { district: string }) {
   const { message } = App.useApp();
   const client = useQueryClient();
   const [why, setWhy] = useState("");
-  const { header } = useRepeatable();
+  const { header } = useIdempotencyKey();
   const store = useMutation({
     mutationFn: () => {
       const said = { base: report.base, why: why.trim(), answers };
@@ -70,7 +70,7 @@ function Report({ district, file, answers, report, onDone }: Brought<ListReport>
         {none
           ? "与现行清单没有差别，不用导入。"
           : report.base
-            ? `与现行 ${report.base} 版相比，${countWords(report.changes)}。`
+            ? `与现行 ${report.base} 版相比，${formatCounts(report.changes)}。`
             : "本区还没有清单，全部是新增。"}
         {report.kept > 0 && `另有 ${report.kept} 项经准入列入，照旧保留。`}
       </p>
@@ -88,7 +88,7 @@ function Report({ district, file, answers, report, onDone }: Brought<ListReport>
           </Field>
         </>
       )}
-      {store.error && <Alert type="warning" showIcon title={sentenceOf(store.error)} />}
+      {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         {!none && (
           <Button type="primary" loading={store.isPending} onClick={() => store.mutate()}>

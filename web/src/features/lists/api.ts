@@ -42,7 +42,7 @@ export function useListPreview(number: string) {
 }
 
 /** Other running applications for the same work. */
-export function useAlike(number: string, enabled: boolean) {
+export function useSimilarCases(number: string, enabled: boolean) {
   return useQuery({
     queryKey: keys.case(number, "alike"),
     enabled,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ListItem } from "../../api/types";
-import { changesOf, countWords } from "./changes";
+import { changesOf, formatCounts } from "./changes";
 
 const item: ListItem = {
   no: "7",
@@ -24,5 +24,5 @@ it("shows both values of what differs, and nothing else", () => {
 });
 
 it("says how many items were added, changed and removed", () => {
-  expect(countWords([{ op: "remove" }, { op: "add" }, { op: "remove" }])).toBe("新增 1 项，移出 2 项");
+  expect(formatCounts([{ op: "remove" }, { op: "add" }, { op: "remove" }])).toBe("新增 1 项，移出 2 项");
 });

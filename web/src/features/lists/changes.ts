@@ -38,7 +38,7 @@ export const ops: { op: ItemChange["op"]; title: string; sign: string }[] = [
 ];
 
 /** 新增 2 项，移出 17 项: a long list does not show at once what is at its end. */
-export function countWords(changes: Pick<ItemChange, "op">[]): string {
+export function formatCounts(changes: Pick<ItemChange, "op">[]): string {
   return ops
     .map((o) => ({ title: o.title, n: changes.filter((c) => c.op === o.op).length }))
     .filter((o) => o.n > 0)

@@ -3,13 +3,13 @@ import { Button, Form, Input } from "antd";
 import { useEffect, useState } from "react";
 import { useLocation, useNavigate, useSearchParams } from "react-router";
 import { api, data } from "../../api/client";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { DemoAccount } from "../../api/types";
 import { expired } from "../../app/session";
-import { onOtherTab, tellOtherTabs } from "../../app/tabs";
+import { onOtherTab, notifyOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
-import { opinionKept } from "../act/opinionMemory";
+import { hasOpinionDraft } from "../act/opinionMemory";
 import { DemoAccountList } from "./DemoAccountList";
 import { SSOButton } from "./SSOButton";
 import "./login.css";
@@ -47,7 +47,7 @@ export function LoginPage() {
     onSuccess: (me) => {
       client.clear();
       client.setQueryData(keys.me, me);
-      tellOtherTabs();
+      notifyOtherTabs();
       navigate(next, { replace: true });
     },
   });
@@ -86,7 +86,7 @@ export function LoginPage() {
         </div>
         {thrownOut && (
           <p className="login-expired" role="status">
-            {opinionKept() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
+            {hasOpinionDraft() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
           </p>
         )}
         <SSOButton next={next} notice={notice.data?.version ?? 0} />
@@ -99,7 +99,7 @@ export function LoginPage() {
           </Form.Item>
           {coded && <CodeInput name="code" autoFocus size="large" />}
           <p className="login-error" role="alert">
-            {signIn.error ? sentenceOf(signIn.error) : ""}
+            {signIn.error ? errorMessage(signIn.error) : ""}
           </p>
           <Button type="primary" htmlType="submit" size="large" block loading={signIn.isPending}>
             登录

@@ -1,7 +1,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Button } from "antd";
 import { api, data } from "../../api/client";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 
 /** What the tab remembers while the browser is at the identity provider. */
 export interface Attempt {
@@ -29,7 +29,7 @@ export function SSOButton({ next, notice }: Omit<Attempt, "secret">) {
           用统一身份认证登录
         </Button>
         <p className={begin.error ? "login-error" : "muted"} aria-live="polite">
-          {begin.error ? sentenceOf(begin.error) : "或者用本系统的账号和密码："}
+          {begin.error ? errorMessage(begin.error) : "或者用本系统的账号和密码："}
         </p>
       </div>
     )

@@ -3,8 +3,8 @@ import { Button, Form } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
 import { api, data } from "../../api/client";
-import { ApiError, sentenceOf } from "../../api/errors";
-import { tellOtherTabs } from "../../app/tabs";
+import { ApiError, errorMessage } from "../../api/errors";
+import { notifyOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
 import { type Attempt, attemptKey } from "./SSOButton";
 
@@ -20,7 +20,7 @@ export function Component() {
       data(api.POST("/api/v1/sso/session", { body: { ...kept, grant, state } })),
     onError: (e) => setCoded(e instanceof ApiError && e.code.startsWith("login.code")),
     onSuccess: (_, { next }) => {
-      tellOtherTabs();
+      notifyOtherTabs();
       navigate(next, { replace: true });
     },
   });
@@ -38,7 +38,7 @@ export function Component() {
     <main className="login">
       <section className="login-card stack">
         <h1>统一身份认证</h1>
-        <p role="status">{error ? sentenceOf(error) : waiting}</p>
+        <p role="status">{error ? errorMessage(error) : waiting}</p>
         {coded && attempt && (
           <Form<{ code: string }> layout="vertical" requiredMark={false} onFinish={(v) => mutate({ ...attempt, ...v })}>
             <CodeInput name="code" autoFocus size="large" />

@@ -3,9 +3,9 @@ import { useState } from "react";
 import type { Incident } from "../../api/types";
 import { ReasonForm } from "../../components/ReasonForm";
 import { UserSelect } from "../../components/UserSelect";
-import { type Deed, useDeed } from "./api";
+import { type IncidentAction, useIncidentAction } from "./api";
 
-type What = Deed["what"];
+type What = IncidentAction["what"];
 
 const words: Record<What, { label: string; field: string; done: string }> = {
   acknowledge: { label: "知悉", field: "说明", done: "已登记知悉" },
@@ -15,7 +15,7 @@ const words: Record<What, { label: string; field: string; done: string }> = {
 };
 
 /** What is done about the incident itself: who has it, what was found out. Its cases are not touched. */
-export function Deeds({ incident }: { incident: Incident }) {
+export function IncidentActions({ incident }: { incident: Incident }) {
   const [open, setOpen] = useState<What>();
   const { may } = incident;
   const offers: [What, boolean][] = [
@@ -29,8 +29,8 @@ export function Deeds({ incident }: { incident: Incident }) {
     return null;
   }
   return (
-    <section className="stack" aria-labelledby="incident-deeds">
-      <h2 id="incident-deeds">登记</h2>
+    <section className="stack" aria-labelledby="incident-actions">
+      <h2 id="incident-actions">登记</h2>
       <div className="row">
         {allowed.map((what) => (
           <Button
@@ -44,14 +44,14 @@ export function Deeds({ incident }: { incident: Incident }) {
         ))}
       </div>
       {open && allowed.includes(open) && (
-        <DeedForm key={open} what={open} incident={incident} onDone={() => setOpen(undefined)} />
+        <IncidentActionForm key={open} what={open} incident={incident} onDone={() => setOpen(undefined)} />
       )}
     </section>
   );
 }
 
-function DeedForm({ what, incident, onDone }: { what: What; incident: Incident; onDone: () => void }) {
-  const deed = useDeed(incident);
+function IncidentActionForm({ what, incident, onDone }: { what: What; incident: Incident; onDone: () => void }) {
+  const action = useIncidentAction(incident);
   const { message } = App.useApp();
   const [text, setText] = useState("");
   const [user, setUser] = useState<string>();
@@ -61,20 +61,20 @@ function DeedForm({ what, incident, onDone }: { what: What; incident: Incident; 
     ...(must && !text.trim() ? [`请填写${words[what].field}`] : []),
   ];
   const send = async () => {
-    await deed.mutateAsync(what === "assign" ? { what, user: user ?? "", text: text.trim() } : { what, text: text.trim() });
+    await action.mutateAsync(what === "assign" ? { what, user: user ?? "", text: text.trim() } : { what, text: text.trim() });
     message.success(words[what].done);
     onDone();
   };
   return (
     <ReasonForm
-      id="deed-text"
+      id="incident-action-text"
       label={words[what].field}
       optional={!must}
       value={text}
       onChange={setText}
       missing={missing}
-      error={deed.error}
-      pending={deed.isPending}
+      error={action.error}
+      pending={action.isPending}
       submit={words[what].label}
       danger={what === "resolve"}
       onSend={send}
@@ -82,10 +82,10 @@ function DeedForm({ what, incident, onDone }: { what: What; incident: Incident; 
     >
       {what === "assign" && (
         <div className="field">
-          <label className="field-label" htmlFor="deed-user">
+          <label className="field-label" htmlFor="incident-action-user">
             指派给 <span className="must">必须选择</span>
           </label>
-          <UserSelect id="deed-user" value={user} onChange={setUser} />
+          <UserSelect id="incident-action-user" value={user} onChange={setUser} />
         </div>
       )}
       {what === "resolve" && (

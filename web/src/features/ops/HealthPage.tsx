@@ -11,7 +11,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
 import { useMachine, useRuns } from "./api";
 import { HealthPanels } from "./HealthPanels";
-import { spanWords } from "./incidents";
+import { formatDuration } from "./incidents";
 import "./ops.css";
 
 const icons: Record<HealthVerdict["level"], ReactNode> = {
@@ -115,7 +115,7 @@ function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
       key: "ok",
       render: (_, r) =>
         r.last_ok ? (
-          <span className="num nowrap">{spanWords((now.getTime() - Date.parse(r.last_ok)) / 1000)}前</span>
+          <span className="num nowrap">{formatDuration((now.getTime() - Date.parse(r.last_ok)) / 1000)}前</span>
         ) : (
           <span className="ops-late">从未</span>
         ),

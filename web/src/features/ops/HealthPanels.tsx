@@ -5,8 +5,8 @@ import type { DatabaseFigures, EngineFigures, Lane, MachineHealth, Trouble } fro
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { formatBytes } from "../../lib/files";
 import type { useMachine } from "./api";
-import { spanWords } from "./incidents";
-import { type Program, programsOf, rateWords } from "./vitals";
+import { formatDuration } from "./incidents";
+import { type Program, programsOf, formatRate } from "./vitals";
 
 type Asked = ReturnType<typeof useMachine>;
 
@@ -80,8 +80,8 @@ interface Row {
   lane: Lane;
 }
 
-const ago = (seconds: number | undefined) => (seconds === undefined ? "近来没有" : `${spanWords(seconds)}前`);
-const oldest = (l: Lane) => (l.backlog === 0 ? "—" : spanWords(l.oldest));
+const ago = (seconds: number | undefined) => (seconds === undefined ? "近来没有" : `${formatDuration(seconds)}前`);
+const oldest = (l: Lane) => (l.backlog === 0 ? "—" : formatDuration(l.oldest));
 
 const columns: TableColumnsType<Row> = [
   {
@@ -134,7 +134,7 @@ const columns: TableColumnsType<Row> = [
     responsive: ["md"],
     render: (_, r) => (
       <span className="num">
-        {rateWords(r.lane.added)}／{rateWords(r.lane.taken)}
+        {formatRate(r.lane.added)}／{formatRate(r.lane.taken)}
       </span>
     ),
   },
@@ -165,7 +165,7 @@ function Programs({ of }: { of: Program[] }) {
         <li key={p.key}>
           <span className="ops-program">{p.name}</span>
           <span className="muted">
-            取「{p.queues.join("」「")}」，{spanWords(p.asked)}前来取过
+            取「{p.queues.join("」「")}」，{formatDuration(p.asked)}前来取过
             {p.build && <>，版本标识 {p.build.slice(0, 8)}</>}
           </span>
         </li>
@@ -200,8 +200,8 @@ function Database({ of: f }: { of: DatabaseFigures }) {
   return (
     <Figures
       of={[
-        ["数据滞后", spanWords(f.lag), f.pending > 0 ? `${f.pending} 项操作还没有办成` : "操作都已办成"],
-        ["提醒滞后", spanWords(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条还没有分到人` : "提醒都已分到人"],
+        ["数据滞后", formatDuration(f.lag), f.pending > 0 ? `${f.pending} 项操作还没有办成` : "操作都已办成"],
+        ["提醒滞后", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条还没有分到人` : "提醒都已分到人"],
         ["答复", tookWords(f.took_ms), `${kinds[f.kind]} ${f.version}`],
         ["本程序的连接", `${f.in_use}/${f.limit}`, "正在用的／上限"],
         ...server,
@@ -219,7 +219,7 @@ function Engine({ of: f }: { of: EngineFigures }) {
         ["答复", tookWords(f.took_ms), "最简单的一问"],
         ["版本", f.version, "Temporal"],
         ["命名空间", f.namespace, "办件所在的"],
-        ["保留", spanWords(f.retention), "办结后引擎里还看得到的时间"],
+        ["保留", formatDuration(f.retention), "办结后引擎里还看得到的时间"],
       ]}
     />
   );

@@ -8,7 +8,7 @@ import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
 import { batchLink } from "./batchLink";
 import { useAffected, useIncident, useOperates } from "./api";
-import { Deeds } from "./Deeds";
+import { IncidentActions } from "./Deeds";
 import { IncidentTag } from "./IncidentItem";
 import { Remedies } from "./Remedies";
 
@@ -47,7 +47,7 @@ function Detail({ id }: { id: string }) {
           <Sentence of={detail.incident.sentence} large />
           <Facts of={detail.incident} />
           <Remedies detail={detail} />
-          <Deeds incident={detail.incident} />
+          <IncidentActions incident={detail.incident} />
           <Affected incident={detail.incident} />
           <History detail={detail} />
         </div>

@@ -3,10 +3,10 @@ import { Link } from "react-router";
 import type { Incident } from "../../api/types";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
-import { incidentStates, stateWords } from "./incidents";
+import { incidentStates, formatState } from "./incidents";
 
 export function IncidentTag({ of }: { of: Incident }) {
-  return <span className={`tag tag-${incidentStates[of.state][1]}`}>{stateWords(of)}</span>;
+  return <span className={`tag tag-${incidentStates[of.state][1]}`}>{formatState(of)}</span>;
 }
 
 /** The cases of an incident that fit into its line. */

@@ -2,7 +2,7 @@ import { ReloadOutlined } from "@ant-design/icons";
 import { App, Button, Skeleton } from "antd";
 import { lazy, Suspense } from "react";
 import { Link, Navigate, useParams } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import { moment } from "../../lib/dates";
 import type { IncidentCounts } from "../../api/types";
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
@@ -165,7 +165,7 @@ function SweepButton() {
       const { done } = await sweep.mutateAsync();
       message.info(done ? "检测完成" : "检测还在进行，结果会自动出现");
     } catch (error) {
-      message.warning(sentenceOf(error));
+      message.warning(errorMessage(error));
     }
   };
   return (

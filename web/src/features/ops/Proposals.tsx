@@ -1,7 +1,7 @@
 import { Alert, Button } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Proposal, RemedyResult } from "../../api/types";
 import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
@@ -14,7 +14,7 @@ export function Proposals() {
   const [result, setResult] = useState<RemedyResult>();
   const list = query.data ?? [];
   if (query.error) {
-    return <Alert type="warning" showIcon title={`没有取到待确认的处置：${sentenceOf(query.error)}`} />;
+    return <Alert type="warning" showIcon title={`没有取到待确认的处置：${errorMessage(query.error)}`} />;
   }
   if (list.length === 0 && !result) {
     return null;

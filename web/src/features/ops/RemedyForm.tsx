@@ -3,8 +3,8 @@ import { useState } from "react";
 import type { Affected, Attachment, Incident, Remedy, RemedyResult } from "../../api/types";
 import { ReasonForm } from "../../components/ReasonForm";
 import { Uploads } from "../../components/Uploads";
-import { givenBy } from "../act/offers";
-import { Particulars } from "../act/Particulars";
+import { defaultInput } from "../act/offers";
+import { ActionFields } from "../act/Particulars";
 import { useRemedy } from "./api";
 import { missingInOrder, type OrderInput } from "./remedies";
 import "../act/act.css";
@@ -20,7 +20,7 @@ interface Props {
 /** A remedy with its compulsory reason, and with what else it needs. */
 export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props) {
   const run = useRemedy(incident);
-  const [order, setOrder] = useState<OrderInput>(() => ({ reason: "", ...givenBy(remedy) }));
+  const [order, setOrder] = useState<OrderInput>(() => ({ reason: "", ...defaultInput(remedy) }));
   const [files, setFiles] = useState<Attachment[]>([]);
   const [uploading, setUploading] = useState(false);
   const { needs } = remedy;
@@ -47,7 +47,7 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
       {cases.length > 1 && cases.length === incident.count && (
         <CaseChoice cases={cases} value={order.cases} onChange={(chosen) => change({ cases: chosen })} />
       )}
-      <Particulars needs={needs} value={order} onChange={setOrder} />
+      <ActionFields needs={needs} value={order} onChange={setOrder} />
       {needs.attachment && (
         <div className="field">
           <p className="field-label" id="remedy-files">

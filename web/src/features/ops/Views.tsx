@@ -1,7 +1,7 @@
 import { App, Button, Input, Modal } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { SavedView } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { useDropView, useSaveView, useViews } from "./api";
@@ -30,7 +30,7 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
       setName("");
       message.success("视图已保存");
     } catch (error) {
-      message.warning(sentenceOf(error));
+      message.warning(errorMessage(error));
     }
   };
   return (
@@ -96,7 +96,7 @@ function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
       okText: "删除",
       okButtonProps: { danger: true },
       cancelText: "不删除",
-      onOk: () => drop.mutateAsync(of.id).catch((error) => void message.warning(sentenceOf(error))),
+      onOk: () => drop.mutateAsync(of.id).catch((error) => void message.warning(errorMessage(error))),
     });
   return (
     <li>

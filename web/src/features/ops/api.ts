@@ -2,9 +2,9 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
-import { everyRow } from "../../api/pages";
+import { fetchAllPages } from "../../api/pages";
 import type { Incident, Order, Remedy } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
@@ -79,32 +79,32 @@ export function useSweep() {
   });
 }
 
-export type Deed =
+export type IncidentAction =
   | { what: "acknowledge" | "comment" | "resolve"; text: string }
   | { what: "assign"; user: string; text: string };
 
 /** What is done about an incident itself. It is refused when somebody else was first; the page then shows what they did. */
-export function useDeed(incident: Incident) {
+export function useIncidentAction(incident: Incident) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (deed: Deed) => {
+    mutationFn: (action: IncidentAction) => {
       const params = { path: { id: incident.id }, header: once() };
       const { version } = incident;
-      switch (deed.what) {
+      switch (action.what) {
         case "acknowledge":
           return api.POST("/api/v1/incidents/{id}/acknowledge", {
             params,
-            body: { version, ...compact({ text: deed.text }) },
+            body: { version, ...compact({ text: action.text }) },
           });
         case "assign":
           return api.POST("/api/v1/incidents/{id}/assign", {
             params,
-            body: { version, user: deed.user, ...compact({ text: deed.text }) },
+            body: { version, user: action.user, ...compact({ text: action.text }) },
           });
         case "comment":
-          return api.POST("/api/v1/incidents/{id}/comment", { params, body: { version, text: deed.text } });
+          return api.POST("/api/v1/incidents/{id}/comment", { params, body: { version, text: action.text } });
         default:
-          return api.POST("/api/v1/incidents/{id}/resolve", { params, body: { version, text: deed.text } });
+          return api.POST("/api/v1/incidents/{id}/resolve", { params, body: { version, text: action.text } });
       }
     },
     onSettled: () => client.invalidateQueries({ queryKey: keys.incidents() }),
@@ -114,7 +114,7 @@ export function useDeed(incident: Incident) {
 /** Orders a remedy. */
 export function useRemedy(incident: Incident) {
   const client = useQueryClient();
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
   return useMutation({
     mutationFn: ({ remedy, order }: { remedy: Remedy; order: OrderInput }) => {
       const body: Order = { remedy: remedy.remedy as Order["remedy"], version: incident.version, ...order };
@@ -140,7 +140,7 @@ export function useProposals() {
   return useQuery({
     queryKey: keys.remedies,
     queryFn: () =>
-      everyRow(
+      fetchAllPages(
         (page) => data(api.GET("/api/v1/remedies", { params: { query: { state: "pending", ...page } } })),
         (p) => p.id,
       ),

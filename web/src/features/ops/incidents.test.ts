@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { byKind, spanWords, stateWords } from "./incidents";
+import { byKind, formatDuration, formatState } from "./incidents";
 
 describe("byKind", () => {
   it("keeps the order of the list and joins a kind that goes on on the next page", () => {
@@ -18,9 +18,9 @@ describe("byKind", () => {
 
 describe("stateWords", () => {
   it("names who has it, and how it ended", () => {
-    expect(stateWords({ state: "open" })).toBe("待处置");
-    expect(stateWords({ state: "assigned", assignee_name: "示例-白运" })).toBe("已指派 示例-白运");
-    expect(stateWords({ state: "resolved", how: "原因已消除" })).toBe("已解决：原因已消除");
+    expect(formatState({ state: "open" })).toBe("待处置");
+    expect(formatState({ state: "assigned", assignee_name: "示例-白运" })).toBe("已指派 示例-白运");
+    expect(formatState({ state: "resolved", how: "原因已消除" })).toBe("已解决：原因已消除");
   });
 });
 
@@ -34,6 +34,6 @@ describe("spanWords", () => {
     [172_799, "47 小时"],
     [172_800, "2 天"],
   ])("%d seconds are %s", (seconds, words) => {
-    expect(spanWords(seconds)).toBe(words);
+    expect(formatDuration(seconds)).toBe(words);
   });
 });

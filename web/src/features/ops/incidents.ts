@@ -13,7 +13,7 @@ export function kindIn(search: URLSearchParams): IncidentKind | undefined {
 }
 
 /** The state in one phrase, with the name of whoever has it. */
-export function stateWords(i: Pick<Incident, "state" | "assignee_name" | "how">): string {
+export function formatState(i: Pick<Incident, "state" | "assignee_name" | "how">): string {
   const [word] = incidentStates[i.state];
   if (i.state === "assigned" && i.assignee_name) {
     return `已指派 ${i.assignee_name}`;
@@ -35,7 +35,7 @@ export function byKind<T extends { kind: IncidentKind; kind_title: string }>(
 }
 
 /** A span as people say it, with its largest unit: 45 秒, 12 分钟, 5 小时, 3 天. */
-export function spanWords(seconds: number): string {
+export function formatDuration(seconds: number): string {
   const s = Math.max(0, Math.floor(seconds));
   if (s < 60) {
     return `${s} 秒`;

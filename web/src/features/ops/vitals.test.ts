@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Lane, MachineQueue } from "../../api/types";
-import { programsOf, rateWords } from "./vitals";
+import { programsOf, formatRate } from "./vitals";
 
 const lane = (kind: Lane["kind"], more: Partial<Lane> = {}): Lane => ({
   kind,
@@ -51,6 +51,6 @@ describe("rateWords", () => {
     [9.999, "10.00"],
     [41.7, "42"],
   ])("%d a second is %s", (n, words) => {
-    expect(rateWords(n)).toBe(words);
+    expect(formatRate(n)).toBe(words);
   });
 });

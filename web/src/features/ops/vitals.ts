@@ -28,7 +28,7 @@ export function programsOf(queues: MachineQueue[]): Program[] {
 }
 
 /** A rate of the engine, a second; small ones keep two digits. */
-export function rateWords(perSecond: number): string {
+export function formatRate(perSecond: number): string {
   if (perSecond === 0) {
     return "0";
   }

@@ -3,21 +3,21 @@ import { useRef } from "react";
 import type { Board } from "../../api/types";
 import { endMoment, moment } from "../../lib/dates";
 import { DoorForm } from "./DoorForm";
-import type { Taker } from "./EntryForm";
+import type { EntryFormHandle } from "./EntryForm";
 import { PaperForm } from "./PaperForm";
-import { SheetLists, WaitForMe } from "./SheetLists";
+import { SheetLists, AwaitingSecondEntry } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
 
 /** The tab for paper and door-to-door ballots, and for the ballot history of one voter. */
 export function BallotsTab({ board }: { board: Board }) {
   const { poll, may } = board;
-  const paper = useRef<Taker>(null);
+  const paper = useRef<EntryFormHandle>(null);
   const take = (voter: string) => paper.current?.take(voter);
   return (
     <div className="stack">
       {may.enter ? (
         <>
-          {may.people && <WaitForMe poll={poll} take={take} />}
+          {may.people && <AwaitingSecondEntry poll={poll} take={take} />}
           <div className="bars">
             <PaperForm poll={poll} ref={paper} />
             <DoorForm poll={poll} />

@@ -1,13 +1,13 @@
 import { Alert, App, Button, Input } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Attachment, Board } from "../../api/types";
 import { useMe } from "../../app/session";
 import { Field } from "../../components/Field";
 import { attachmentUrl } from "../../api/upload";
 import { Uploads } from "../../components/Uploads";
 import { useFilters } from "../../components/useFilters";
-import { choiceWords, grouped, headUnit, parseArea, squareMetres } from "../../lib/votes";
+import { choiceLabels, grouped, headUnit, parseArea, squareMetres } from "../../lib/votes";
 import { certify, usePollWrite } from "./api";
 
 /** The result certified by an official owners' voting platform. One person enters it and another confirms it. */
@@ -35,7 +35,7 @@ export function Certified({ board }: { board: Board }) {
           {!waiting && (
             <p className="num">
               {(["yes", "no", "abstain"] as const)
-                .map((k) => `${choiceWords[k]} ${grouped(c.totals[k].heads)} ${headUnit(c.totals.counting)}`)
+                .map((k) => `${choiceLabels[k]} ${grouped(c.totals[k].heads)} ${headUnit(c.totals.counting)}`)
                 .join("，")}
             </p>
           )}
@@ -107,7 +107,7 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
           message.success("已登记");
           onDone();
         },
-        onError: (e) => setProblem(sentenceOf(e)),
+        onError: (e) => setProblem(errorMessage(e)),
       },
     );
   };
@@ -139,11 +139,11 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
         <tbody>
           {choices.map((k) => (
             <tr key={k}>
-              <th scope="row">{choiceWords[k]}</th>
+              <th scope="row">{choiceLabels[k]}</th>
               {(owner ? ["heads", "area"] : ["heads"]).map((m) => (
                 <td key={m}>
                   <Input
-                    aria-label={`${choiceWords[k]}${m === "area" ? "面积" : "票数"}`}
+                    aria-label={`${choiceLabels[k]}${m === "area" ? "面积" : "票数"}`}
                     inputMode="decimal"
                     value={text[`${k}.${m}`] ?? ""}
                     onChange={(e) => setText({ ...text, [`${k}.${m}`]: e.target.value })}

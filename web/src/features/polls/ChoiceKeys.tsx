@@ -1,6 +1,6 @@
 import { type Ref, useImperativeHandle, useRef } from "react";
 import type { Choice } from "../../api/types";
-import { choiceWords } from "../../lib/votes";
+import { choiceLabels } from "../../lib/votes";
 
 const order: Choice[] = ["yes", "no", "abstain"];
 
@@ -41,7 +41,7 @@ export function ChoiceKeys({ name, value, onChange, ref }: Props) {
             checked={value === c}
             onChange={() => onChange(c)}
           />
-          <kbd aria-hidden>{i + 1}</kbd> {choiceWords[c]}
+          <kbd aria-hidden>{i + 1}</kbd> {choiceLabels[c]}
         </label>
       ))}
     </fieldset>

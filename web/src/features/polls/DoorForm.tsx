@@ -4,7 +4,7 @@ import type { Attachment, Poll } from "../../api/types";
 import { Field } from "../../components/Field";
 import { Uploads } from "../../components/Uploads";
 import { type Choice, personChoice, usePeople } from "../../components/usePeople";
-import { choiceWords, groupedCode } from "../../lib/votes";
+import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterDoor } from "./api";
 import { EntryForm } from "./EntryForm";
 
@@ -32,7 +32,7 @@ export function DoorForm({ poll }: { poll: Poll }) {
       }
       done={({ voter, choice }, { tracker }) => {
         setPhotos([]);
-        const what = `${voter} 号（${choiceWords[choice]}）`;
+        const what = `${voter} 号（${choiceLabels[choice]}）`;
         return {
           text: tracker ? `${what}已计票，回执 ${groupedCode(tracker)}` : `${what}已录入，等${witness.trim()}确认后计票`,
           good: true,

@@ -1,9 +1,9 @@
 import { Alert, Button, Input, type InputRef } from "antd";
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from "react";
 import type { idempotent } from "../../api/client";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import type { Attachment, Choice, Poll } from "../../api/types";
-import { useRepeatable } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useRepeatable";
 import { Field } from "../../components/Field";
 import { Uploads } from "../../components/Uploads";
 import { voterNumber } from "../../lib/votes";
@@ -19,18 +19,18 @@ export interface Entry {
   signed?: string;
 }
 
-export interface Said {
+export interface EntryFeedback {
   text: string;
   good: boolean;
 }
 
 /** The handle with which a parent starts the entry for one voter. */
-export interface Taker {
+export interface EntryFormHandle {
   take: (voter: string) => void;
 }
 
 interface Props<R> {
-  ref?: Ref<Taker> | undefined;
+  ref?: Ref<EntryFormHandle> | undefined;
   poll: Poll;
   name: string;
   title: string;
@@ -42,7 +42,7 @@ interface Props<R> {
   busy?: boolean;
   send: (entry: Entry, header: ReturnType<typeof idempotent>) => Promise<R>;
   /** What became of an entry. The next one begins. */
-  done: (entry: Entry, result: R) => Said;
+  done: (entry: Entry, result: R) => EntryFeedback;
   children?: ReactNode;
 }
 
@@ -56,7 +56,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
   const [replacing, setReplacing] = useState(false);
   const [busyMandate, setBusyMandate] = useState(false);
   const [busyList, setBusyList] = useState(false);
-  const [said, setSaid] = useState<(Said & { key: number })[]>([]);
+  const [said, setSaid] = useState<(EntryFeedback & { key: number })[]>([]);
   const [problem, setProblem] = useState<string>();
   const number = useRef<InputRef>(null);
   const choices = useRef<{ focus: () => void }>(null);
@@ -67,7 +67,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
       choices.current?.focus();
     },
   }));
-  const { header, answered } = useRepeatable();
+  const { header, answered } = useIdempotencyKey();
   const save = usePollWrite(poll.number, (entry: Entry) => send(entry, header(entry)));
 
   const submit = async () => {
@@ -109,7 +109,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
       if (error instanceof ApiError && error.code === "poll.voted") {
         setReplacing(true);
       }
-      setProblem(sentenceOf(error));
+      setProblem(errorMessage(error));
     }
   };
   return (

@@ -1,10 +1,10 @@
 import { ClockCircleOutlined } from "@ant-design/icons";
 import type { Board } from "../../api/types";
 import { endMoment, longMoment } from "../../lib/dates";
-import { amount, outcomeWords, unreachable } from "../../lib/votes";
+import { amount, outcomeLabels, unreachable } from "../../lib/votes";
 
 /** Shows whether the vote will pass and what remains to do, at the top of the board. */
-export function Answer({ board }: { board: Board }) {
+export function PollForecast({ board }: { board: Board }) {
   const { poll } = board;
   return (
     <div className="sentence sentence-large poll-answer">
@@ -34,7 +34,7 @@ function headline({ poll, forecast, prospects }: Board): string {
       return poll.imported ? "等待登记认证结果。" : "表决已截止，等待计票。";
     case "counted":
     case "final":
-      return `${poll.state === "counted" ? "初步统计结果" : "结果"}：${outcomeWords[poll.result?.verdict.outcome ?? ""] ?? "未定"}。`;
+      return `${poll.state === "counted" ? "初步统计结果" : "结果"}：${outcomeLabels[poll.result?.verdict.outcome ?? ""] ?? "未定"}。`;
     default:
       return "这次表决已作废。";
   }

@@ -1,6 +1,6 @@
 import type { LetterRun } from "../../api/types";
 import { moment } from "../../lib/dates";
-import { buildingWords, grouped } from "../../lib/votes";
+import { formatBuilding, grouped } from "../../lib/votes";
 
 /** The log of who printed letters with personal codes, when and for whom. */
 export function LetterRuns({ runs }: { runs: LetterRun[] }) {
@@ -14,7 +14,7 @@ export function LetterRuns({ runs }: { runs: LetterRun[] }) {
           {runs.map((r) => (
             <li key={r.n} className="version">
               <p>
-                {moment(r.at)} · {r.name} · {r.building ? buildingWords(r.building) : "全部楼栋"}
+                {moment(r.at)} · {r.name} · {r.building ? formatBuilding(r.building) : "全部楼栋"}
                 {r.silent ? "未表决的" : ""} · <strong className="num">{grouped(r.letters)}</strong> 封
                 <span className="muted num">
                   （{r.first}

@@ -3,9 +3,9 @@ import { Link } from "react-router";
 import { Skeleton } from "antd";
 import type { Board } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
-import { Readings } from "../../components/Readings";
+import { AccessLog } from "../../components/Readings";
 import { moment } from "../../lib/dates";
-import { amount, animalWords, buildingWords, grouped, percentFloor, squareMetres } from "../../lib/votes";
+import { amount, pollKindLabels, formatBuilding, grouped, percentFloor, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";
 import { Certified } from "./Certified";
 import { LetterRuns } from "./LetterRuns";
@@ -22,7 +22,7 @@ export function Overview({ board }: { board: Board }) {
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}
       {!poll.imported && <Certified board={board} />}
-      {board.may.people && <Readings of={board.readings} />}
+      {board.may.people && <AccessLog of={board.readings} />}
       <Terms board={board} />
     </div>
   );
@@ -62,7 +62,7 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
         <dt>表决事项</dt>
         <dd>{poll.question}</dd>
         <dt>性质</dt>
-        <dd>{animalWords[poll.animal] ?? poll.animal}</dd>
+        <dd>{pollKindLabels[poll.animal] ?? poll.animal}</dd>
         <dt>规则</dt>
         <dd>{poll.rule.title}</dd>
         <dt>公告用语</dt>
@@ -106,7 +106,7 @@ function Turnout({ board }: { board: Board }) {
             <tbody>
               {cells.map((c) => (
                 <tr key={c.building}>
-                  <th scope="row">{buildingWords(c.building)}</th>
+                  <th scope="row">{formatBuilding(c.building)}</th>
                   <td className="num">
                     {grouped(c.cast.heads)}/{grouped(c.all.heads)}
                   </td>

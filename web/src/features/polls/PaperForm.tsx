@@ -1,11 +1,11 @@
 import type { Ref } from "react";
 import type { Poll, SheetResult } from "../../api/types";
-import { choiceWords, groupedCode } from "../../lib/votes";
+import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
-import { type Entry, EntryForm, type Said, type Taker } from "./EntryForm";
+import { type Entry, EntryForm, type EntryFeedback, type EntryFormHandle } from "./EntryForm";
 
 /** The form for paper ballots, which two people enter independently. */
-export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<Taker> }) {
+export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<EntryFormHandle> }) {
   return (
     <EntryForm
       ref={ref}
@@ -21,15 +21,15 @@ export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<Taker> }) {
   );
 }
 
-function sentence({ voter, choice }: Entry, { sheet, receipt }: SheetResult): Said {
+function sentence({ voter, choice }: Entry, { sheet, receipt }: SheetResult): EntryFeedback {
   if (receipt) {
     return {
-      text: `${voter} 号两遍一致：${choiceWords[choice]}，已计票，回执 ${groupedCode(receipt.tracker)}`,
+      text: `${voter} 号两遍一致：${choiceLabels[choice]}，已计票，回执 ${groupedCode(receipt.tracker)}`,
       good: true,
     };
   }
   if (sheet.state === "different") {
     return { text: `${voter} 号两遍不一致，没有计票：请两人对照原票，各自重新录入`, good: false };
   }
-  return { text: `${voter} 号已录第一遍（${choiceWords[choice]}），等另一人录第二遍`, good: true };
+  return { text: `${voter} 号已录第一遍（${choiceLabels[choice]}），等另一人录第二遍`, good: true };
 }

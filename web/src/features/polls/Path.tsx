@@ -7,7 +7,7 @@ import { shortDay } from "../../lib/dates";
 const stateWords = { done: "已完成", now: "现在", todo: "还没有到" };
 
 /** Shows the steps of a vote with their dates, and the next action as the primary button. */
-export function Path({ board: { path, next } }: { board: Board }) {
+export function PollSteps({ board: { path, next } }: { board: Board }) {
   return (
     <section className="panel panel-pad path" aria-label="表决的进程">
       <ol className="path-steps">

@@ -7,11 +7,11 @@ import { oneOf } from "../../lib/filters";
 import { pollStates } from "../../lib/votes";
 import { useBoard } from "./api";
 import { BallotsTab } from "./BallotsTab";
-import { Answer } from "./Forecast";
+import { PollForecast } from "./Forecast";
 import { Gaps } from "./Gaps";
 import { Objections } from "./Objections";
 import { Overview } from "./Overview";
-import { Path } from "./Path";
+import { PollSteps } from "./Path";
 import { RollTab } from "./RollTab";
 import { VisitsTab } from "./VisitsTab";
 import "./poll.css";
@@ -55,8 +55,8 @@ function BoardView({ board }: { board: Board }) {
         <Printing board={board} />
       </div>
       <Gaps board={board} />
-      <Path board={board} />
-      <Answer board={board} />
+      <PollSteps board={board} />
+      <PollForecast board={board} />
       <Tabs
         activeKey={tab}
         onChange={(key) => set({ tab: key === "overview" ? undefined : key, building: undefined, text: undefined })}

@@ -8,7 +8,7 @@ import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { dayOf, lastDay, shortDay } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
-import { chanceWords, grouped, pollStates, projectWords } from "../../lib/votes";
+import { chanceLabels, grouped, pollStates, formatProject } from "../../lib/votes";
 import { usePolls } from "./api";
 import "./polls.css";
 
@@ -121,7 +121,7 @@ function Cards({ rows }: { rows: PollRow[] }) {
 function Title({ of: p }: { of: PollRow }) {
   return (
     <div className="cell-title">
-      <Link to={`/polls/${encodeURIComponent(p.number)}`}>{projectWords(p)}</Link>
+      <Link to={`/polls/${encodeURIComponent(p.number)}`}>{formatProject(p)}</Link>
       <span className="muted num">
         {p.number} · {p.unit_name}
       </span>
@@ -167,7 +167,7 @@ function TurnoutOf({ of: p }: { of: PollRow }) {
 function Chance({ of: p }: { of: PollRow }) {
   const [words, tone] = p.result
     ? [p.result, p.result === "通过" ? "accent" : "yellow"]
-    : (chanceWords[p.prospects.certain ? `${p.prospects.chance}!` : p.prospects.chance] ?? ["", "grey"]);
+    : (chanceLabels[p.prospects.certain ? `${p.prospects.chance}!` : p.prospects.chance] ?? ["", "grey"]);
   return (
     <div className="poll-chance">
       <span className={`tag tag-${tone}`}>{words}</span>

@@ -1,6 +1,6 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import type { Board, RollReport } from "../../api/types";
-import { type Brought, FileImport } from "../../components/FileImport";
+import { type CheckedFile, FileImport } from "../../components/FileImport";
 import { type Import, ImportReport } from "../../components/ImportReport";
 import { grouped, squareMetres } from "../../lib/votes";
 import { checkRoll, importRoll, templateUrl, usePollWrite } from "./api";
@@ -35,7 +35,7 @@ export function RollImport({ board: { poll }, first }: Props) {
   );
 }
 
-function Report({ poll, first, ...brought }: Brought<RollReport> & { poll: Board["poll"]; first: boolean }) {
+function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: Board["poll"]; first: boolean }) {
   const store = usePollWrite(poll.number, (v: Import) => importRoll(poll.number, v));
   const { report } = brought;
   return (

@@ -11,7 +11,7 @@ import { useSheets } from "./api";
 const shown = 8;
 
 /** Lists the paper ballots that await the user's second entry. Clicking a number loads it into the form. */
-export function WaitForMe({ poll, take }: { poll: Poll; take: (voter: string) => void }) {
+export function AwaitingSecondEntry({ poll, take }: { poll: Poll; take: (voter: string) => void }) {
   const me = useMe();
   const sheets = (useSheets(poll.number, "once").data ?? []).filter((s) => s.first?.by !== me.user.id);
   if (sheets.length === 0) {

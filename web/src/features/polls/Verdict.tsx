@@ -1,7 +1,7 @@
 import { CheckCircleOutlined, CloseCircleOutlined } from "@ant-design/icons";
 import type { Poll } from "../../api/types";
 import { moment } from "../../lib/dates";
-import { outcomeWords } from "../../lib/votes";
+import { outcomeLabels } from "../../lib/votes";
 
 type Result = NonNullable<Poll["result"]>;
 
@@ -10,7 +10,7 @@ export function Verdict({ result }: { result: Result }) {
   const { verdict } = result;
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
-      <h2 id="verdict-title">计票结果：{outcomeWords[verdict.outcome] ?? verdict.outcome}</h2>
+      <h2 id="verdict-title">计票结果：{outcomeLabels[verdict.outcome] ?? verdict.outcome}</h2>
       <ul className="standings">
         {verdict.tests.map((t) => (
           <li key={t.key} className={t.met ? "standing standing-met" : "standing"}>

@@ -1,13 +1,13 @@
 import { Alert, App, Button, Checkbox, Input } from "antd";
 import { Link } from "react-router";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { Board, Voter } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import { channelWords, choiceWords, grouped, headUnit, speakerWords, squareMetres } from "../../lib/votes";
+import { channelLabels, choiceLabels, grouped, headUnit, formatSpeaker, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */
@@ -70,7 +70,7 @@ function Remind({ number, building, counting }: { number: string; building?: str
         <span className="muted">给还没有表决的各户准备提醒信，带上各自的投票口令。</span>
       </div>
       <div aria-live="polite">
-        {send.error && <Alert type="warning" showIcon title={sentenceOf(send.error)} />}
+        {send.error && <Alert type="warning" showIcon title={errorMessage(send.error)} />}
         {r && (
           <p>
             未表决 {grouped(r.silent)} 票（{grouped(r.weight.heads)} {headUnit(counting)}
@@ -153,7 +153,7 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
       </td>
       <td>
         {v.names.join("、")}
-        <span className="muted">{speakerWords(v)}</span>
+        <span className="muted">{formatSpeaker(v)}</span>
         {v.developer && <span className="tag tag-grey">开发商</span>}
       </td>
       <td className="num">
@@ -168,8 +168,8 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
         {v.voted ? (
           <>
             已表决
-            {v.channel ? `（${channelWords[v.channel]}）` : ""}
-            {v.choice ? ` ${choiceWords[v.choice]}` : ""}
+            {v.channel ? `（${channelLabels[v.channel]}）` : ""}
+            {v.choice ? ` ${choiceLabels[v.choice]}` : ""}
           </>
         ) : v.signed ? (
           "已签收，未表决"
@@ -178,7 +178,7 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
             size="small"
             loading={sign.isPending}
             aria-label={`登记 ${v.no} 号已签收表决票`}
-            onClick={() => sign.mutate(undefined, { onError: (e) => message.warning(sentenceOf(e)) })}
+            onClick={() => sign.mutate(undefined, { onError: (e) => message.warning(errorMessage(e)) })}
           >
             登记签收
           </Button>

@@ -2,7 +2,7 @@ import type { Board } from "../../api/types";
 import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
-import { amount, choiceWords, grouped, outcomeWords, ratioWords, squareMetres } from "../../lib/votes";
+import { amount, choiceLabels, grouped, outcomeLabels, formatRatio, squareMetres } from "../../lib/votes";
 import { NoticeText } from "./NoticeText";
 import { useBoard } from "./api";
 import "../../components/notice.css";
@@ -50,7 +50,7 @@ function Figures({ board, result }: { board: Board; result: NonNullable<Board["p
   return (
     <section className="figures" aria-label="计票结果">
       <p className="figures-verdict">
-        <strong>{outcomeWords[verdict.outcome] ?? verdict.outcome}</strong>
+        <strong>{outcomeLabels[verdict.outcome] ?? verdict.outcome}</strong>
         {poll.closes && <span className="muted"> {endMoment(poll.closes)}截止</span>}
       </p>
       <table className="plain-table card-table">
@@ -72,7 +72,7 @@ function Figures({ board, result }: { board: Board; result: NonNullable<Board["p
               <td className="num">{test.shown}</td>
               <td className="nowrap">
                 <span className="only-card">须 </span>
-                {ratioWords(test.ratio)}
+                {formatRatio(test.ratio)}
               </td>
               <td className="nowrap">{test.decides ? (test.met ? "达到" : "未达到") : "不作依据"}</td>
             </tr>
@@ -91,7 +91,7 @@ function Figures({ board, result }: { board: Board; result: NonNullable<Board["p
         <tbody>
           {(["yes", "no", "abstain"] as const).map((k) => (
             <tr key={k}>
-              <th scope="row">{choiceWords[k]}</th>
+              <th scope="row">{choiceLabels[k]}</th>
               <td className="num">{grouped(t[k].heads)}</td>
               {area && <td className="num">{squareMetres(t[k].area)}</td>}
             </tr>

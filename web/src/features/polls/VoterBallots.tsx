@@ -4,7 +4,7 @@ import type { Poll } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { FileList } from "../../components/Uploads";
 import { moment } from "../../lib/dates";
-import { channelWords, choiceWords, groupedCode, voterNumber } from "../../lib/votes";
+import { channelLabels, choiceLabels, groupedCode, voterNumber } from "../../lib/votes";
 import { useBallotsOf } from "./api";
 
 /** Lists all ballots of one voter. The last one counts. */
@@ -42,14 +42,14 @@ export function VoterBallots({ poll }: { poll: Poll }) {
                 {items.map((b) => (
                   <li key={b.n} className="version">
                     <p>
-                      第 {b.n} 次 · {channelWords[b.channel] ?? b.channel} · {moment(b.at)}{" "}
+                      第 {b.n} 次 · {channelLabels[b.channel] ?? b.channel} · {moment(b.at)}{" "}
                       <span className={`tag ${b.counts ? "tag-accent" : "tag-grey"}`}>
                         {b.counts ? "计入" : "已被替代"}
                       </span>
                     </p>
                     <p>
                       {b.choice ? (
-                        <strong>{choiceWords[b.choice]}</strong>
+                        <strong>{choiceLabels[b.choice]}</strong>
                       ) : (
                         <span className="muted">选择在截止前不公开</span>
                       )}

@@ -5,7 +5,7 @@ import type { Board, Choice, DoorResult, PollRow, RollReport, SheetResult } from
 import { formOf } from "../../api/upload";
 import { type Import, importForm } from "../../components/ImportReport";
 import type { Answers } from "../../components/Questions";
-import { printed, usePages } from "../../components/usePages";
+import { printQueryOptions, usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 
 // Ballots are no part of the record, so that no live change announces them: while a vote is open the board asks again.
@@ -66,7 +66,7 @@ export function useVoters(number: string, filter: VoterFilter) {
 /** Loads the voters for a printout. */
 export function usePrintedVoters(number: string, filter: VoterFilter) {
   const read = (after?: string) => votersOf(number, { limit: 100, print: true, ...filter, ...compact({ after }) });
-  return usePages(["papers", "visits", number, filter], read, true, printed);
+  return usePages(["papers", "visits", number, filter], read, true, printQueryOptions);
 }
 
 export function useSheets(number: string, state: "once" | "different") {

@@ -10,7 +10,7 @@ import { dayOf, longDay, longMoment, withYears } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
 import { clockStates, units } from "../../lib/names";
 import { AnswerDots } from "../../components/AnswerDots";
-import { hearings, isMany } from "../../lib/answers";
+import { answersByStage, isMany } from "../../lib/answers";
 import { useCase } from "../../components/useCase";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
@@ -82,7 +82,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
       <Corrections filing={filing} />
 
       <h2>各方意见</h2>
-      {hearings(detail.tasks)
+      {answersByStage(detail.tasks)
         .filter(isMany)
         .map((h) => (
           <AnswerDots key={h.stage} of={h} />

@@ -10,13 +10,13 @@ interface Props {
 }
 
 // A table has seven columns at most. The others, and long texts, are in the drawer of a row.
-const mostColumns = 7;
+const maxColumns = 7;
 
 /** The rows of a register under its own columns; on a narrow screen each is a card. */
 export function RowTable({ of: register, rows, onOpen }: Props) {
   const [first, ...others] = register.columns;
   const stated = register.states.length > 0;
-  const own = others.filter((c) => c.type !== "long").slice(0, mostColumns - (stated ? 4 : 3));
+  const own = others.filter((c) => c.type !== "long").slice(0, maxColumns - (stated ? 4 : 3));
   const name = (r: RegisterRow) => (
     <button type="button" className="register-link register-name" onClick={() => onOpen(r.id)}>
       {r.name}

@@ -1,5 +1,5 @@
 import type { KindFigures, StageFigures } from "../../api/types";
-import { bySegment, type Heat, heatOf, heatWords } from "./figures";
+import { bySegment, type Heat, heatOf, heatLabels } from "./figures";
 
 const shown: Heat[] = ["cool", "warm", "hot", "over", "unlimited", "none"];
 
@@ -25,7 +25,7 @@ export function StageMap({ of: k }: { of: KindFigures }) {
           .filter((h) => used.has(h))
           .map((h) => (
             <li key={h}>
-              <span className={`heat-dot heat-${h}`} aria-hidden /> {heatWords[h]}
+              <span className={`heat-dot heat-${h}`} aria-hidden /> {heatLabels[h]}
             </li>
           ))}
       </ul>
@@ -51,7 +51,7 @@ function Stage({ of: s }: { of: StageFigures }) {
           </span>
         </>
       )}
-      <span className="visually-hidden">，{heatWords[heat]}</span>
+      <span className="visually-hidden">，{heatLabels[heat]}</span>
     </li>
   );
 }

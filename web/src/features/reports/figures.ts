@@ -72,7 +72,7 @@ export function heatOf(s: StageFigures): Heat {
   return used <= s.limit_days * 100 ? "hot" : "over";
 }
 
-export const heatWords: Record<Heat, string> = {
+export const heatLabels: Record<Heat, string> = {
   none: "期内没有办结",
   unlimited: "没有按工作日计的期限",
   cool: "用到期限的一半以内",

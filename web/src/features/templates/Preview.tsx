@@ -1,6 +1,6 @@
 import { Segmented } from "antd";
 import { type ReactNode, useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { TemplatePreview } from "../../api/types";
 import { refusedParts, sampleNames } from "./templates";
 
@@ -27,7 +27,7 @@ export function Preview({ query, stale }: Props) {
         <p className="muted" role="status">
           {Object.keys(refusedParts(query.error)).length > 0
             ? "改正标出的问题以后显示预览。"
-            : `不能预览：${sentenceOf(query.error)}`}
+            : `不能预览：${errorMessage(query.error)}`}
         </p>
       ) : (
         sample && (

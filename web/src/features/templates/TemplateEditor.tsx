@@ -1,10 +1,10 @@
 import { Alert, App, Button, Popconfirm } from "antd";
 import { useId, useRef, useState } from "react";
-import { sentenceOf } from "../../api/errors";
+import { errorMessage } from "../../api/errors";
 import type { MessageTemplate, TemplateField, TemplateWords } from "../../api/types";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { moment } from "../../lib/dates";
-import { useSettled } from "../../lib/settled";
+import { useDebounced } from "../../lib/settled";
 import { usePreview, useSaveTemplate } from "./api";
 import { ChipText } from "./ChipText";
 import { placeholderOf, toChips, toSource } from "./chips";
@@ -28,7 +28,7 @@ export function TemplateEditor({ template, fields }: Props) {
   const { message } = App.useApp();
   const dirty = changedWords(kept, words);
   useLeaveGuard(dirty);
-  const asked = useSettled(words, 350);
+  const asked = useDebounced(words, 350);
   const empty = emptyParts(words);
   const preview = usePreview(template.kind, both(asked, toSource), Object.keys(emptyParts(asked)).length === 0);
   const refused = refusedParts(preview.error ?? save.error);
@@ -57,7 +57,7 @@ export function TemplateEditor({ template, fields }: Props) {
         <h2>{template.title}</h2>
         <Words words={words} onChange={setWords} problems={problems} fields={fieldsFor(template.kind, fields)} />
         {save.error && Object.keys(refusedParts(save.error)).length === 0 && (
-          <Alert type="warning" showIcon title={sentenceOf(save.error)} />
+          <Alert type="warning" showIcon title={errorMessage(save.error)} />
         )}
         <div className="row">
           <Button

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import { newKey } from "../../lib/ids";
 import { Problem } from "../Screen";
 import { type Ask, answer, type Field, type Followed } from "./api";
@@ -71,7 +71,7 @@ export function CallBack({ code, asks, onDone }: Props) {
       if (error instanceof ApiError && error.code === "resident.not_asked") {
         done("这件事已经有了回访结果，不用再答复。");
       } else {
-        setProblems({ all: sentenceOf(error) });
+        setProblems({ all: errorMessage(error) });
       }
     } finally {
       setBusy(false);

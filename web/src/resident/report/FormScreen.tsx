@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import { ApiError, sentenceOf } from "../../api/errors";
+import { ApiError, errorMessage } from "../../api/errors";
 import { newKey } from "../../lib/ids";
 import { Problem, Screen } from "../Screen";
 import { file, type PublicForm, type Receipt } from "./api";
@@ -10,7 +10,7 @@ import { keep } from "./mine";
 import { PictureBox, picturesName } from "./PictureBox";
 import { blobOf } from "./pictures";
 import type { Go } from "./place";
-import { Sure } from "./Sure";
+import { ConfirmButton } from "./Sure";
 
 interface Props {
   form: PublicForm;
@@ -102,7 +102,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
       found[path.replace(/^form\./, "")] = message;
     }
     if (!mark(found)) {
-      setProblem(error.fields.map((f) => f.message).join("；") || sentenceOf(error));
+      setProblem(error.fields.map((f) => f.message).join("；") || errorMessage(error));
     }
     if (error.status === 422) {
       onStale();
@@ -169,7 +169,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
             先不提交，回到首页
           </button>
           {(Object.keys(draft.typed).length > 0 || pictures.length > 0) && (
-            <Sure
+            <ConfirmButton
               label="清空填写的内容"
               warning={
                 draft.unsure.length > 0

@@ -2,7 +2,7 @@ import { Problem, Screen } from "../Screen";
 import type { PublicForm } from "./api";
 import { Danger } from "./Danger";
 import { drafts } from "./draft";
-import { mine } from "./mine";
+import { savedReports } from "./mine";
 import type { Go } from "./place";
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
 
 /** The first screen: danger, a new report, and those that this phone keeps. */
 export function HomeScreen({ forms, problem, go, onRetry }: Props) {
-  const kept = mine();
+  const kept = savedReports();
   const begun = drafts();
   const only = forms?.length === 1 ? forms[0] : undefined;
   return (

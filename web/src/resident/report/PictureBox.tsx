@@ -1,6 +1,6 @@
 import { type ChangeEvent, useState } from "react";
 import { Problem } from "../Screen";
-import { mostPictures, shrink } from "./pictures";
+import { maxPictures, shrink } from "./pictures";
 
 /** Stands for the pictures among the names of fields, none of which has a hyphen. */
 export const picturesName = "the-pictures";
@@ -25,8 +25,8 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
     onBusy(true);
     // One after the other: an old phone has no room for three photographs at their full size.
     for (const file of Array.from(target.files ?? [])) {
-      if (all.length === mostPictures) {
-        setSlip(`最多 ${mostPictures} 张，多选的没有放进来。`);
+      if (all.length === maxPictures) {
+        setSlip(`最多 ${maxPictures} 张，多选的没有放进来。`);
         break;
       }
       try {
@@ -55,7 +55,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
       <p className="r-quiet" role="status">
         {busy
           ? "正在处理照片…"
-          : `最多 ${mostPictures} 张${pictures.length > 0 ? `，已放 ${pictures.length} 张` : ""}。`}
+          : `最多 ${maxPictures} 张${pictures.length > 0 ? `，已放 ${pictures.length} 张` : ""}。`}
       </p>
       <p className="r-quiet">办理的人看得到，请不要拍到自己。</p>
       {(slip ?? problem) && <Problem>{slip ?? problem}</Problem>}
@@ -73,7 +73,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
           </button>
         </div>
       ))}
-      {pictures.length < mostPictures && (
+      {pictures.length < maxPictures && (
         <div className="r-row">
           <label className="r-button r-file">
             拍照

@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { grouped, linkOf } from "./code";
-import { forget, isKept, keep, type Mine } from "./mine";
+import { forget, isKept, keep, type SavedReport } from "./mine";
 import type { Go } from "./place";
-import { Sure } from "./Sure";
+import { ConfirmButton } from "./Sure";
 
 /** Number and code, as they would stand on a slip from the counter. */
-export function Slip({ report }: { report: Mine }) {
+export function Slip({ report }: { report: SavedReport }) {
   return (
     <div className="r-receipt">
       <p>
@@ -24,7 +24,7 @@ export function Slip({ report }: { report: Mine }) {
 }
 
 /** The ways to find a report again, and to leave nothing of it on a phone that is somebody else's. */
-export function Keeping({ report, go }: { report: Mine; go: Go }) {
+export function Keeping({ report, go }: { report: SavedReport; go: Go }) {
   const [kept, setKept] = useState(() => isKept(report.code));
   const [said, setSaid] = useState("");
   const [shown, setShown] = useState(false);
@@ -59,7 +59,7 @@ export function Keeping({ report, go }: { report: Mine; go: Go }) {
         回到首页
       </button>
       {kept ? (
-        <Sure
+        <ConfirmButton
           label="从这部手机上删除"
           warning="删除以后，事情照样办理，但要输入查询码才能再看。请先把查询码抄下来。"
           yes="删除查询码"

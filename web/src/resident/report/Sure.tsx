@@ -8,8 +8,8 @@ interface Props {
   onYes: () => void;
 }
 
-/** A button whose deed cannot be undone. Where it stood comes the warning: an unsteady finger that taps twice does no harm. */
-export function Sure({ label, warning, yes, onYes }: Props) {
+/** A button whose action cannot be undone. Where it stood comes the warning: an unsteady finger that taps twice does no harm. */
+export function ConfirmButton({ label, warning, yes, onYes }: Props) {
   const [asking, setAsking] = useState<boolean>();
   const words = useRef<HTMLParagraphElement>(null);
   const button = useRef<HTMLButtonElement>(null);

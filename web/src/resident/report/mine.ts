@@ -2,29 +2,29 @@
 
 import { read, write } from "./storage";
 
-export interface Mine {
+export interface SavedReport {
   code: string;
   number: string;
   title: string;
 }
 
 /** The newest first. */
-export function mine(): Mine[] {
-  const all = read<Mine[]>("mine");
+export function savedReports(): SavedReport[] {
+  const all = read<SavedReport[]>("mine");
   return Array.isArray(all) ? all : [];
 }
 
 export function isKept(code: string): boolean {
-  return mine().some((m) => m.code === code);
+  return savedReports().some((m) => m.code === code);
 }
 
-export function keep(report: Mine): void {
-  const all = mine();
+export function keep(report: SavedReport): void {
+  const all = savedReports();
   write("mine", isKept(report.code) ? all.map((m) => (m.code === report.code ? report : m)) : [report, ...all]);
 }
 
 export function forget(code: string): void {
-  const rest = mine().filter((m) => m.code !== code);
+  const rest = savedReports().filter((m) => m.code !== code);
   write("mine", rest.length > 0 ? rest : undefined);
   write("answer", undefined, "sessionStorage");
 }

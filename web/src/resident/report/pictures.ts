@@ -2,10 +2,10 @@
 
 import { takeOrientation } from "./exif";
 
-export const mostPictures = 3;
+export const maxPictures = 3;
 const longestSide = 1600;
 /** About 300 kB: three of them take half a minute on a line of 256 kbit/s. */
-const mostCharacters = 400_000;
+const maxCharacters = 400_000;
 
 type Turn = [number, number, number, number];
 const upright: Turn = [1, 0, 0, 1];
@@ -43,7 +43,7 @@ export async function shrink(file: Blob): Promise<string> {
   let picture = "";
   for (const quality of [0.8, 0.6, 0.4]) {
     picture = canvas.toDataURL("image/jpeg", quality);
-    if (picture.length <= mostCharacters) {
+    if (picture.length <= maxCharacters) {
       break;
     }
   }

@@ -1,7 +1,7 @@
 import { Alert, Button, Input, type InputRef, Segmented } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { Link, useParams, useSearchParams } from "react-router";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import type { ElectionBallot, ElectionBoard, TableVoter } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { clockTime } from "../../../lib/dates";
@@ -99,7 +99,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
             value={text}
             onChange={(e) => setText(e.target.value)}
           />
-          {handOut.error && <Alert type="error" showIcon title={sentenceOf(handOut.error)} />}
+          {handOut.error && <Alert type="error" showIcon title={errorMessage(handOut.error)} />}
           {asked === "" ? (
             <Summary station={station} ballot={ballot} last={last} onTakeBack={takeBack} busy={handOut.isPending} />
           ) : (

@@ -1,6 +1,6 @@
 import { DownloadOutlined } from "@ant-design/icons";
 import type { ElectorateReport } from "../../../api/types";
-import { type Brought, FileImport } from "../../../components/FileImport";
+import { type CheckedFile, FileImport } from "../../../components/FileImport";
 import { type Import, ImportReport } from "../../../components/ImportReport";
 import { grouped } from "../../../lib/votes";
 import { checkElectorate, importElectorate, useRollWrite } from "./api";
@@ -24,7 +24,7 @@ export function ElectorateImport({ number, first }: { number: string; first: boo
   );
 }
 
-function Report({ number, first, ...brought }: Brought<ElectorateReport> & { number: string; first: boolean }) {
+function Report({ number, first, ...brought }: CheckedFile<ElectorateReport> & { number: string; first: boolean }) {
   const store = useRollWrite(number, (v: Import) => importElectorate(number, v));
   const { report } = brought;
   return (

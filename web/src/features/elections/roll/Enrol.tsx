@@ -1,10 +1,10 @@
 import { Alert, App, AutoComplete, Button, Input, Select } from "antd";
 import { useState } from "react";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import type { Electorate, Enrolment } from "../../../api/types";
 import { Field } from "../../../components/Field";
 import { correctElectorate, useRollWrite } from "./api";
-import { kindWords } from "./words";
+import { kindLabels } from "./words";
 
 const nobody: Enrolment = { name: "", id: "", group: "", home: "", kind: "local", since: "" };
 
@@ -71,7 +71,7 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
                 id={id}
                 value={who.kind}
                 onChange={(kind: Enrolment["kind"]) => set({ kind })}
-                options={Object.entries(kindWords).map(([value, label]) => ({ value, label }))}
+                options={Object.entries(kindLabels).map(([value, label]) => ({ value, label }))}
               />
             )}
           </Field>
@@ -100,7 +100,7 @@ export function Enrol({ number, groups }: { number: string; groups: Electorate["
             />
           )}
         </Field>
-        {save.error && <Alert type="warning" showIcon title={sentenceOf(save.error)} />}
+        {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
         <div className="row">
           <Button type="primary" htmlType="submit" disabled={!ready} loading={save.isPending}>
             补登

@@ -1,10 +1,10 @@
 import { Alert, Button } from "antd";
 import { Link, useParams } from "react-router";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import type { Electorate, ElectionBoard } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ObjectionList } from "../../../components/ObjectionList";
-import { Readings } from "../../../components/Readings";
+import { AccessLog } from "../../../components/Readings";
 import { Retention } from "../../../components/Retention";
 import { moment, shortDay } from "../../../lib/dates";
 import { grouped } from "../../../lib/votes";
@@ -71,7 +71,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
       {version > 0 && may.people && <Objections number={number} roll={roll} />}
       {change && version > 0 && <ElectorateImport number={number} first={false} />}
       <Versions roll={roll} />
-      {version > 0 && may.people && <Readings of={roll.readings} />}
+      {version > 0 && may.people && <AccessLog of={roll.readings} />}
       {version > 0 && <Retention number={number} />}
     </>
   );
@@ -87,7 +87,7 @@ function TakeOver({ number, former }: { number: string; former: NonNullable<Elec
         {shortDay(former.day)}投票时的选民名单有 <strong className="num">{grouped(former.voters)}</strong>{" "}
         人。沿用以后照常核对：新满 18 周岁、新搬来的补登，已经搬走、去世的除名。
       </p>
-      {take.error && <Alert type="warning" showIcon title={sentenceOf(take.error)} />}
+      {take.error && <Alert type="warning" showIcon title={errorMessage(take.error)} />}
       <div>
         <Button type="primary" loading={take.isPending} onClick={() => take.mutate(undefined)}>
           沿用 {grouped(former.voters)} 人的名单

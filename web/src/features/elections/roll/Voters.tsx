@@ -1,14 +1,14 @@
 import { App, Button, Input, Modal, Select } from "antd";
 import { useState } from "react";
 import type { Elector, Electorate } from "../../../api/types";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import { Field } from "../../../components/Field";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { LoadMore } from "../../../components/LoadMore";
 import { SearchField } from "../../../components/SearchField";
 import { grouped } from "../../../lib/votes";
 import { correctElectorate, useRollWrite, useVoters } from "./api";
-import { kindWords } from "./words";
+import { kindLabels } from "./words";
 
 interface Props {
   number: string;
@@ -67,7 +67,7 @@ export function Voters({ number, groups, change }: Props) {
                       <td>
                         {v.group} {v.home}
                       </td>
-                      <td>{kindWords[v.kind]}</td>
+                      <td>{kindLabels[v.kind]}</td>
                       {change && (
                         <td>
                           <Button size="small" aria-label={`除名 ${v.name}`} onClick={() => setStruck(v)}>
@@ -123,7 +123,7 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
           />
         )}
       </Field>
-      {save.error && <p role="alert">{sentenceOf(save.error)}</p>}
+      {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>
   );
 }

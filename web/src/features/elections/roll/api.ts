@@ -5,7 +5,7 @@ import type { Elector, ElectorateReport, Enrolment } from "../../../api/types";
 import { formOf } from "../../../api/upload";
 import { type Import, importForm } from "../../../components/ImportReport";
 import type { Answers } from "../../../components/Questions";
-import { printed, usePages } from "../../../components/usePages";
+import { printQueryOptions, usePages } from "../../../components/usePages";
 import { compact } from "../../../lib/filters";
 
 export function useElectorate(number: string) {
@@ -39,7 +39,7 @@ export function useVoters(number: string, filter: VoterFilter) {
 /** Loads all pages of the roll, or of one group, for printing. */
 export function useWholeRoll(number: string, filter: VoterFilter) {
   return useQuery({
-    ...printed,
+    ...printQueryOptions,
     queryKey: ["papers", "roll", number, filter],
     queryFn: async () => {
       const all: Elector[] = [];

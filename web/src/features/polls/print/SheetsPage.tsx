@@ -1,6 +1,6 @@
 import { Qr } from "../../../components/Qr";
 import { endMoment } from "../../../lib/dates";
-import { choiceWords, projectWords, speakerWords, squareMetres } from "../../../lib/votes";
+import { choiceLabels, formatProject, formatSpeaker, squareMetres } from "../../../lib/votes";
 import { PapersPage } from "./PapersPage";
 import { usePrintSheets } from "./usePapers";
 
@@ -24,13 +24,13 @@ export function Component() {
             <tbody>
               <tr>
                 <th scope="row">项目</th>
-                <td>{projectWords(poll)}</td>
+                <td>{formatProject(poll)}</td>
               </tr>
               <tr>
                 <th scope="row">表决人</th>
                 <td>
                   {s.names.join("、")}
-                  {speakerWords(s)}
+                  {formatSpeaker(s)}
                 </td>
               </tr>
               <tr>
@@ -56,7 +56,7 @@ export function Component() {
           <p className="paper-text paper-question">{poll.question}</p>
           <p>只选一项，在方框内打「√」；多选、不选或者涂改无法辨认的，为无效票。</p>
           <ul className="paper-choices">
-            {Object.values(choiceWords).map((c) => (
+            {Object.values(choiceLabels).map((c) => (
               <li key={c}>
                 <span className="paper-box" aria-hidden /> {c}
               </li>

@@ -4,12 +4,12 @@ import type { Board } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { endMoment, longMoment } from "../../../lib/dates";
 import {
-  animalWords,
-  choiceWords,
+  pollKindLabels,
+  choiceLabels,
   grouped,
   headUnit,
-  outcomeWords,
-  projectWords,
+  outcomeLabels,
+  formatProject,
   percentFloor,
   squareMetres,
 } from "../../../lib/votes";
@@ -47,7 +47,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
   const lines = [
     ["清册总数", t.all],
     ["收回有效票", cast],
-    ...(["yes", "no", "abstain"] as const).map((k) => [`其中${choiceWords[k]}`, t[k]] as const),
+    ...(["yes", "no", "abstain"] as const).map((k) => [`其中${choiceLabels[k]}`, t[k]] as const),
     ["签收未交", t.signed],
   ] as const;
   return (
@@ -60,7 +60,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
         <tbody>
           <tr>
             <th scope="row">项目</th>
-            <td colSpan={3}>{projectWords(poll)}</td>
+            <td colSpan={3}>{formatProject(poll)}</td>
           </tr>
           <tr>
             <th scope="row">表决事项</th>
@@ -69,7 +69,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
           <tr>
             <th scope="row">性质、规则</th>
             <td colSpan={3}>
-              {animalWords[poll.animal]}；{poll.rule.title}。{board.notice}
+              {pollKindLabels[poll.animal]}；{poll.rule.title}。{board.notice}
             </td>
           </tr>
           <tr>
@@ -135,7 +135,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
           ))}
         </tbody>
       </table>
-      <p className="paper-big">结论：{outcomeWords[verdict.outcome] ?? verdict.outcome}</p>
+      <p className="paper-big">结论：{outcomeLabels[verdict.outcome] ?? verdict.outcome}</p>
       {verdict.conditions && verdict.conditions.length > 0 && <p>另须：{verdict.conditions.join("；")}。</p>}
       {verdict.warning && <p>{verdict.warning}</p>}
       {verdict.art278 && <p>{verdict.art278.text}</p>}

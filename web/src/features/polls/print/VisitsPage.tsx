@@ -3,16 +3,16 @@ import { useNow } from "../../../app/now";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { endMoment, longMoment } from "../../../lib/dates";
 import { useSearchParams } from "react-router";
-import { buildingWords, speakerWords } from "../../../lib/votes";
+import { formatBuilding, formatSpeaker } from "../../../lib/votes";
 import { useBoard, usePrintedVoters } from "../api";
 import type { Voter } from "../../../api/types";
 import { MorePapers } from "./MorePapers";
 import { PollPrint } from "./PollPrint";
-import { useChosen } from "./usePapers";
+import { usePrintFilter } from "./usePapers";
 
 /** Prints the door-to-door list by building, with room for notes. */
 export function Component() {
-  const { number, filter } = useChosen();
+  const { number, filter } = usePrintFilter();
   const [search] = useSearchParams();
   const text = search.get("text");
   const board = useBoard(number);
@@ -49,7 +49,7 @@ export function Component() {
                     <Fragment key={building}>
                       <tr>
                         <th scope="rowgroup" colSpan={5} className="paper-group">
-                          {buildingWords(building)}（{list.length} 票）
+                          {formatBuilding(building)}（{list.length} 票）
                         </th>
                       </tr>
                       {list.map((v) => (
@@ -58,7 +58,7 @@ export function Component() {
                           <td>{v.address}</td>
                           <td>
                             {v.names.join("、")}
-                            {speakerWords(v)}
+                            {formatSpeaker(v)}
                           </td>
                           <td className="num">{v.contact}</td>
                           <td />

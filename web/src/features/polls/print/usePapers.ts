@@ -3,13 +3,13 @@ import { useMemo } from "react";
 import { useParams, useSearchParams } from "react-router";
 import { api, data } from "../../../api/client";
 import type { Letters, PollHead, PrintSheets } from "../../../api/types";
-import { printed } from "../../../components/usePages";
+import { printQueryOptions } from "../../../components/usePages";
 import { compact } from "../../../lib/filters";
 
 const limit = 100;
 
 /** Reads the printout's filter from the URL: one building, or the voters without a ballot. */
-export function useChosen() {
+export function usePrintFilter() {
   const { number = "" } = useParams();
   const [search] = useSearchParams();
   const building = search.get("building") ?? undefined;
@@ -35,7 +35,7 @@ function usePaperPages<T, P extends Papers<T>>(
     initialPageParam: undefined,
     queryFn: ({ pageParam }) => read(pageParam),
     getNextPageParam: (last) => last.next || undefined,
-    ...printed,
+    ...printQueryOptions,
   });
   const papers = useMemo(() => {
     const first = query.data?.pages[0];
@@ -45,7 +45,7 @@ function usePaperPages<T, P extends Papers<T>>(
 }
 
 export function useLetters() {
-  const { number, filter } = useChosen();
+  const { number, filter } = usePrintFilter();
   return usePaperPages<Letters["items"][number], Letters>(["papers", "letters", number, filter], (after) =>
     data(
       api.POST("/api/v1/polls/{number}/letters", {
@@ -57,7 +57,7 @@ export function useLetters() {
 }
 
 export function usePrintSheets() {
-  const { number, filter } = useChosen();
+  const { number, filter } = usePrintFilter();
   return usePaperPages<PrintSheets["items"][number], PrintSheets>(["papers", "sheets", number, filter], (after) =>
     data(
       api.GET("/api/v1/polls/{number}/sheets/print", {

@@ -2,10 +2,10 @@ import { Button } from "antd";
 import type { Contract } from "../../../api/types";
 import { moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
-import type { Doing } from "./EntryForm";
+import type { EntryTarget } from "./EntryForm";
 
 /** Lists a contract's entries, newest first, with the resulting balances. */
-export function Book({ of: c, onDo }: { of: Contract; onDo: (d: Doing) => void }) {
+export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const titles = new Map<string, string>(c.accounts.map((a) => [a.account, a.title]));
   return (
     <section className="panel panel-pad stack" aria-labelledby="book-title">

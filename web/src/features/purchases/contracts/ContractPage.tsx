@@ -7,8 +7,8 @@ import { Loaded } from "../../../components/Loaded";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
-import { Book } from "./Book";
-import { type Doing, EntryForm } from "./EntryForm";
+import { ContractEntries } from "./Book";
+import { type EntryTarget, EntryForm } from "./EntryForm";
 import { Stages } from "./Stages";
 import { grounds, surplusOf } from "./words";
 import "./contracts.css";
@@ -27,7 +27,7 @@ export function Component() {
 }
 
 function View({ of: c }: { of: Contract }) {
-  const [doing, setDoing] = useState<Doing>();
+  const [doing, setDoing] = useState<EntryTarget>();
   return (
     <>
       <div className="page-head">
@@ -71,8 +71,8 @@ function View({ of: c }: { of: Contract }) {
         <Money of={c} onDo={setDoing} />
         <Terms of={c} />
       </div>
-      <Book of={c} onDo={setDoing} />
-      {doing && <EntryForm contract={c} doing={doing} onClose={() => setDoing(undefined)} />}
+      <ContractEntries of={c} onDo={setDoing} />
+      {doing && <EntryForm contract={c} target={doing} onClose={() => setDoing(undefined)} />}
     </>
   );
 }
@@ -124,7 +124,7 @@ function Dues({ of: c }: { of: Contract }) {
   );
 }
 
-function Money({ of: c, onDo }: { of: Contract; onDo: (d: Doing) => void }) {
+function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const fen = (account: string) => c.accounts.find((a) => a.account === account)?.fen ?? 0;
   return (
     <section className="panel panel-pad stack" aria-labelledby="money-title">
@@ -184,7 +184,7 @@ function YearPair({ year, granted, paid, ended }: Contract["years"][number] & { 
   );
 }
 
-function BondPair({ of: b, may, onDo }: { of: Contract["bonds"][number]; may: boolean; onDo: (d: Doing) => void }) {
+function BondPair({ of: b, may, onDo }: { of: Contract["bonds"][number]; may: boolean; onDo: (d: EntryTarget) => void }) {
   return (
     <>
       <dt>{b.title}</dt>

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { keys } from "../../../api/keys";
 import type { Contract, ContractEntry } from "../../../api/types";
-import { useRepeatable } from "../../../api/useRepeatable";
+import { useIdempotencyKey } from "../../../api/useRepeatable";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
@@ -10,7 +10,7 @@ import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short,
 import { type Ground, isOpen, surplusOf, type Verdict } from "./words";
 
 /** The kind and subject of the contract entry that is being made. */
-export type Doing =
+export type EntryTarget =
   | { kind: "work" | "acceptance" | "payment" | "change"; place: number }
   | { kind: "undo"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
@@ -39,7 +39,7 @@ export interface Values {
   earned?: number;
 }
 
-const titles: Record<Doing["kind"], string> = {
+const titles: Record<EntryTarget["kind"], string> = {
   work: "记录服务",
   acceptance: "逐项验收",
   payment: "登记支付",
@@ -55,12 +55,12 @@ const titles: Record<Doing["kind"], string> = {
 };
 
 /** Converts a form's values to a contract entry. */
-export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
-  switch (doing.kind) {
+export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEntry {
+  switch (target.kind) {
     case "work":
       return {
         work: {
-          milestone: doing.place,
+          milestone: target.place,
           community: v.community,
           day: v.day,
           people: v.people,
@@ -70,7 +70,7 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
         },
       };
     case "acceptance": {
-      const open = (c.stages[doing.place - 1]?.items ?? []).flatMap((item, i) => (isOpen(item) ? [i + 1] : []));
+      const open = (c.stages[target.place - 1]?.items ?? []).flatMap((item, i) => (isOpen(item) ? [i + 1] : []));
       const items = v.items.map(({ verdict, fen, why }, i) => ({
         item: open[i] ?? 0,
         verdict,
@@ -79,7 +79,7 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
       }));
       return {
         acceptance: {
-          milestone: doing.place,
+          milestone: target.place,
           day: v.day,
           items,
           asked: v.asked,
@@ -89,16 +89,16 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
       };
     }
     case "payment":
-      return { payment: { milestone: doing.place, fen: v.fen, day: v.day, voucher: v.voucher } };
+      return { payment: { milestone: target.place, fen: v.fen, day: v.day, voucher: v.voucher } };
     case "change":
-      return { change: { milestone: doing.place, due: v.day, why: v.text } };
+      return { change: { milestone: target.place, due: v.day, why: v.text } };
     case "undo":
-      return { undo: { seq: doing.seq, why: v.text } };
+      return { undo: { seq: target.seq, why: v.text } };
     case "void":
       return { void: { why: v.text } };
     case "refund":
       return {
-        refund: { kind: doing.bond.kind, day: v.day, ...(v.kept ? { kept: v.kept, why: v.text } : {}) },
+        refund: { kind: target.bond.kind, day: v.day, ...(v.kept ? { kept: v.kept, why: v.text } : {}) },
       };
     case "settlement":
       return { settlement: { spent: v.fen, day: v.day, text: v.text } };
@@ -123,19 +123,19 @@ export function entryOf(doing: Doing, c: Contract, v: Values): ContractEntry {
 const placeOf = (c: Contract, code: string) => c.places.find((p) => p.code === code)?.name ?? code;
 
 /** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
-export function EntryForm({ contract: c, doing, onClose }: { contract: Contract; doing: Doing; onClose: () => void }) {
+export function EntryForm({ contract: c, target, onClose }: { contract: Contract; target: EntryTarget; onClose: () => void }) {
   const today = useToday();
   const here = useMe().active.unit;
   const own = c.places.find((p) => p.code === here) ?? (c.places.length === 1 ? c.places[0] : undefined);
-  const { header, answered } = useRepeatable();
-  const stage = "place" in doing ? c.stages[doing.place - 1] : undefined;
+  const { header, answered } = useIdempotencyKey();
+  const stage = "place" in target ? c.stages[target.place - 1] : undefined;
   const [initial] = useState<Partial<Values>>(() => ({
-    day: doing.kind === "change" ? stage?.due : today,
+    day: target.kind === "change" ? stage?.due : today,
     year: Number(today.slice(0, 4)),
     ...(own ? { community: own.code } : {}),
-    ...(doing.kind === "return" ? { fen: c.back ?? 0 } : {}),
-    ...(doing.kind === "payment" && stage ? { fen: stage.accepted - stage.paid } : {}),
-    ...(doing.kind === "acceptance"
+    ...(target.kind === "return" ? { fen: c.back ?? 0 } : {}),
+    ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid } : {}),
+    ...(target.kind === "acceptance"
       ? {
           items: stage?.items.filter(isOpen).map(() => ({ verdict: "passed" as const })) ?? [],
           // What the communities have written down of those who are served is not asked for again.
@@ -146,9 +146,9 @@ export function EntryForm({ contract: c, doing, onClose }: { contract: Contract;
         }
       : {}),
   }));
-  const title = titles[doing.kind] + (doing.kind === "return" ? surplusOf(c) : "");
+  const title = titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
   const create = async (values: Values) => {
-    const body = entryOf(doing, c, values);
+    const body = entryOf(target, c, values);
     await write(c.id, body, header(body));
     answered();
   };
@@ -162,13 +162,13 @@ export function EntryForm({ contract: c, doing, onClose }: { contract: Contract;
       list={keys.contracts()}
       onClose={onClose}
     >
-      <Fields of={c} doing={doing} />
+      <Fields of={c} target={target} />
     </CreateModal>
   );
 }
 
-function Fields({ of: c, doing }: { of: Contract; doing: Doing }) {
-  switch (doing.kind) {
+function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
+  switch (target.kind) {
     case "work":
       return (
         <>
@@ -182,7 +182,7 @@ function Fields({ of: c, doing }: { of: Contract; doing: Doing }) {
         </>
       );
     case "acceptance":
-      return <AcceptanceFields items={c.stages[doing.place - 1]?.items.filter(isOpen) ?? []} />;
+      return <AcceptanceFields items={c.stages[target.place - 1]?.items.filter(isOpen) ?? []} />;
     case "payment":
       return (
         <>
@@ -221,7 +221,7 @@ function Fields({ of: c, doing }: { of: Contract; doing: Doing }) {
     case "undo":
       return (
         <>
-          <p>{doing.text}</p>
+          <p>{target.text}</p>
           <Long name="text" label="为什么冲销" />
         </>
       );
@@ -233,7 +233,7 @@ function Fields({ of: c, doing }: { of: Contract; doing: Doing }) {
         </>
       );
     case "refund":
-      return <RefundFields of={doing.bond} />;
+      return <RefundFields of={target.bond} />;
     case "fund":
       return (
         <>

@@ -2,10 +2,10 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Input, InputNumber, Select } from "antd";
 import { useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { ContractTerms } from "../../../api/types";
-import { useRepeatable } from "../../../api/useRepeatable";
+import { useIdempotencyKey } from "../../../api/useRepeatable";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { DayInput } from "../../../components/DayInput";
@@ -17,7 +17,7 @@ import { formatYuan } from "../../../lib/money";
 import { register, useAwaited } from "./api";
 import { ScheduleEditor } from "./ScheduleEditor";
 import { sumOf } from "./schedule";
-import { begun, type Filled, termsOf } from "./terms";
+import { initialTerms, type TermsForm, termsOf } from "./terms";
 import "./contracts.css";
 
 const channels: { value: ContractTerms["channel"]; label: string }[] = [
@@ -56,9 +56,9 @@ function Register({ known }: { known?: ContractTerms | undefined }) {
   const today = useToday();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const { header, answered } = useRepeatable();
-  const [f, setF] = useState(() => begun(today, known));
-  const set = (more: Partial<Filled>) => setF((old) => ({ ...old, ...more }));
+  const { header, answered } = useIdempotencyKey();
+  const [f, setF] = useState(() => initialTerms(today, known));
+  const set = (more: Partial<TermsForm>) => setF((old) => ({ ...old, ...more }));
   const save = useMutation({
     mutationFn: () => {
       const body = termsOf(f);
@@ -90,7 +90,7 @@ function Register({ known }: { known?: ContractTerms | undefined }) {
       <What f={f} set={set} known={known} />
       <Money f={f} set={set} known={known} />
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
-      {save.error && <Alert type="warning" showIcon role="alert" title={sentenceOf(save.error)} />}
+      {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>
           登记合同，金额 {formatYuan(sumOf(f.lines))} 元
@@ -104,8 +104,8 @@ function Register({ known }: { known?: ContractTerms | undefined }) {
 }
 
 interface Part {
-  f: Filled;
-  set: (more: Partial<Filled>) => void;
+  f: TermsForm;
+  set: (more: Partial<TermsForm>) => void;
   /** What the case has established cannot be typed over. */
   known: ContractTerms | undefined;
 }

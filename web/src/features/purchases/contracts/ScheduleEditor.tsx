@@ -3,7 +3,7 @@ import { Button, Checkbox, Input } from "antd";
 import type { ContractSchedule } from "../../../api/types";
 import { DayInput } from "../../../components/DayInput";
 import { Field } from "../../../components/Field";
-import { BadCells, type Brought, FileImport } from "../../../components/FileImport";
+import { BadCells, type CheckedFile, FileImport } from "../../../components/FileImport";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { formatYuan } from "../../../lib/money";
 import { readSchedule, templateLink } from "./api";
@@ -90,7 +90,7 @@ export function ScheduleEditor({ lines, onChange }: Props) {
   );
 }
 
-function Report({ report, onDone, onTake }: Brought<ContractSchedule> & { onTake: Props["onChange"] }) {
+function Report({ report, onDone, onTake }: CheckedFile<ContractSchedule> & { onTake: Props["onChange"] }) {
   if (report.bad.length > 0) {
     return <BadCells caption="须先改好的地方" cells={report.bad} />;
   }

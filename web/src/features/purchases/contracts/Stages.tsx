@@ -2,12 +2,12 @@ import { Button } from "antd";
 import type { Contract, ContractStage } from "../../../api/types";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
-import type { Doing } from "./EntryForm";
-import { isOpen, verdictWords } from "./words";
+import type { EntryTarget } from "./EntryForm";
+import { isOpen, formatVerdict } from "./words";
 
 interface Props {
   of: Contract;
-  onDo: (d: Doing) => void;
+  onDo: (d: EntryTarget) => void;
 }
 
 /** Lists each milestone with its items and the entries that can be made for it. */
@@ -64,7 +64,7 @@ function Stage({
                 <td>{item.standard}</td>
                 <td className="num">{formatYuan(item.fen)} 元</td>
                 <td>
-                  {s.advance ? "预付，不经验收" : verdictWords(item)}
+                  {s.advance ? "预付，不经验收" : formatVerdict(item)}
                   {item.why && <span className="muted">（{item.why}）</span>}
                 </td>
               </tr>

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Contract } from "../../../api/types";
 import { entryOf, type Values } from "./EntryForm";
 import { emptyLine, linesOf, milestonesOf, sumOf } from "./schedule";
-import { begun, termsOf } from "./terms";
+import { initialTerms, termsOf } from "./terms";
 
 const milestones = [
   { name: "签约", due: "2026-12-10", advance: true, items: [{ name: "预付款", fen: 100 }] },
@@ -54,7 +54,7 @@ it("takes over what the purchase knows", () => {
     milestones,
     funds: [],
   };
-  const sent = termsOf({ ...begun("2026-09-07", known as never), code: " 52510100mj0000018w " });
+  const sent = termsOf({ ...initialTerms("2026-09-07", known as never), code: " 52510100mj0000018w " });
   expect(sent).toMatchObject({
     case: "XW-CG-2026-001",
     signed: "2026-09-01",
@@ -63,5 +63,5 @@ it("takes over what the purchase knows", () => {
     milestones,
     bonds: [],
   });
-  expect(termsOf(begun("2026-09-07")).case).toBeUndefined();
+  expect(termsOf(initialTerms("2026-09-07")).case).toBeUndefined();
 });

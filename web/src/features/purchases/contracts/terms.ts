@@ -2,7 +2,7 @@ import type { ContractTerms } from "../../../api/types";
 import { emptyLine, type Line, linesOf, milestonesOf, sumOf } from "./schedule";
 
 /** The values of the registration form. Unfilled fields are undefined or empty. */
-export interface Filled {
+export interface TermsForm {
   number: string;
   title: string;
   item: string;
@@ -27,7 +27,7 @@ export interface Filled {
 }
 
 /** The initial values of the registration form, prefilled from the purchase. */
-export function begun(today: string, known?: ContractTerms): Filled {
+export function initialTerms(today: string, known?: ContractTerms): TermsForm {
   const lines = linesOf(known?.milestones ?? []);
   return {
     number: "",
@@ -55,7 +55,7 @@ export function begun(today: string, known?: ContractTerms): Filled {
 }
 
 /** Converts the form to the request body. The server validates it. */
-export function termsOf(f: Filled): ContractTerms {
+export function termsOf(f: TermsForm): ContractTerms {
   return {
     number: f.number.trim(),
     title: f.title.trim(),

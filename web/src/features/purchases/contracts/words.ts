@@ -31,7 +31,7 @@ export type Ground = (typeof grounds)[number]["value"];
 export const surplusOf = (c: Contract): string => (c.terms.channel === "grant" ? "结余" : "预付款");
 
 /** Describes an item's verdict in the latest acceptance. */
-export function verdictWords(item: ItemState): string {
+export function formatVerdict(item: ItemState): string {
   switch (item.verdict) {
     case "passed":
       return "合格";

@@ -1,6 +1,6 @@
 import { Alert, App, Button } from "antd";
 import { Link } from "react-router";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import type { SupplierLetter } from "../../../api/types";
 import { moment } from "../../../lib/dates";
 import { useLetters, useRegister } from "./api";
@@ -36,7 +36,7 @@ function Letter({ number, of: l }: { number: string; of: SupplierLetter }) {
       await register.mutateAsync(l.id);
       message.success("已登记，期限从收到的第二天起算");
     } catch (error) {
-      message.error(sentenceOf(error));
+      message.error(errorMessage(error));
     }
   };
   return (

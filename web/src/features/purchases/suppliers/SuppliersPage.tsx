@@ -1,7 +1,7 @@
 import { Alert, Button, Modal } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { sentenceOf } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import type { KnownSupplier } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ReasonForm } from "../../../components/ReasonForm";
@@ -92,7 +92,7 @@ function Judge({ of: s, mandate }: { of: KnownSupplier; mandate: string }) {
         </Button>
       )}
       {s.trust !== "refused" && <Button onClick={() => setRefusing(true)}>不予通过</Button>}
-      {verdict.error && !refusing && <Alert type="warning" showIcon title={sentenceOf(verdict.error)} />}
+      {verdict.error && !refusing && <Alert type="warning" showIcon title={errorMessage(verdict.error)} />}
       <Modal open={refusing} title={`${s.name}：不予通过`} footer={null} onCancel={() => setRefusing(false)}>
         <ReasonForm
           id={`why-${s.id}`}
@@ -142,7 +142,7 @@ function NewPassword({ of: s }: { of: KnownSupplier }) {
         ) : (
           <div className="stack">
             <p>先核对：加盖公章的授权委托书，和本人的身份证件。</p>
-            {code.error && <Alert type="warning" showIcon title={sentenceOf(code.error)} />}
+            {code.error && <Alert type="warning" showIcon title={errorMessage(code.error)} />}
             <div>
               <Button type="primary" loading={code.isPending} onClick={() => code.mutate()}>
                 已经核对，给出重设码

@@ -7,7 +7,7 @@ import "dayjs/locale/zh-cn";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { RouterProvider } from "react-router";
-import { trackUserActivity } from "./api/attended";
+import { trackUserActivity } from "./api/activity";
 import "./app/app.css";
 import { queryClient } from "./app/queryClient";
 import { router } from "./app/router";

@@ -1,8 +1,8 @@
 import createClient, { type Middleware } from "openapi-fetch";
 import { newKey } from "../lib/ids";
-import { isUnattended, unattendedHeader } from "./attended";
+import { isUnattended, unattendedHeader } from "./activity";
 import { ApiError, errorOf, networkError } from "./errors";
-import { fetchWithReauth } from "./proof";
+import { fetchWithReauth } from "./reauth";
 import type { paths } from "./schema";
 
 const keyHeader = "Idempotency-Key";

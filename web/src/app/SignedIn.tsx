@@ -5,10 +5,10 @@ import { ApiError } from "../api/errors";
 import { Failure } from "../components/Loaded";
 import { Starting } from "./Fallbacks";
 import { useLive } from "./live";
-import { ReauthPrompt } from "./Proofs";
+import { ReauthPrompt } from "./ReauthPrompt";
 import { expired, MeContext, useMeQuery, useOtherTabs } from "./session";
 
-const AccountSetupPage = lazy(() => import("../features/account/FirstPage"));
+const AccountSetupPage = lazy(() => import("../features/account/AccountSetupPage"));
 
 /** The route guard: redirects to the login page without a session, and subscribes to live updates with one. */
 export function SignedIn() {

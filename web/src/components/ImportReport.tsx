@@ -4,7 +4,7 @@ import { type ReactNode, useState } from "react";
 import type { idempotent } from "../api/client";
 import { errorMessage } from "../api/errors";
 import { formOf } from "../api/upload";
-import { useIdempotencyKey } from "../api/useRepeatable";
+import { useIdempotencyKey } from "../api/useIdempotencyKey";
 import { compact } from "../lib/filters";
 import { Field } from "./Field";
 import { type Bad, BadCells, type CheckedFile } from "./FileImport";

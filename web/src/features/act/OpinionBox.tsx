@@ -1,6 +1,6 @@
 import { Button, Input } from "antd";
 import type { ActionOffer } from "../../api/types";
-import { opinionLabels, phrases } from "./offers";
+import { opinionLabels, phrases } from "./actions";
 
 interface Props {
   offer: ActionOffer;

@@ -4,7 +4,7 @@ import { api, data, type idempotent } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { ApiError } from "../../api/errors";
 import type { ActionOffer } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { refresh } from "../../app/live";
 
 /** What a person says with an action, in the words of the API. */

@@ -3,8 +3,8 @@ import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
 import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
-import { currentFindings, useSuggestions } from "../../lib/proposals";
-import { useDebounced } from "../../lib/settled";
+import { currentFindings, useSuggestions } from "../../lib/findings";
+import { useDebounced } from "../../lib/useDebounced";
 
 /**
  * The application of a case while the holder of a task fills it in. It is kept in this tab until it is sent, and judged as it is typed,

@@ -3,7 +3,7 @@ import { useNavigate, useParams } from "react-router";
 import { useMe } from "../../app/session";
 import { TemplateSection } from "../templates/TemplateSection";
 import { CalendarSection } from "./CalendarSection";
-import { AuditSection } from "./DeedSection";
+import { AuditSection } from "./AuditSection";
 import { RuleSection } from "./RuleSection";
 import { SignInSection } from "./SignInSection";
 import { StaffSection } from "./StaffSection";

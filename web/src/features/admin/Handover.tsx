@@ -3,7 +3,7 @@ import { Alert, Button } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
 import type { OpenWork, Post } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";

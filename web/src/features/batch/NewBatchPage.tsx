@@ -5,7 +5,7 @@ import type { BatchOrder, Remedy } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
 import { useFilters } from "../../components/useFilters";
-import { ActionFields } from "../act/Particulars";
+import { ActionFields } from "../act/ActionFields";
 import { useOperates } from "../ops/api";
 import { missingInOrder } from "../ops/remedies";
 import { useBatchRemedies, useMakeBatch } from "./api";

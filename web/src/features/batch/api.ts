@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Batch, BatchItem, BatchOrder, IncidentKind } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
 

@@ -4,8 +4,8 @@ import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useFilters } from "../../components/useFilters";
-import { ActionButton } from "../act/OfferButton";
-import { groupActions, isQuick, type ActionGroup, openTaskOf } from "../act/offers";
+import { ActionButton } from "../act/ActionButton";
+import { groupActions, isQuick, type ActionGroup, openTaskOf } from "../act/actions";
 import { useAct } from "../act/useAct";
 
 interface Props {

@@ -14,7 +14,7 @@ import { batchLink } from "../ops/batchLink";
 import { useOperates } from "../ops/api";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
-import { StageCounts } from "./Standings";
+import { StageCounts } from "./StageCounts";
 import "./cases.css";
 
 const cards = ["yellow", "red"] as const;

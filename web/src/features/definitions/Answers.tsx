@@ -4,13 +4,13 @@ import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, TextField } from "./controls";
-import { uniqueName, newAnswer, refusal, withRefusal } from "./fresh";
+import { uniqueName, newAnswer, refusal, withRefusal } from "./create";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
 import { leading } from "./references";
 import type { Answer, Editing, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
-import { lineOptions, namedOptions, optionsOf } from "./words";
+import { lineOptions, namedOptions, optionsOf } from "./labels";
 
 const maxAnswers = 10;
 

@@ -2,10 +2,10 @@ import type { ReactNode } from "react";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useEditor } from "./context";
 import { Add, NumberField, Part, SelectField, MultiSelectField, Tool } from "./controls";
-import { newTest } from "./fresh";
+import { newTest } from "./create";
 import { fieldOf, placesOf, replaced, without } from "./order";
 import type { Definition, Editing, Option, Test } from "./types";
-import { fieldOptions, optionsOf, possible } from "./words";
+import { fieldOptions, optionsOf, possible } from "./labels";
 
 /** What a condition can look at. */
 export function subjectsOf(d: Definition): Option[] {

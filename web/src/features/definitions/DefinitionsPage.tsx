@@ -2,12 +2,12 @@ import { useMutation } from "@tanstack/react-query";
 import { App, Button } from "antd";
 import { Link, useNavigate } from "react-router";
 import { errorMessage } from "../../api/errors";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { create, useDefinitions } from "./api";
 import "./definitions.css";
 import { ImportButton } from "./ImportButton";
-import { PublicAddress, States } from "./Standing";
+import { PublicAddress, States } from "./Status";
 import type { Row } from "./types";
 
 const maxStages = 6;

@@ -3,12 +3,12 @@ import { MoneyInput } from "../../components/MoneyInput";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { Add, NumberField, Fixed, More, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, BlurTextField, TextField } from "./controls";
-import { days, typed, unused } from "./fresh";
+import { days, typed, unused } from "./create";
 import { moved, without } from "./order";
 import { PeriodInput } from "./Periods";
 import { fixedTests, putChoice } from "./references";
 import type { Choice, Field } from "./types";
-import { fieldOptions, fieldTypes, optionsOf, stageOptions } from "./words";
+import { fieldOptions, fieldTypes, optionsOf, stageOptions } from "./labels";
 
 const counted: Partial<Record<Field["type"], string>> = {
   text: "字",

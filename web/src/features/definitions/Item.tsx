@@ -3,7 +3,7 @@ import { App, Button, ConfigProvider } from "antd";
 import type { ReactNode } from "react";
 import { idOf, nameOf, useEditor } from "./context";
 import { softDisabled, Fixed } from "./controls";
-import { quickFixOf } from "./mend";
+import { quickFixOf } from "./quickFix";
 import type { Definition, Flaw } from "./types";
 
 interface Props {

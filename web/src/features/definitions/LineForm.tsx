@@ -1,7 +1,7 @@
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { NumberField, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
-import { days, ownBasis } from "./fresh";
+import { days, ownBasis } from "./create";
 import { OpenForm } from "./OpenForm";
 import { type Placed, putLine, reachOf } from "./order";
 import { ActInput, BasisInput, PeriodInput } from "./Periods";
@@ -10,7 +10,7 @@ import { StageForm } from "./StageForm";
 import { TextInput } from "./TextInput";
 import type { Editing, Line } from "./types";
 import { WhoInput } from "./WhoInput";
-import { endings, fieldOptions, lineOptions, optionsOf } from "./words";
+import { endings, fieldOptions, lineOptions, optionsOf } from "./labels";
 
 type Of<Verb extends keyof Line> = Editing<NonNullable<Line[Verb]>> & { at: Placed };
 

@@ -5,7 +5,7 @@ import { useProcedure, useProcedures } from "../launch/api";
 import { useEditor } from "./context";
 import { NumberField, Part, SelectField, FormRow, CheckField, TextField } from "./controls";
 import type { Editing, Open } from "./types";
-import { fieldOptions } from "./words";
+import { fieldOptions } from "./labels";
 
 /** A linked case: which procedure, and which of its fields are filled in from ours or with a constant. */
 export function OpenForm({ value, onChange }: Editing<Open>) {

@@ -2,12 +2,12 @@ import { CloseOutlined, PlusOutlined } from "@ant-design/icons";
 import { useState } from "react";
 import { useEditor } from "./context";
 import { Add, SelectField, Tool } from "./controls";
-import { type Addition, additions, addLine } from "./fresh";
+import { type Addition, additions, addLine } from "./create";
 import { Item } from "./Item";
 import { LineForm } from "./LineForm";
 import { type ListAt, laneName, listsOf, moveLine, type Placed, placesOf, putLine, type Spot, without } from "./order";
 import { holdsFixed, isFixed, removeLine } from "./references";
-import { titleOf } from "./words";
+import { titleOf } from "./labels";
 
 /** The order as a numbered list in words. */
 export function OrderList() {

@@ -7,7 +7,7 @@ import { ReasonForm } from "../../components/ReasonForm";
 import { type DryRunQuery, publish, review, save } from "./api";
 import { Changes } from "./Changes";
 import { useEditor } from "./context";
-import { againstOf } from "./Rehearsal";
+import { againstOf } from "./DryRun";
 import type { View } from "./types";
 import type { Draft } from "./useDraft";
 import { Warnings } from "./Warnings";

@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import { saveBlob } from "../../lib/files";
-import { useDebounced } from "../../lib/settled";
+import { useDebounced } from "../../lib/useDebounced";
 import type { Definition } from "./types";
 
 export function useDefinitions() {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Addition, additions, addLine, openedToResidents, signed, typed, withRefusal } from "./fresh";
-import { quickFixOf } from "./mend";
+import { type Addition, additions, addLine, openedToResidents, signed, typed, withRefusal } from "./create";
+import { quickFixOf } from "./quickFix";
 import { moveLine, placeOf, placesOf, putLine, reachOf } from "./order";
 import { holdsFixed, mapAnswers, namesOf, putChoice, removeClock, removeLine, pruneReferences } from "./references";
 import { lineOf, sample } from "./sample";

@@ -2,7 +2,7 @@
 // condition, who may read a secret) stays as it is, and the checker points at it.
 import { fieldOf, mapLines, placeOf, placesOf, replaced, withoutLine } from "./order";
 import type { Answer, Choice, Definition, Line, Period, Stage, Test } from "./types";
-import { namedOptions, possible } from "./words";
+import { namedOptions, possible } from "./labels";
 
 function mapStages(d: Definition, change: (stage: Stage, line: Line) => Stage): Definition {
   return mapLines(d, (l) => (l.ask ? { ...l, ask: change(l.ask, l) } : l));

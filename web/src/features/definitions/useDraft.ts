@@ -2,7 +2,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { fetchDefinition, save } from "./api";
 import { newHistory, changed, type History, redone, undone } from "./history";
 import { pruneReferences } from "./references";

@@ -8,7 +8,7 @@ import { refresh } from "../../app/live";
 import { newKey } from "../../lib/ids";
 import { OpinionBox } from "../act/OpinionBox";
 import { sendAction } from "../act/useAct";
-import { bulkAnswersOf, sharedAnswers } from "./walk";
+import { bulkAnswersOf, sharedAnswers } from "./tasks";
 
 interface Props {
   chosen: TaskRow[];

@@ -4,10 +4,10 @@ import { useState } from "react";
 import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
-import { answersOf } from "../act/offers";
-import { useMarkRead } from "../act/useLooked";
+import { answersOf } from "../act/actions";
+import { useMarkRead } from "../act/useMarkRead";
 import { useCase } from "../../components/useCase";
-import { adjacentTasks } from "./walk";
+import { adjacentTasks } from "./tasks";
 
 interface Props {
   /** The tasks in the order of the list, and how many there are with those that are not shown yet. */

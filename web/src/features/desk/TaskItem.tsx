@@ -5,7 +5,7 @@ import type { TaskRow } from "../../api/types";
 import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { added, holderTitle, signs } from "../../lib/names";
-import { canAnswer } from "./walk";
+import { canAnswer } from "./tasks";
 
 interface Props {
   row: TaskRow;

@@ -8,7 +8,7 @@ import { type TaskFilter, useTasks } from "./api";
 import { Decide } from "./Decide";
 import { TaskItem } from "./TaskItem";
 import { useRowKeys } from "./useRowKeys";
-import { alike, canAnswer, bulkAnswersOf } from "./walk";
+import { alike, canAnswer, bulkAnswersOf } from "./tasks";
 
 export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Counts }) {
   const pages = useTasks(filter);

@@ -8,7 +8,7 @@ import { isOpen } from "../../lib/answers";
 import { useCase } from "../../components/useCase";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
-import { BallotResult } from "./Counted";
+import { BallotResult } from "./BallotResult";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
 import { seatedOf, share, votedOn } from "./days";

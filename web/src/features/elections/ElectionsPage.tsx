@@ -12,7 +12,7 @@ import { VotingNow } from "./attendance/VotingNow";
 import { Committees } from "./Committees";
 import { nextOf } from "../../lib/dayMarks";
 import { share } from "./days";
-import { ExpiringTerms } from "./Ending";
+import { ExpiringTerms } from "./ExpiringTerms";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 

@@ -2,7 +2,7 @@ import { Alert, Button, Checkbox, Input, InputNumber } from "antd";
 import { useId, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { useCount } from "./api";
 import { blank, type Figures, inputOf, missingIn, type OfficeFigures, type OtherFigures, replaced } from "./sheet";
 

@@ -1,7 +1,7 @@
 import { AutoComplete, Button, Checkbox, Input, InputNumber, Select } from "antd";
 import { Field } from "../../components/Field";
 import type { Editing, Indicator, Source, Way } from "./api";
-import { isShare, ofRegister } from "./words";
+import { isShare, ofRegister } from "./format";
 
 const ways: { value: Way; label: string }[] = [
   { value: "cases", label: "办结的件数" },

@@ -7,7 +7,7 @@ import { useUnitName } from "../../components/useUnitName";
 import { shortDay } from "../../lib/dates";
 import { rowLink } from "../registers/api";
 import { type Item, type Scored, type Scores, useItems } from "./api";
-import { fraction, points, target } from "./words";
+import { fraction, points, target } from "./format";
 
 interface Props {
   scores: Scores;

@@ -2,7 +2,7 @@ import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tansta
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { components } from "../../api/schema";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { usePages } from "../../components/usePages";
 
 type S = components["schemas"];

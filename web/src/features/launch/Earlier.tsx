@@ -7,7 +7,7 @@ import type { FormData, Procedure } from "../../api/types";
 import { useUnitName } from "../../components/useUnitName";
 import { dayOf, shortDay } from "../../lib/dates";
 import { copyForm, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
-import { useDebounced } from "../../lib/settled";
+import { useDebounced } from "../../lib/useDebounced";
 import { useCase } from "../../components/useCase";
 
 interface Props {

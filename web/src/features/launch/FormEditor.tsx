@@ -11,7 +11,7 @@ import { useMe } from "../../app/session";
 import { Uploads } from "../../components/Uploads";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
-import { currentFindings, stillRefused, useSuggestions } from "../../lib/proposals";
+import { currentFindings, stillRefused, useSuggestions } from "../../lib/findings";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck } from "./api";
 import { CheckPanel } from "./CheckPanel";

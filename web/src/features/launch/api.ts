@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
-import { useDebounced } from "../../lib/settled";
+import { useDebounced } from "../../lib/useDebounced";
 
 export function useProcedures() {
   return useQuery({

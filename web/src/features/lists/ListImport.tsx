@@ -5,7 +5,7 @@ import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { ListReport } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { Field } from "../../components/Field";
 import { BadCells, type CheckedFile, FileImport } from "../../components/FileImport";
 import { formatCounts } from "./changes";

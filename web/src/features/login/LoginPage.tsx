@@ -9,7 +9,7 @@ import type { DemoAccount } from "../../api/types";
 import { expired } from "../../app/session";
 import { onOtherTab, notifyOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
-import { hasOpinionDraft } from "../act/opinionMemory";
+import { hasOpinionDraft } from "../act/opinionDraft";
 import { DemoAccountList } from "./DemoAccountList";
 import { SSOButton } from "./SSOButton";
 import "./login.css";

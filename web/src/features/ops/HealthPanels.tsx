@@ -6,7 +6,7 @@ import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { formatBytes } from "../../lib/files";
 import type { useMachine } from "./api";
 import { formatDuration } from "./incidents";
-import { type Program, programsOf, formatRate } from "./vitals";
+import { type Program, programsOf, formatRate } from "./health";
 
 type Asked = ReturnType<typeof useMachine>;
 

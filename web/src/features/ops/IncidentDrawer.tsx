@@ -8,7 +8,7 @@ import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
 import { batchLink } from "./batchLink";
 import { useAffected, useIncident, useOperates } from "./api";
-import { IncidentActions } from "./Deeds";
+import { IncidentActions } from "./IncidentActions";
 import { IncidentTag } from "./IncidentItem";
 import { Remedies } from "./Remedies";
 

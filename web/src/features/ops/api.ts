@@ -4,7 +4,7 @@ import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
 import type { Incident, Order, Remedy } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";

@@ -3,7 +3,7 @@ import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 
 import type { idempotent } from "../../api/client";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { Attachment, Choice, Poll } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useRepeatable";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { Field } from "../../components/Field";
 import { Uploads } from "../../components/Uploads";
 import { voterNumber } from "../../lib/votes";

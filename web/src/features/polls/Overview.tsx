@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import { Skeleton } from "antd";
 import type { Board } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
-import { AccessLog } from "../../components/Readings";
+import { AccessLog } from "../../components/AccessLog";
 import { moment } from "../../lib/dates";
 import { amount, pollKindLabels, formatBuilding, grouped, percentFloor, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";

@@ -4,7 +4,7 @@ import { errorMessage } from "../../api/errors";
 import type { MessageTemplate, TemplateField, TemplateWords } from "../../api/types";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
 import { moment } from "../../lib/dates";
-import { useDebounced } from "../../lib/settled";
+import { useDebounced } from "../../lib/useDebounced";
 import { usePreview, useSaveTemplate } from "./api";
 import { ChipText } from "./ChipText";
 import { placeholderOf, toChips, toSource } from "./chips";

@@ -4,7 +4,7 @@ import { moment } from "../../lib/dates";
 import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
-import { forget, isKept, keep } from "./mine";
+import { forget, isKept, keep } from "./savedReports";
 import type { Go } from "./place";
 import { Keeping, Slip } from "./Slip";
 

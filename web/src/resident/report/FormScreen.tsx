@@ -6,11 +6,11 @@ import { file, type PublicForm, type Receipt } from "./api";
 import { arrived, type Draft, drafts, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
 import { FieldBox, showField } from "./FieldBox";
 import { check, fill, type Problems, titleOf } from "./form";
-import { keep } from "./mine";
+import { keep } from "./savedReports";
 import { PictureBox, picturesName } from "./PictureBox";
 import { blobOf } from "./pictures";
 import type { Go } from "./place";
-import { ConfirmButton } from "./Sure";
+import { ConfirmButton } from "./ConfirmButton";
 
 interface Props {
   form: PublicForm;

@@ -2,7 +2,7 @@ import { Problem, Screen } from "../Screen";
 import type { PublicForm } from "./api";
 import { Danger } from "./Danger";
 import { drafts } from "./draft";
-import { savedReports } from "./mine";
+import { savedReports } from "./savedReports";
 import type { Go } from "./place";
 
 interface Props {

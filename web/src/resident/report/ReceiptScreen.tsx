@@ -1,6 +1,6 @@
 import { Problem, Screen } from "../Screen";
 import type { Receipt } from "./api";
-import { isKept } from "./mine";
+import { isKept } from "./savedReports";
 import type { Go } from "./place";
 import { Keeping, Slip } from "./Slip";
 

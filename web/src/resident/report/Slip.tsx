@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { grouped, linkOf } from "./code";
-import { forget, isKept, keep, type SavedReport } from "./mine";
+import { forget, isKept, keep, type SavedReport } from "./savedReports";
 import type { Go } from "./place";
-import { ConfirmButton } from "./Sure";
+import { ConfirmButton } from "./ConfirmButton";
 
 /** Number and code, as they would stand on a slip from the counter. */
 export function Slip({ report }: { report: SavedReport }) {

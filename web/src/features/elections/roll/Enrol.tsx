@@ -4,7 +4,7 @@ import { errorMessage } from "../../../api/errors";
 import type { Electorate, Enrolment } from "../../../api/types";
 import { Field } from "../../../components/Field";
 import { correctElectorate, useRollWrite } from "./api";
-import { kindLabels } from "./words";
+import { kindLabels } from "./labels";
 
 const nobody: Enrolment = { name: "", id: "", group: "", home: "", kind: "local", since: "" };
 

@@ -4,7 +4,7 @@ import { errorMessage } from "../../../api/errors";
 import type { Electorate, ElectionBoard } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ObjectionList } from "../../../components/ObjectionList";
-import { AccessLog } from "../../../components/Readings";
+import { AccessLog } from "../../../components/AccessLog";
 import { Retention } from "../../../components/Retention";
 import { moment, shortDay } from "../../../lib/dates";
 import { grouped } from "../../../lib/votes";

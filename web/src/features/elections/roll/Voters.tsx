@@ -8,7 +8,7 @@ import { LoadMore } from "../../../components/LoadMore";
 import { SearchField } from "../../../components/SearchField";
 import { grouped } from "../../../lib/votes";
 import { correctElectorate, useRollWrite, useVoters } from "./api";
-import { kindLabels } from "./words";
+import { kindLabels } from "./labels";
 
 interface Props {
   number: string;

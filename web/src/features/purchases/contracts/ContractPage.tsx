@@ -7,10 +7,10 @@ import { Loaded } from "../../../components/Loaded";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
-import { ContractEntries } from "./Book";
+import { ContractEntries } from "./ContractEntries";
 import { type EntryTarget, EntryForm } from "./EntryForm";
 import { Stages } from "./Stages";
-import { grounds, surplusOf } from "./words";
+import { grounds, surplusOf } from "./labels";
 import "./contracts.css";
 
 /** The page of one contract: what is due, accepted and paid, and all its entries. */

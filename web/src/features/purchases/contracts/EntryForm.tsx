@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { keys } from "../../../api/keys";
 import type { Contract, ContractEntry } from "../../../api/types";
-import { useIdempotencyKey } from "../../../api/useRepeatable";
+import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
 import { write } from "./api";
 import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, Short, TerminationFields } from "./fields";
-import { type Ground, isOpen, surplusOf, type Verdict } from "./words";
+import { type Ground, isOpen, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =

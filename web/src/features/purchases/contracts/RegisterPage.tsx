@@ -5,7 +5,7 @@ import { Link, useNavigate, useSearchParams } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { ContractTerms } from "../../../api/types";
-import { useIdempotencyKey } from "../../../api/useRepeatable";
+import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { DayInput } from "../../../components/DayInput";

@@ -4,7 +4,7 @@ import { DayInput } from "../../../components/DayInput";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { formatYuan } from "../../../lib/money";
 import type { Values } from "./EntryForm";
-import { grounds, verdicts } from "./words";
+import { grounds, verdicts } from "./labels";
 
 interface Named {
   name: keyof Values;

@@ -8,7 +8,7 @@ import type { DryRunQuery } from "./api";
 import { Changes } from "./Changes";
 import { useEditor } from "./context";
 import { QuickFixButton } from "./Item";
-import { quickFixOf } from "./mend";
+import { quickFixOf } from "./quickFix";
 import type { Flaw, Proof, View } from "./types";
 import { Warnings } from "./Warnings";
 

@@ -2,7 +2,7 @@
 import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
 import { leading, recode } from "./references";
 import type { Answer, Basis, Clock, Definition, Field, Line, Period, Stage, Test } from "./types";
-import { fieldTypes, possible } from "./words";
+import { fieldTypes, possible } from "./labels";
 
 /**
  * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions

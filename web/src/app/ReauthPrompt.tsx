@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect, useState } from "react";
-import { onReauthNeeded, type ReauthMethod } from "../api/proof";
+import { onReauthNeeded, type ReauthMethod } from "../api/reauth";
 
-const ReauthDialog = lazy(() => import("./ProofDialog"));
+const ReauthDialog = lazy(() => import("./ReauthDialog"));
 
 interface Asked {
   proof: ReauthMethod;

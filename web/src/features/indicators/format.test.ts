@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { periods, points, summary } from "./words";
+import { periods, points, summary } from "./format";
 
 test("points are written from their tenths", () => {
   expect([0, 7, 45, 100].map(points)).toEqual(["0", "0.7", "4.5", "10"]);

@@ -6,7 +6,7 @@ import { Qr } from "../../components/Qr";
 import { saveText } from "../../lib/files";
 import { drawQr } from "../../lib/qr";
 import type { Row } from "./types";
-import { statesOf } from "./words";
+import { statesOf } from "./labels";
 
 export function States({ row }: { row: Row }) {
   return statesOf(row).map(({ text, tone }) => (

@@ -6,7 +6,7 @@ import { useMe } from "../../app/session";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { longMoment, moment } from "../../lib/dates";
-import { deliveryStates, runStates, unfinishedStates } from "./inside";
+import { deliveryStates, runStates, unfinishedStates } from "./runtime";
 import { useDeliveries, useCaseRuntime, useResend } from "./api";
 
 /** For those who keep it running: what the case waits for, what the engine is doing with it, and who was told. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Lane, MachineQueue } from "../../api/types";
-import { programsOf, formatRate } from "./vitals";
+import { programsOf, formatRate } from "./health";
 
 const lane = (kind: Lane["kind"], more: Partial<Lane> = {}): Lane => ({
   kind,

@@ -1,5 +1,5 @@
 // Flaws that have one obvious cure. The checker judges the result as it does any other change.
-import { addLine } from "./fresh";
+import { addLine } from "./create";
 import { listsOf, type Placed, placesOf } from "./order";
 import { mapAnswers } from "./references";
 import type { Act, Answer, Definition, Flaw } from "./types";

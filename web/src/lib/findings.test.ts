@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { applySuggestions, currentFindings, stillRefused } from "./proposals";
+import { applySuggestions, currentFindings, stillRefused } from "./findings";
 
 it("fills what is empty, and follows its own proposal", () => {
   expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });

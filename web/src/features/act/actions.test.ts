@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ActionOffer } from "../../api/types";
-import { answersOf, defaultInput, groupActions, isQuick } from "./offers";
+import { answersOf, defaultInput, groupActions, isQuick } from "./actions";
 
 const offer = (action: string, task?: string, needs: Partial<ActionOffer["needs"]> = {}): ActionOffer => ({
   action,

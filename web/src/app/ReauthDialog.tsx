@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Form, Input, Modal } from "antd";
 import { api } from "../api/client";
 import { errorMessage } from "../api/errors";
-import type { ReauthMethod } from "../api/proof";
+import type { ReauthMethod } from "../api/reauth";
 import { CodeInput } from "../components/CodeInput";
 
 interface Values {

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { api, idempotent } from "./client";
-import { onReauthNeeded, type ReauthMethod } from "./proof";
+import { onReauthNeeded, type ReauthMethod } from "./reauth";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { TaskRow } from "../../api/types";
-import { adjacentTasks, sharedAnswers } from "./walk";
+import { adjacentTasks, sharedAnswers } from "./tasks";
 
 const row = (id: string, more: object = {}, offer: object = {}) =>
   ({

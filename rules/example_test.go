@@ -41,3 +41,56 @@ func ExampleElection_Count() {
 	// 委员应选 2 人：甲当选，其余待重新投票后确定。委员：乙、丙得票相同，须重新投票，得票多的当选。
 	// 委员应选 2 人：甲、丙当选。
 }
+
+// "Two thirds or more" (以上) includes the limit; "more than two thirds" (超过) does not.
+func ExampleRatio() {
+	fmt.Println(rules.AtLeast2of3.OK(40, 60), rules.AtLeast2of3.Least(60))
+	fmt.Println(rules.MoreThan2of3.OK(40, 60), rules.MoreThan2of3.Least(60))
+	// Output:
+	// true 40
+	// false 41
+}
+
+// Every figure of a rule pack names its source, and says whether a district may change it.
+func ExampleLoad() {
+	pack, err := rules.Load("cn.rcl2025.convention")
+	if err != nil {
+		panic(err)
+	}
+	notice, err := pack.Figure("meeting_notice")
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(notice.Value, notice.Unit, "fixed:", notice.Fixed)
+	fmt.Println(notice.Source.Article)
+	// Output:
+	// 10 day fixed: true
+	// 城市居民委员会组织法（2025年修订）第二十六条
+}
+
+// Article 278 of the Civil Code counts both owners and floor area. Here enough owners agree, but they hold too little of the area.
+func ExampleJudge() {
+	rule, err := rules.FindConsentRule("cc278.special")
+	if err != nil {
+		panic(err)
+	}
+	verdict, err := rules.Judge(rule, rules.Totals{
+		Counting: rules.ByOwner,
+		All:      rules.Weight{Heads: 100, Area: 1_000_000}, // areas are in 0.01 m²
+		Yes:      rules.Weight{Heads: 60, Area: 590_000},
+		No:       rules.Weight{Heads: 20, Area: 210_000},
+	})
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(verdict.Outcome)
+	for _, test := range verdict.Tests {
+		fmt.Println(test.Measure, test.Left, "of", test.Right, "needs", test.Ratio, test.Met)
+	}
+	// Output:
+	// rejected
+	// heads 80 of 100 needs 2/3 以上 true
+	// area 800000 of 1000000 needs 2/3 以上 true
+	// heads 60 of 80 needs 3/4 以上 true
+	// area 590000 of 800000 needs 3/4 以上 false
+}

@@ -1,4 +1,5 @@
-// Package docs_test holds the docs against the project: whatever they name has to exist. It reads sources only, and starts nothing.
+// Package docs_test checks the docs against the source: what they name must exist, what they quote must match, and the README's Go program
+// must run.
 package docs_test
 
 import (
@@ -11,13 +12,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // project is what the docs may name: files and folders by their path from the root, with the text of sources, and the routes of the API.
 type project struct {
 	files  map[string]string
-	routes []string // GET /cases/{}
+	names  map[string]bool // from goNames; set by the tests that check pages
+	routes []string        // GET /cases/{}
 }
 
 func read(t *testing.T) project {
@@ -94,7 +97,7 @@ func (p project) wrong(page, text string) (wrong []string) {
 			wrong = append(wrong, line)
 		}
 	}
-	return wrong
+	return append(wrong, p.misquoted(text)...)
 }
 
 var (
@@ -144,25 +147,6 @@ func (p project) holds(word string, short bool) bool {
 		}
 	}
 	return false
-}
-
-var name = regexp.MustCompile(`^([a-z]+)\.([A-Z]\w*)$`)
-
-// declares tells whether a package of ours has the name that a word such as record.Case gives it.
-func (p project) declares(word string) bool {
-	m := name.FindStringSubmatch(word)
-	if m == nil {
-		return true
-	}
-	ours := false
-	for file, text := range p.files {
-		if path.Base(path.Dir(file)) == m[1] && path.Ext(file) == ".go" && !strings.Contains(file, "/testdata/") {
-			if ours = true; regexp.MustCompile(`\b` + m[2] + `\b`).MatchString(text) {
-				return true
-			}
-		}
-	}
-	return !ours
 }
 
 var making = regexp.MustCompile(`^make ([a-z][a-z -]*)`)
@@ -269,17 +253,23 @@ var test = regexp.MustCompile(`\bTest[A-Z]\w+`)
 // tests tells whether there are the tests that a line names.
 func (p project) tests(line string) bool {
 	return !slices.ContainsFunc(test.FindAllString(line, -1), func(name string) bool {
-		return !strings.Contains(p.sources(""), "\nfunc "+name)
+		for declared := range p.names {
+			if strings.HasPrefix(declared, name) {
+				return false
+			}
+		}
+		return true
 	})
 }
 
 func TestDocsNameWhatExists(t *testing.T) {
 	t.Parallel()
 	p := read(t)
+	p.names = goNames(t, p.files)
 	pages := 0
 	for page, text := range p.files {
 		if path.Ext(page) == ".md" && (path.Dir(page) == "." || strings.HasPrefix(page, "docs/")) {
-			require.Empty(t, p.wrong(page, text), page)
+			assert.Empty(t, p.wrong(page, text), page)
 			pages++
 		}
 	}
@@ -290,6 +280,7 @@ func TestDocsNameWhatExists(t *testing.T) {
 func TestFalseNamesAreFound(t *testing.T) {
 	t.Parallel()
 	p := read(t)
+	p.names = goNames(t, p.files)
 	for right, wrong := range map[string]string{
 		"[x](api.md#errors)":                                "[x](api.md#mistakes)",
 		"[x](handbook/backup.md)":                           "[x](handbook/restore.md)",
@@ -297,6 +288,9 @@ func TestFalseNamesAreFound(t *testing.T) {
 		"`procedure/<kind>/form.json`":                      "`procedure/<kind>/shape.json`",
 		"```sh\ndeploy/new-secrets\n```":                    "```sh\ndeploy/old-secrets\n```",
 		"`procedure.Stage`":                                 "`procedure.Platform`",
+		"`Stage.Writes`":                                    "`Stage.Decide`",
+		"`workflows.Case.Decide`":                           "`procedure.Case.Decide`",
+		"`AwaitDisplay`":                                    "`AwaitNothing`",
 		"`make lint test-web`":                              "`make lint test-wab`",
 		"`GONGZHI_LISTEN_FILE`":                             "`GONGZHI_HEAR`",
 		"`gongzhi verify case 1 --data x`":                  "`gongzhi verify matter 1 --data x`",
@@ -310,6 +304,13 @@ func TestFalseNamesAreFound(t *testing.T) {
 		require.Empty(t, p.wrong("docs/x.md", right))
 		require.NotEmpty(t, p.wrong("docs/x.md", wrong), wrong)
 	}
+
+	p.files["a.go"] = "first()\n\tsecond()\nthird()\n"
+	quote := func(lines string) []string { return p.wrong("docs/x.md", "```go\n// a.go\n"+lines+"```") }
+	require.Empty(t, quote("first()\nsecond()\n"))
+	require.Empty(t, quote("first()\n// ...\nthird()\n"))
+	require.NotEmpty(t, quote("first()\nthird()\n"))
+	require.NotEmpty(t, quote("third()\n// ...\nfirst()\n"))
 }
 
 // TestEverySettingIsInTheHandbook keeps the page of settings complete.

@@ -1,0 +1,100 @@
+package docs_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// goNames indexes the declarations of all Go files in each form that a page may use: Name, pkg.Name, Type.Member and pkg.Type.Member.
+// A package is indexed as "pkg.".
+func goNames(t *testing.T, files map[string]string) map[string]bool {
+	t.Helper()
+	names := map[string]bool{}
+	for file, text := range files {
+		if path.Ext(file) != ".go" || strings.Contains(file, "/testdata/") {
+			continue
+		}
+		parsed, err := parser.ParseFile(token.NewFileSet(), file, text, parser.SkipObjectResolution)
+		require.NoError(t, err)
+		pkg := parsed.Name.Name + "."
+		names[pkg] = true
+		add := func(owner string, ids ...*ast.Ident) {
+			for _, id := range ids {
+				names[id.Name], names[owner+id.Name], names[pkg+owner+id.Name] = true, true, true
+			}
+		}
+		ast.Inspect(parsed, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.FuncDecl:
+				add(receiver(n), n.Name)
+			case *ast.ValueSpec:
+				add("", n.Names...)
+			case *ast.TypeSpec:
+				add("", n.Name)
+				for _, member := range members(n.Type) {
+					add(n.Name.Name+".", member.Names...)
+				}
+			default:
+				return true
+			}
+			return false
+		})
+	}
+	return names
+}
+
+// receiver returns "Type." for a method, and "" for a function.
+func receiver(f *ast.FuncDecl) (owner string) {
+	if f.Recv != nil {
+		ast.Inspect(f.Recv.List[0].Type, func(n ast.Node) bool {
+			if id, ok := n.(*ast.Ident); ok && owner == "" {
+				owner = id.Name + "."
+			}
+			return true
+		})
+	}
+	return owner
+}
+
+func members(typ ast.Expr) []*ast.Field {
+	switch typ := typ.(type) {
+	case *ast.StructType:
+		return typ.Fields.List
+	case *ast.InterfaceType:
+		return typ.Methods.List
+	}
+	return nil
+}
+
+var goName = regexp.MustCompile(`^([a-z]+\.)?[A-Z]\w*[a-z]\w*(\.[A-Z]\w*)?$`)
+
+// declares tells whether a word that looks like an exported Go name is declared. Names in other modules' packages pass.
+func (p project) declares(word string) bool {
+	m := goName.FindStringSubmatch(word)
+	return m == nil || p.names[word] || m[1] != "" && !p.names[m[1]]
+}
+
+var excerpt = regexp.MustCompile("(?ms)^```(?:go|tsx?)\n// (\\S+)\n(.*?)^```$")
+
+// misquoted lists the code blocks that start with a file's path in a comment and are not a passage of that file. White space may differ,
+// and a line "// ..." stands for omitted lines.
+func (p project) misquoted(text string) (wrong []string) {
+	for _, m := range excerpt.FindAllStringSubmatch(text, -1) {
+		rest := space.ReplaceAllString(p.files[m[1]], "")
+		for _, passage := range strings.Split(m[2], "// ...\n") {
+			var found bool
+			if _, rest, found = strings.Cut(rest, space.ReplaceAllString(passage, "")); !found {
+				wrong = append(wrong, m[1]+": "+passage)
+				break
+			}
+		}
+	}
+	return wrong
+}

@@ -8,43 +8,43 @@ import (
 	"go.temporal.io/sdk/activity"
 )
 
-// BatchRunner does what a batch says to its next cases, at most n of them; a server.Batcher does. beat is called before each; where it
-// is false somebody else goes on. more: something is left to do, after a while where one is given.
+// BatchRunner applies a batch to its next n cases at most. It calls beat before each and stops if that returns false, leaving the rest
+// to another worker. more reports that cases remain; after is an optional delay before the next call.
 type BatchRunner interface {
 	RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error)
 }
 
-// RunningBatches knows which batches have to be carried out.
+// RunningBatches lists the batches in the running state.
 type RunningBatches interface {
 	RunningBatches(ctx context.Context) ([]string, error)
 }
 
-// BatchStarter has a batch carried out. It may be told twice.
+// BatchStarter starts a batch's workflow. It is idempotent.
 type BatchStarter interface {
 	StartBatch(ctx context.Context, id string) error
 }
 
-// Batches holds what carrying out batches (批量处置) needs. Its methods are the activities.
+// Batches holds the dependencies of the activities that run batches (批量处置). Its methods are the activities.
 type Batches struct {
 	Runner  BatchRunner
 	Running RunningBatches
 	Starter BatchStarter
 }
 
-// The limits of one slice of a batch. A case may wait some seconds for its answer; whoever does not beat for longer is dead.
+// Size and timeouts of one RunBatch call. One case may take some seconds; a worker that sends no heartbeat for longer counts as dead.
 const (
 	BatchSlice     = 20
 	BatchLimit     = 5 * time.Minute
 	BatchHeartbeat = 20 * time.Second
 )
 
-// BatchRun is what one slice of a batch came to.
+// BatchRun is the result of RunBatch.
 type BatchRun struct {
 	More  bool          `json:"more"`
 	After time.Duration `json:"after,omitempty"` // to be waited before the next slice
 }
 
-// RunBatch does the next cases of a batch. Where it stood is in the database: it may be repeated.
+// RunBatch processes the next cases of a batch. Progress is in the database, so it is safe to retry.
 func (b *Batches) RunBatch(ctx context.Context, id string) (BatchRun, error) {
 	stopping := activity.GetWorkerStopChannel(ctx)
 	beat := func() bool {
@@ -60,7 +60,7 @@ func (b *Batches) RunBatch(ctx context.Context, id string) (BatchRun, error) {
 	return BatchRun{More: more, After: after}, err
 }
 
-// ReviveBatches has every batch carried out that runs: the program may have died before it told the engine.
+// ReviveBatches starts the workflow of every running batch, in case the process died before it reached Temporal.
 func (b *Batches) ReviveBatches(ctx context.Context) error {
 	ids, err := b.Running.RunningBatches(ctx)
 	for _, id := range ids {

@@ -9,14 +9,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Contracts keeps contracts on services, and messages that no event causes.
+// Contracts lists service contracts and queues notifications that no event causes.
 type Contracts interface {
 	Contracts(ctx context.Context) ([]contracts.Summary, error)
 	Tell(ctx context.Context, list []notify.Message) error
 }
 
-// RemindContracts tells the street that buys a service what is soon due: a payment, a deposit that must go back, a milestone. A message is
-// named after its contract and day, so that nobody is told of it twice.
+// RemindContracts notifies the street that buys a service of what is soon due: a payment, the return of a deposit, a milestone. A message's source is
+// its contract and day, so none is sent twice.
 func (r *Housekeeping) RemindContracts(ctx context.Context) error {
 	limits, err := contracts.LoadLimits()
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Housekeeping is what runs on a schedule of the engine.
+// Housekeeping holds the dependencies of the scheduled maintenance activities.
 type Housekeeping struct {
 	Commands  Commands
 	Engine    Engine
@@ -21,17 +21,17 @@ type Housekeeping struct {
 	Clock     func() procedure.Clock
 }
 
-// Leftovers clears away what nobody can use any more: sessions that have ended.
+// Leftovers deletes expired data, such as sessions that have ended.
 type Leftovers interface {
 	ClearLeftovers(ctx context.Context) error
 }
 
-// Opinions keeps as a draft what a person wrote with an action that was refused.
+// Opinions saves the comment of a refused command as its author's draft.
 type Opinions interface {
 	KeepOpinion(ctx context.Context, c record.Command) error
 }
 
-// ClearLeftovers clears away what nobody can use any more.
+// ClearLeftovers deletes expired data.
 func (r *Housekeeping) ClearLeftovers(ctx context.Context) error {
 	return r.Leftovers.ClearLeftovers(ctx)
 }
@@ -42,14 +42,14 @@ const (
 	batch = 500
 )
 
-// Swept is what one sweep did.
+// Swept counts the outcomes of one RelayCommands call.
 type Swept struct {
 	Done    int `json:"done"`
 	Refused int `json:"refused"`
 	Unknown int `json:"unknown"` // to be repeated by the next sweep
 }
 
-// RelayCommands repeats stored commands whose fate is not known, with the same ids, until their cases have taken or refused them.
+// RelayCommands resends stored commands whose outcome is unknown, with the same ids, until their cases accept or refuse them.
 func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	var s Swept
 	pending, err := r.Commands.PendingCommands(ctx, r.Now().Add(-grace), batch)

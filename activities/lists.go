@@ -15,14 +15,14 @@ type ListRequest struct {
 	Changed  []string // numbers of the items that the version changes
 }
 
-// ListNumber is a new version's number and the version it stands on.
+// ListNumber is the number of a new list version and of the version it is based on.
 type ListNumber struct {
 	Version string   `json:"version"`
 	Base    string   `json:"base"`
 	Gone    []string `json:"gone,omitempty"` // those of the changed items that have left the list
 }
 
-// NumberList gives out the number of a new list version.
+// NumberList allocates the number of a new list version.
 func (a *Activities) NumberList(ctx context.Context, r ListRequest) (ListNumber, error) {
 	v, base, err := a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
 	n := ListNumber{Version: v, Base: base}
@@ -44,8 +44,8 @@ type ItemRequest struct {
 	Case     string
 }
 
-// FindItems reads the items that a case put on the current list, so that it can take them off again. What people wrote about them
-// stays out of the engine.
+// FindItems returns the items that a case put on the current list, so that it can remove them again. Free text is cleared to keep
+// it out of the workflow history.
 func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.ListItem, error) {
 	list, err := a.Lists.List(ctx, r.District, "")
 	if err != nil {

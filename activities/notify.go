@@ -21,26 +21,26 @@ type Outbox interface {
 	Robots
 }
 
-// Postman tells people what was recorded. It has no loop of its own: a schedule of the engine calls it.
+// Postman holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
 type Postman struct {
 	Outbox  Outbox
 	Senders map[notify.Channel]notify.Sender // of the channels that are set up
 	Now     func() time.Time                 // engine time
 	Clock   func() procedure.Clock
-	// PublicURL is where people reach the platform; empty: letters have no link.
+	// PublicURL is the base of links in messages; if it is empty they have no link.
 	PublicURL      string
-	MailsPerMinute int // 0: as many as there are
+	MailsPerMinute int // 0: unlimited
 }
 
 const (
 	deliveryBatch = 500
-	// DeliveryLimit bounds one batch; whoever has not settled its deliveries a while after it has lost them.
+	// DeliveryLimit is the timeout of one batch. The claim on deliveries that are not settled expires shortly after it.
 	DeliveryLimit = 3 * time.Minute
 	claimSlack    = time.Minute
-	// stationLimit bounds what one station may take of it, and stationsAtOnce how many are spoken to at the same time.
-	stationLimit   = 2 * time.Minute
-	stationsAtOnce = 16
-	settleLimit    = 20 * time.Second
+	// destinationLimit is the timeout for one destination, and maxDestinations the number of destinations served concurrently.
+	destinationLimit = 2 * time.Minute
+	maxDestinations  = 16
+	settleLimit      = 20 * time.Second
 )
 
 func (p *Postman) tick() notify.Tick {
@@ -54,12 +54,12 @@ func (p *Postman) tick() notify.Tick {
 	return t
 }
 
-// FanOutMessages makes the deliveries of at most 500 messages.
+// FanOutMessages creates the deliveries of at most 500 messages.
 func (p *Postman) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
 	return p.Outbox.FanOut(ctx, p.tick())
 }
 
-// Posted is what one batch of deliveries came to.
+// Posted counts the outcomes of one batch of deliveries.
 type Posted struct {
 	Sent   int  `json:"sent"`
 	Again  int  `json:"again"`
@@ -67,7 +67,7 @@ type Posted struct {
 	More   bool `json:"more"` // there are more to be sent at once
 }
 
-// SendDeliveries sends at most 500 deliveries. Each station is spoken to by itself: one that does not answer holds up no other.
+// SendDeliveries sends at most 500 deliveries. Destinations are served concurrently, so one that does not answer delays no other.
 func (p *Postman) SendDeliveries(ctx context.Context) (Posted, error) {
 	t := p.tick()
 	list, err := p.Outbox.ClaimDeliveries(ctx, t, t.Engine.Add(DeliveryLimit+claimSlack), deliveryBatch)
@@ -84,7 +84,7 @@ func (p *Postman) SendDeliveries(ctx context.Context) (Posted, error) {
 		errs  []error
 		mu    sync.Mutex
 		work  sync.WaitGroup
-		slots = make(chan struct{}, stationsAtOnce)
+		slots = make(chan struct{}, maxDestinations)
 	)
 	for _, l := range loads {
 		slots <- struct{}{}
@@ -117,14 +117,14 @@ func (p *Postman) SendDeliveries(ctx context.Context) (Posted, error) {
 	return total, errors.Join(errs...)
 }
 
-// load is what goes to one station. A parcel of a digest stands for several deliveries.
+// load is what goes to one destination. The parcel of a digest covers several deliveries.
 type load struct {
 	sender     notify.Sender // nil: the channel is not set up any more
 	parcels    []notify.Parcel
 	deliveries [][]notify.Delivery
 }
 
-// load packs deliveries by station, in their order. Early reminders that wait for the digest become one letter for each person and
+// load groups deliveries by destination, in their order. Early reminders that wait for the digest become one message for each person and
 // channel.
 func (p *Postman) load(ctx context.Context, list []notify.Delivery) (map[string]*load, error) {
 	loads := map[string]*load{}
@@ -206,7 +206,7 @@ func (p *Postman) link(number string) string {
 	return p.PublicURL + "/cases/" + url.PathEscape(number)
 }
 
-// deliver sends what goes to one station, and says how each delivery ended. failing: some of it is to be tried again.
+// deliver sends a destination's load and returns the result of each delivery. failing reports that some are to be retried.
 func (p *Postman) deliver(ctx context.Context, l *load) (results []notify.Result, failing bool) {
 	var errs []error
 	if l.sender == nil {
@@ -214,7 +214,7 @@ func (p *Postman) deliver(ctx context.Context, l *load) (results []notify.Result
 			errs = append(errs, &notify.Hopeless{Reason: notify.Unconfigured(ds[0].Channel)})
 		}
 	} else {
-		sending, cancel := context.WithTimeout(ctx, stationLimit)
+		sending, cancel := context.WithTimeout(ctx, destinationLimit)
 		defer cancel()
 		switch l.deliveries[0][0].Channel {
 		case notify.Webhook:
@@ -222,7 +222,7 @@ func (p *Postman) deliver(ctx context.Context, l *load) (results []notify.Result
 			errs = SendToRobot(sending, p.Outbox, l.sender, l.parcels, p.Now)
 		case notify.Mail:
 			l.urgentFirst()
-			errs = pace{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, l.sender, l.parcels, p.Now())
+			errs = rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, l.sender, l.parcels, p.Now())
 		default:
 			errs = l.sender.Send(sending, l.parcels)
 		}

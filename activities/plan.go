@@ -36,7 +36,7 @@ type PlanRequest struct {
 	Opening *Opening
 }
 
-// Opening is what decides who must recuse himself from a stage.
+// Opening holds the inputs that decide who is recused from a stage.
 type Opening struct {
 	Kind     procedure.Kind
 	Version  int
@@ -46,7 +46,7 @@ type Opening struct {
 	Sign     procedure.Sign
 }
 
-// Reckoning is a deadline to compute.
+// Reckoning is the input of a deadline computation.
 type Reckoning struct {
 	Anchor time.Time
 	Rule   calendar.Rule
@@ -55,17 +55,18 @@ type Reckoning struct {
 	On calendar.Date
 }
 
-// Plan is who must act on a stage and by when. It stays in the history, so a new holiday table never disturbs a running stage.
+// Plan is who must act on a stage and by when. It is stored in the workflow history, so loading a new holiday table does not by itself change a
+// running stage.
 type Plan struct {
 	Holders  []procedure.Holder  `json:"holders,omitempty"`
 	Unmanned []int               `json:"unmanned,omitempty"` // indexes into Holders
-	Recused  []procedure.Recused `json:"recused,omitempty"`  // those of Holders who must stay out
+	Recused  []procedure.Recused `json:"recused,omitempty"`  // those of Holders who are recused
 	Superior *procedure.Holder   `json:"superior,omitempty"`
 	Deadline *calendar.Deadline  `json:"deadline,omitempty"` // without its ledger
 	Alarms   []procedure.Alarm   `json:"alarms,omitempty"`
 }
 
-// Plan resolves a seat to holders and reckons the dates.
+// Plan resolves a seat to its holders and computes the deadline and its alarms.
 func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	ctx = r.AsOf.Context(ctx)
 	var p Plan
@@ -141,7 +142,7 @@ const (
 	afternoon = 14 * time.Hour
 )
 
-// Ladder lists the alarms of a case's deadline that are still to come: 提前提醒, 黄牌, 到期, 红牌, 上报上级.
+// Ladder returns the future alarms of a deadline: 提前提醒, 黄牌, 到期, 红牌, 上报上级.
 func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superior bool, number string, now time.Time) []procedure.Alarm {
 	if d.Open {
 		return nil
@@ -153,7 +154,7 @@ func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superio
 		}
 	}
 	all = Spread(all, number) // before what has passed is left out: within that minute a case may still be waiting for its second
-	// What has passed is not climbed late, but the card that holds now is shown at once, and a red one is reported at once.
+	// Past alarms do not fire late, except that the card that applies now is shown at once, and a red one is escalated at once.
 	card := -1
 	for i, alarm := range all {
 		if !alarm.At.After(now) && (alarm.Rung == procedure.RungYellow || alarm.Rung == procedure.RungRed) {
@@ -195,7 +196,7 @@ func warnings(cal *calendar.Calendar, d calendar.Deadline, remindDays int) []pro
 	return slices.DeleteFunc(all, func(a procedure.Alarm) bool { return !a.At.After(d.Anchor) })
 }
 
-// short tells whether a period has no working day between that on which it begins and its last one, so that there is no day before on
+// short reports whether a period has no working day between that on which it begins and its last one, so that there is no day before on
 // which to warn. Pauses make no period short.
 func short(cal *calendar.Calendar, d calendar.Deadline) bool {
 	last := d.Day
@@ -221,15 +222,14 @@ func workdayBefore(cal *calendar.Calendar, d calendar.Date, n int) calendar.Date
 // spread is how far the reminders of one moment lie apart at most.
 const spread = time.Minute
 
-// atHour tells whether a reminder comes at a time of the day that many have in common.
+// atHour reports whether a reminder comes at a time of the day that many have in common.
 func atHour(t time.Time) bool {
 	since := t.Sub(calendar.DateOf(t).Start())
 	return since == morning || since == afternoon
 }
 
-// Spread gives every case its own moment within the minute of a reminder: on a morning on which thousands of cases are due, what
-// people do meanwhile does not have to wait for all of them. The red card keeps its moment: it is the deadline itself. Nothing
-// comes earlier than the ladder says, and no rung passes the next.
+// Spread adds up to a minute of jitter, derived from the case number, to reminders, so that users do not wait behind thousands of cases that are due
+// on one morning. The red card is not moved: it is the deadline itself. No alarm fires earlier, and their order is kept.
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(number)) // it cannot fail

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Parties knows whom the form of a case names, and which people hold a post.
+// Parties looks up the parties named in a case's form and the people who hold a post.
 type Parties interface {
 	Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error)
 	Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error)

@@ -11,30 +11,30 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// Robots knows what each robot was sent, and what it said.
+// Robots stores the rate limit and the last error of each chat robot (机器人).
 type Robots interface {
 	ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error)
 	NoteRobot(ctx context.Context, address, refusal string, now time.Time) error
 }
 
-// SendToRobot sends parcels to one robot, no more than it takes in a minute. What the robot says is kept for its owner.
+// SendToRobot sends parcels to one chat robot within its limit per minute, and stores its last refusal for its owner.
 func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
 	choice := parcels[0].Choice
-	errs := pace{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
-	if refusal, known := lastWord(errs); known && choice.URL != "" {
+	errs := rateLimit{"机器人", choice.URL, choice.Form.PerMinute()}.send(ctx, robots, sender, parcels, now())
+	if refusal, known := lastAnswer(errs); known && choice.URL != "" {
 		_ = robots.NoteRobot(context.WithoutCancel(ctx), choice.URL, refusal, now()) // the next message says it again
 	}
 	return errs
 }
 
-// pace is how much a station takes in a minute, from all programs together; 0: anything.
-type pace struct {
+// rateLimit is a destination's rate limit per minute, shared by all processes; 0: unlimited.
+type rateLimit struct {
 	title, address string
 	most           int
 }
 
-// send postpones what is too much, each to the minute in which its turn comes.
-func (p pace) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
+// send sends what the limit allows and postpones the rest to the minutes in which there is capacity.
+func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
 	if p.most == 0 || p.address == "" {
 		return sender.Send(ctx, parcels)
 	}
@@ -54,8 +54,8 @@ func (p pace) send(ctx context.Context, robots Robots, sender notify.Sender, par
 	return errs
 }
 
-// lastWord is why a robot refused the last message that it answered for good; empty: it took it.
-func lastWord(errs []error) (refusal string, known bool) {
+// lastAnswer returns the robot's last final answer: why it refused the message, or empty if it accepted it.
+func lastAnswer(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
 		var hopeless *notify.Hopeless
 		switch {
@@ -68,7 +68,7 @@ func lastWord(errs []error) (refusal string, known bool) {
 	return refusal, known
 }
 
-// full tells whether a delivery waits only because its robot takes no more for now.
+// full reports whether a delivery waits only because its robot takes no more for now.
 func full(err error) bool {
 	var postponed *notify.Postponed
 	return errors.As(err, &postponed) && !postponed.Until.IsZero()

@@ -7,26 +7,26 @@ import (
 	"go.temporal.io/sdk/activity"
 )
 
-// Sweeper looks once for work that does not move, and keeps what it finds. An ops.Sweep does.
+// Sweeper runs the detectors for stuck work once and stores their findings. ops.Sweep implements it.
 type Sweeper interface {
 	Run(ctx context.Context) error
 }
 
-// Seater brings open tasks in line with the posts and parties of today.
+// Seater reassigns open tasks to match today's posts and parties.
 type Seater interface {
 	Reseat(ctx context.Context) error
 }
 
-// Watch holds what the sweeps for incidents need. Its method is the activity.
+// Watch holds the dependencies of the activity SweepIncidents.
 type Watch struct {
 	Sweeper Sweeper
 	Seater  Seater // optional
 }
 
-// maxReseat is how long a sweep waits for cases to take their changes of seats: the detectors must look also when no case answers.
+// maxReseat is how long a sweep waits for reassignments: the detectors must run even if no case answers.
 const maxReseat = 5 * time.Second
 
-// SweepIncidents reseats open tasks, and then lets every detector look once.
+// SweepIncidents reassigns open tasks and then runs every detector once.
 func (w *Watch) SweepIncidents(ctx context.Context) error {
 	if w.Seater != nil {
 		seating, cancel := context.WithTimeout(ctx, maxReseat)

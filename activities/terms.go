@@ -8,15 +8,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// Terms keeps when the terms of committees end, and whom was told of it.
+// Terms stores when the terms of committees end and which reminders were sent.
 type Terms interface {
 	Terms(ctx context.Context) ([]procedure.Term, error)
 	TermRules() (procedure.TermRules, error)
 	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
 }
 
-// RemindTerms tells each street, in one message, which of its communities have to elect soon (届满提醒). What it has told is kept with the
-// message: a run that is repeated finds nothing left to say.
+// RemindTerms sends each street one message that lists its communities that must elect soon (届满提醒). The reminder is marked as sent
+// together with the message, so a retry sends nothing.
 func (r *Housekeeping) RemindTerms(ctx context.Context) error {
 	rules, err := r.Terms.TermRules()
 	if err != nil {

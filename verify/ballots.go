@@ -215,7 +215,7 @@ func (v *recount) finishResult() {
 	}
 }
 
-// OutcomeName is the Chinese name of an outcome.
+// OutcomeName returns the Chinese name of an outcome.
 func OutcomeName(o string) string {
 	if name := map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o]; name != "" {
 		return name

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// pace is how far apart checkpoints may lie while ballots come in.
+// pace is the longest allowed interval between checkpoints while ballots come in.
 const pace = 60 * time.Second
 
 // point is what a checkpoint states.
@@ -55,7 +55,7 @@ type stated struct {
 	code, name string
 }
 
-// finishCheckpoints checks every checkpoint, and that all of them and those known from elsewhere are beginnings of this ledger.
+// finishCheckpoints checks every checkpoint, and that each, including those published elsewhere, is a prefix of this ledger.
 func (v *recount) finishCheckpoints() {
 	v.begin(pointCount, pointForm, pointSignature, pointGrowth, pointRoot, pointFinal, pointPace)
 	var all []stated
@@ -119,7 +119,7 @@ func (v *recount) checkPace(from int64, p point, name string) {
 	}
 }
 
-// checkRoots reckons the root at every stated size in one pass over the ledger.
+// checkRoots computes the root at every stated size in one pass over the ledger.
 func (v *recount) checkRoots(all []stated) {
 	slices.SortStableFunc(all, func(a, b stated) int { return int(min(max(a.size-b.size, -1), 1)) })
 	var tree frontier
@@ -199,7 +199,7 @@ func (v *recount) finishSeal() {
 	}
 }
 
-// exactSeal tells whether the line is the one way to write a seal with one signature.
+// exactSeal reports whether the line is the one way to write a seal with one signature.
 func exactSeal(line []byte, signed string) bool {
 	end := strings.LastIndex(signed, " ")
 	signature, err := base64.StdEncoding.Strict().DecodeString(strings.TrimSuffix(signed[end+1:], "\n"))

@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// State is how a check ended.
+// State is the result of a check.
 type State string
 
-// The ends of a check.
+// The results of a check.
 const (
 	Passed  State = "passed"
 	Failed  State = "failed"
 	Warned  State = "warned"  // worth a question, but no proof that something is wrong
-	Skipped State = "skipped" // it could not be made
+	Skipped State = "skipped" // the check could not run
 )
 
 // Check is one named check. Codes are stable; titles are for people.
@@ -21,8 +21,8 @@ type Check struct {
 	Code   string `json:"code"`
 	Title  string `json:"title"`
 	State  State  `json:"state"`
-	Detail string `json:"detail,omitempty"` // what was found first
-	Found  int64  `json:"found,omitempty"`  // how often
+	Detail string `json:"detail,omitempty"` // the first finding
+	Found  int64  `json:"found,omitempty"`  // number of findings
 }
 
 // The checks, in the order in which they are reported.

@@ -11,10 +11,10 @@ import (
 	"golang.org/x/mod/sumdb/note"
 )
 
-// ErrCheckpoint means that a text is no checkpoint signed by the key. The text around it says why, in Chinese.
+// ErrCheckpoint means that a text is not a checkpoint signed by the key. The wrapping error says why, in Chinese.
 var ErrCheckpoint = errors.New("检查点无效")
 
-// Comparison is what two checkpoints or more of one vote say together.
+// Comparison is the result of comparing two or more checkpoints of one vote.
 type Comparison struct {
 	Number string    `json:"number"`
 	Size   int64     `json:"size"`
@@ -23,7 +23,7 @@ type Comparison struct {
 	Checks []Check   `json:"checks"`
 }
 
-// OK tells whether nothing contradicts.
+// OK reports whether no check failed.
 func (c Comparison) OK() bool { return Report{Checks: c.Checks}.OK() }
 
 // The checks of checkpoints among themselves.
@@ -34,8 +34,8 @@ const (
 	pointKeptOwn = "checkpoint.kept"
 )
 
-// CompareCheckpoints compares a checkpoint with those that somebody has kept. Two of them alone show that the ledger was forked or rolled
-// back. Whether a longer ledger begins with the shorter one, only the export shows: give them to Known.Checkpoints.
+// CompareCheckpoints compares a checkpoint with ones saved earlier. Two checkpoints alone can show that the ledger was forked or rolled back. Only
+// the export shows whether the shorter ledger is a prefix of the longer: pass them in Known.Checkpoints.
 func CompareCheckpoints(later string, kept []string, key string) (Comparison, error) {
 	verifier, err := note.NewVerifier(key)
 	if err != nil {

@@ -46,7 +46,7 @@ func (t Totals) groups(silent string, area bool) map[string]Weight {
 	return map[string]Weight{"all": t.All, "participants": part, "yes": agree}
 }
 
-// reached tells whether part of whole reaches num/den: part×den against num×whole, in whole numbers of any size. Of nothing
+// reached reports whether part of whole reaches num/den: part×den against num×whole, in whole numbers of any size. Of nothing
 // nothing is reached.
 func reached(part, whole, num, den int64, strict bool) bool {
 	if whole <= 0 {
@@ -89,7 +89,7 @@ func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
 	return results, "passed"
 }
 
-// article278 says whether the vote also satisfies art. 278 of the Civil Code for what needs three quarters: two thirds take part,
+// article278 reports whether the vote also satisfies art. 278 of the Civil Code for what needs three quarters: two thirds take part,
 // and of those three quarters agree, in heads and in area. Only a count by owners has area. The clause that joins silent votes to
 // the majority is left aside.
 func article278(t Totals, silent, counting string) law278 {

@@ -20,7 +20,7 @@ const (
 // longest is the longest line that is read.
 const longest = 1 << 20
 
-// Weight is what voters count for: heads, and area in 0.01 m².
+// Weight is voting weight: heads, and area in 0.01 m².
 type Weight struct {
 	Heads int64 `json:"heads"`
 	Area  int64 `json:"area"`
@@ -229,7 +229,7 @@ func (l *lines) next() ([]byte, error) {
 	}
 }
 
-// reformed tells whether the lines that were read had another form than the exported one.
+// reformed reports whether the lines that were read had another form than the exported one.
 func (l *lines) reformed() bool { return l.saved || l.ends.changed }
 
 // decodeLine reads a line. A field that is not known, or more behind the object, would be something that nobody checks.

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// ErrReceipt means that a receipt proves nothing. The text around it says why, in Chinese.
+// ErrReceipt means that a receipt is invalid. The wrapping error says why, in Chinese.
 var ErrReceipt = errors.New("回执无效")
 
 // Receipt is a ballot that is proven to be in the ledger of a poll.
@@ -31,7 +31,7 @@ type Receipt struct {
 	At      time.Time `json:"at"`
 	Size    int64     `json:"size"`   // leaves that the checkpoint covers
 	Signed  time.Time `json:"signed"` // when it was signed
-	// Listed is the number under which the choice of a sealed vote stands on the list of ballots.
+	// Listed is the ballot's number on the published list of ballots of a sealed vote.
 	Listed string `json:"listed,omitempty"`
 
 	leaf tlog.Hash
@@ -51,8 +51,8 @@ type proof struct {
 	Hashes     []string `json:"hashes"`
 }
 
-// VerifyReceipt checks a receipt by the public key alone. It proves that the ballot was in the ledger when the checkpoint was signed;
-// that it counts, and how, the recount of the export shows.
+// VerifyReceipt checks a receipt with the public key alone. It proves that the ballot was in the ledger when the checkpoint was signed.
+// Whether and how it was counted is shown by the recount of the export.
 func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	text, _ := decoded(io.LimitReader(r, longest))
 	var file receiptFile

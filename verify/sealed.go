@@ -12,19 +12,19 @@ import (
 	"filippo.io/edwards25519"
 )
 
-// A sealed export has no ballot that anybody could read. It has two lists: who could vote, each who did with a sealed choice, and the
-// choices, each under a number that only its voter knows. The sealed choices can be added up without being opened. A sealed choice is
+// A sealed export contains no readable ballot. It has two lists: who could vote, each who did with a sealed choice, and the choices, each under a
+// number that only its voter knows. A sealed choice is a Pedersen commitment, so the choices can be added up without being opened:
 //
 //	C = value·J + salt·B      value: yes 1, no 2^80, abstain 2^160
 //
-// on the curve edwards25519, with its base point B. The sum of all C, each times the area of its voter, is therefore (area of yes + 2^80
-// area of no + 2^160 area of abstain)·J + (sum of the salts, each times the area)·B, and the export says both sums. Beside C stands a
-// proof that its value is one of the three.
+// on the curve edwards25519, with its base point B. The sum of all C, each times the area of its voter, is therefore (area of yes + 2^80 area of no +
+// 2^160 area of abstain)·J + (sum of the salts, each times the area)·B, and the export states both sums. Each C comes with a zero-knowledge proof
+// that its value is one of the three.
 
-// sealedText is before everything that is hashed.
+// sealedText is the domain separator that prefixes everything hashed.
 const sealedText = "gongzhi commitment 1\n"
 
-// sealedSize is C, and for each of the three values a question and an answer.
+// sealedSize is the size of C plus a challenge and a response for each of the three values.
 const sealedSize = 32 + 3*2*32
 
 // curve are the points that every sealed choice is made of: value times J.
@@ -59,8 +59,8 @@ func sealedPoint(text []byte) *edwards25519.Point {
 	return p
 }
 
-// proven tells whether the value of a sealed choice is one of the three. Of its three questions the writer can choose two; their sum is
-// the digest, which he cannot.
+// proven verifies the proof that a sealed choice has one of the three values. The prover can choose two of the three
+// challenges; their sum must be the digest, which the prover cannot choose.
 func (c curve) proven(number string, sealed []byte) bool {
 	point := sealedPoint(sealed[:32])
 	if point == nil {
@@ -103,7 +103,7 @@ func (c curve) seal(choice, salt string) []byte {
 	return p.Add(p, value).Bytes()
 }
 
-// opened tells whether the sum of some sealed choices has these three parts and that sum of salts.
+// opened reports whether the sum of some sealed choices has these three parts and that sum of salts.
 func (c curve) opened(sum *edwards25519.Point, salts string, yes, no, abstain int64) bool {
 	text, err := hex.DecodeString(salts)
 	if err != nil {

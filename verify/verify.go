@@ -1,5 +1,5 @@
-// Package verify recounts a vote from its public export alone. It shares no code with the platform: reading, counting and judging
-// are written a second time here, so that one mistake cannot hide in both. Every check has a stable code and a Chinese title.
+// Package verify recounts a vote from its public export alone. It shares no code with the platform: parsing, counting and applying the rule are
+// implemented a second time here, so that one bug cannot hide in both. Every check has a stable code and a Chinese title.
 package verify
 
 import (
@@ -18,33 +18,33 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// Known is what the reader of an export has from elsewhere. Without it an export can be shown to agree with itself, but not to
-// be the one that was published.
+// Known holds what the reader obtained independently of the export. Without it an export can be shown to be consistent, but not to be the one that
+// was published.
 type Known struct {
 	Key         string   // public key text, from the notice
 	Checkpoints []string // signed notes, from the notice or a witness
-	Receipts    []string // the files of voters who look for their ballots
+	Receipts    []string // receipt files of voters who want their ballots looked up
 }
 
-// Report is what a recount found.
+// Report is the result of a recount.
 type Report struct {
 	Number   string   `json:"number"`
 	Title    string   `json:"title"`
 	Question string   `json:"question"`
 	Rule     string   `json:"rule"` // title
 	Counting string   `json:"counting"`
-	Key      string   `json:"key"` // by which signatures were checked
+	Key      string   `json:"key"` // the key used to check signatures
 	Checks   []Check  `json:"checks"`
 	Voters   int64    `json:"voters"`
 	Ballots  int64    `json:"ballots"` // every version
 	Totals   Totals   `json:"totals"`  // recounted
 	Tests    []Result `json:"tests"`
 	Outcome  string   `json:"outcome,omitempty"` // passed, rejected, invalid; empty when it could not be judged
-	// Print is the fingerprint of the full roll, to be compared with the notice: it cannot be reckoned from a masked roll.
+	// Print is the fingerprint of the full roll, to be compared with the notice: it cannot be computed from a masked roll.
 	Print string `json:"fingerprint"`
 }
 
-// Result is one test of the rule, made anew.
+// Result is one test of the rule, recomputed.
 type Result struct {
 	Key     string `json:"key"`
 	Measure string `json:"measure"`
@@ -59,16 +59,16 @@ type Result struct {
 	Decides bool   `json:"decides"`
 }
 
-// OK tells whether every check that could be made passed. Warnings do not count; a check that a broken file made impossible
+// OK reports whether every check that could be made passed. Warnings do not count; a check that a broken file made impossible
 // always comes with one that failed.
 func (r Report) OK() bool {
 	return !slices.ContainsFunc(r.Checks, func(c Check) bool { return c.State == Failed })
 }
 
-// Verify recounts an export. An error is one of reading; whatever is wrong with the export is in the report.
+// Verify recounts an export. An error means that reading failed; problems with the export itself are in the report.
 func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 
-// Verify recounts an export and compares it with what is known from elsewhere.
+// Verify recounts an export and compares it with k.
 func (k Known) Verify(r io.Reader) (Report, error) {
 	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), mask: sha256.New()}
 	if err := v.read(r); err != nil {

@@ -173,7 +173,7 @@ func (w *world) deriveLeaves() {
 	}
 }
 
-// root is the root of the first size leaves, as x/mod reckons it.
+// root is the root of the first size leaves, as x/mod computes it.
 func (w *world) root(tb testing.TB, size int64) tlog.Hash {
 	var hashes []tlog.Hash
 	reader := tlog.HashReaderFunc(func(at []int64) (found []tlog.Hash, _ error) {

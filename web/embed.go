@@ -24,7 +24,7 @@ var dist embed.FS
 const (
 	index       = "index.html"
 	placeholder = "placeholder.html"
-	packed      = ".gz"     // the build puts the compressed twin of a file beside it
+	packed      = ".gz"     // suffix of the gzipped copy that the build writes beside a file
 	hashed      = "assets/" // Vite puts a content hash into the name of every file in this folder
 )
 
@@ -38,7 +38,7 @@ func Handler() http.Handler {
 	return handler(files)
 }
 
-// Built tells whether the binary holds a built console and not only the placeholder.
+// Built reports whether the binary holds a built console and not only the placeholder.
 func Built() bool {
 	_, err := fs.Stat(dist, "dist/"+index)
 	return err == nil
@@ -66,7 +66,7 @@ func handler(files fs.FS) http.Handler {
 	})
 }
 
-// isPage tells whether an address is one that the console's router may know: nothing below the folders of the program
+// isPage reports whether an address is one that the console's router may know: nothing below the folders of the program
 // itself, and no file beside the entry page. Below a page a dot is part of an id: /notices/XW-ZR-2026-014.n66.
 func isPage(name string) bool {
 	switch top, _, _ := strings.Cut(name, "/"); top {
@@ -100,7 +100,7 @@ func serve(w http.ResponseWriter, r *http.Request, files fs.FS, name string) boo
 	if strings.HasPrefix(name, hashed) {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	} else {
-		// The entry page names the hashed files, so it must be asked for anew after every upgrade: by its hash, which costs a line.
+		// The entry page names the hashed files, so it must be revalidated after every upgrade. The ETag makes that cheap.
 		h.Set("Cache-Control", "no-cache")
 		h.Set("ETag", fmt.Sprintf(`"%x"`, sha256.Sum256(content)))
 	}
@@ -108,7 +108,7 @@ func serve(w http.ResponseWriter, r *http.Request, files fs.FS, name string) boo
 	return true
 }
 
-// takesGzip tells whether a browser takes what is compressed with gzip.
+// takesGzip reports whether a browser takes what is compressed with gzip.
 func takesGzip(r *http.Request) bool {
 	for coding := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, weight, _ := strings.Cut(coding, ";")

@@ -8,7 +8,7 @@ import (
 	"gongzhi/workflows"
 )
 
-// Batches lets a worker of the sweeps carry out batches.
+// Batches registers the batch workflow and its activities on a worker of the Sweeps queue.
 func Batches(w worker.Worker, b *activities.Batches) {
 	w.RegisterWorkflowWithOptions(workflows.Batch, workflow.RegisterOptions{Name: workflows.BatchWorkflow})
 	w.RegisterActivity(b)

@@ -14,38 +14,38 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Faults keeps which activities fail again and again: the engine lists them nowhere.
+// Faults stores which activities keep failing. Temporal has no list of them.
 type Faults interface {
 	NoteFault(ctx context.Context, f record.Fault) error
 	ClearFault(ctx context.Context, number, run, activity string) error
 }
 
-// Noting makes an interceptor that notes the activities of cases which fail a second time, and clears the note when one comes to an
-// end. A note that cannot be kept is logged: the activity itself must not fail for it.
+// Noting returns an interceptor that records a fault when a case's activity fails on its second or a later attempt, and clears it when the
+// activity succeeds. If the fault cannot be stored, that is only logged: the activity must not fail because of it.
 func Noting(f Faults, now func() time.Time, log *slog.Logger) interceptor.WorkerInterceptor {
-	return &noting{faults: f, now: now, log: log}
+	return &faultRecorder{faults: f, now: now, log: log}
 }
 
-type noting struct {
+type faultRecorder struct {
 	interceptor.WorkerInterceptorBase
 	faults Faults
 	now    func() time.Time
 	log    *slog.Logger
 }
 
-func (n *noting) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
-	return &noted{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, noting: n}
+func (n *faultRecorder) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
+	return &faultInbound{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, faultRecorder: n}
 }
 
-type noted struct {
+type faultInbound struct {
 	interceptor.ActivityInboundInterceptorBase
-	noting *noting
+	faultRecorder *faultRecorder
 }
 
-// noteBudget is how long a note may take. The database may be what is failing.
-const noteBudget = 2 * time.Second
+// faultTimeout is the timeout for storing or clearing a fault. The database may be what is failing.
+const faultTimeout = 2 * time.Second
 
-func (a *noted) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
+func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActivityInput) (any, error) {
 	result, err := a.Next.ExecuteActivity(ctx, in)
 	info := activity.GetInfo(ctx)
 	number, ofCase := strings.CutPrefix(info.WorkflowExecution.ID, "case:")
@@ -55,19 +55,19 @@ func (a *noted) ExecuteActivity(ctx context.Context, in *interceptor.ExecuteActi
 	if err == nil {
 		err = encodable(result)
 	}
-	bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), noteBudget)
+	bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), faultTimeout)
 	defer cancel()
 	run := info.WorkflowExecution.RunID
 	var failed error
 	if err == nil {
-		failed = a.noting.faults.ClearFault(bounded, number, run, info.ActivityID)
+		failed = a.faultRecorder.faults.ClearFault(bounded, number, run, info.ActivityID)
 	} else {
-		now := a.noting.now()
-		failed = a.noting.faults.NoteFault(bounded, record.Fault{Case: number, Run: run, Activity: info.ActivityID, Type: info.ActivityType.Name,
+		now := a.faultRecorder.now()
+		failed = a.faultRecorder.faults.NoteFault(bounded, record.Fault{Case: number, Run: run, Activity: info.ActivityID, Type: info.ActivityType.Name,
 			Attempt: info.Attempt, Error: err.Error(), First: now, Last: now})
 	}
 	if failed != nil {
-		a.noting.log.WarnContext(ctx, "a failing activity could not be noted", "case", number, "activity", info.ActivityType.Name, "error", failed)
+		a.faultRecorder.log.WarnContext(ctx, "a failing activity could not be noted", "case", number, "activity", info.ActivityType.Name, "error", failed)
 	}
 	return result, err
 }

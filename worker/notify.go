@@ -8,7 +8,7 @@ import (
 	"gongzhi/workflows"
 )
 
-// Messages lets a worker of the sweeps tell people what was recorded.
+// Messages registers the notification workflows and their activities on a worker of the Sweeps queue.
 func Messages(w worker.Worker, p *activities.Postman) {
 	w.RegisterWorkflowWithOptions(workflows.Messages, workflow.RegisterOptions{Name: workflows.MessagesWorkflow})
 	w.RegisterWorkflowWithOptions(workflows.Deliveries, workflow.RegisterOptions{Name: workflows.DeliveriesWorkflow})

@@ -12,8 +12,8 @@ import (
 	"go.temporal.io/sdk/temporal"
 )
 
-// Schedule creates the schedule of a workflow where it does not exist, and runs it once now: what was left over when the program
-// last stopped does not wait for the next time.
+// Schedule creates a workflow's Temporal schedule if it does not exist and triggers it once, so that work left over from the last shutdown
+// does not wait for the next interval.
 func Schedule(ctx context.Context, c client.Client, name string, every time.Duration) error {
 	_, err := c.ScheduleClient().Create(ctx, client.ScheduleOptions{
 		ID:            name,
@@ -32,7 +32,8 @@ func trigger(ctx context.Context, c client.Client, name string) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
 }
 
-// Retime gives a schedule another interval if it has the one that earlier programs gave it. What an operator has chosen stays.
+// Retime changes a schedule's interval to every if it still has the default of earlier releases, former. An interval chosen by an operator is
+// kept.
 func Retime(ctx context.Context, c client.Client, name string, former, every time.Duration) error {
 	return c.ScheduleClient().GetHandle(ctx, name).Update(ctx, client.ScheduleUpdateOptions{
 		DoUpdate: func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {
@@ -45,12 +46,12 @@ func Retime(ctx context.Context, c client.Client, name string, former, every tim
 		}})
 }
 
-// Prompter runs a schedule as soon as it has something to do. The engine writes every run down, an empty one too, so the schedule itself
-// is rare.
+// Prompter polls for work and triggers a schedule as soon as there is some. Temporal stores every run, even an empty one, so the schedule's
+// own interval is long.
 type Prompter struct {
 	Client client.Client
 	Name   string
-	// Former and Rarely are the intervals of the schedule in earlier programs and now; Every is how often Due is asked.
+	// Former and Rarely are the schedule's interval in earlier releases and now. Every is how often Due is polled.
 	Former, Rarely, Every time.Duration
 	Due                   func(ctx context.Context) (bool, error)
 	Log                   *slog.Logger
@@ -60,7 +61,7 @@ type Prompter struct {
 	done    sync.WaitGroup
 }
 
-// Start asks until Stop.
+// Start polls in the background until Stop.
 func (p *Prompter) Start() error {
 	ctx, stop := context.WithCancel(context.Background())
 	p.stop = stop
@@ -98,7 +99,7 @@ func (p *Prompter) prompt(ctx context.Context) error {
 	return trigger(ctx, p.Client, p.Name)
 }
 
-// Stop waits for a question that is under way.
+// Stop ends the polling and waits for a poll in progress.
 func (p *Prompter) Stop() {
 	p.stop()
 	p.done.Wait()

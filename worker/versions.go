@@ -14,8 +14,8 @@ import (
 // deployment is the name under which Temporal keeps the versions of our workers.
 const deployment = "gongzhi"
 
-// Versioned makes a worker one of a version; empty: of none. Cases last months and replay on every later program, so none is pinned: each
-// takes its next step on the version that is current.
+// Versioned returns the Worker Versioning options for a build; an empty version means unversioned. Cases last months and replay on every later
+// release, so none is pinned: each runs its next workflow task on the current version.
 func Versioned(version string) worker.DeploymentOptions {
 	if version == "" {
 		return worker.DeploymentOptions{}
@@ -24,14 +24,14 @@ func Versioned(version string) worker.DeploymentOptions {
 		Version: worker.WorkerDeploymentVersion{DeploymentName: deployment, BuildID: version}}
 }
 
-// TakeOver gives all work of a namespace to the workers of a version, or to those of none.
+// TakeOver makes a version the namespace's current one, so that its workers get all tasks. Empty selects unversioned workers.
 func TakeOver(ctx context.Context, c client.Client, version string) error {
 	_, err := c.WorkerDeploymentClient().GetHandle(deployment).SetCurrentVersion(ctx, client.WorkerDeploymentSetCurrentVersionOptions{BuildID: version})
 	return err
 }
 
-// Arrive lets a version take over that has never been current: an older worker that is started again takes nothing back. It waits until the
-// engine has seen the version ask for work, and tells whether it is the current one.
+// Arrive makes a version current unless it has been active before, so that a restarted older worker takes no work back. It waits until Temporal has
+// seen the version poll, and reports whether the version is current.
 func Arrive(ctx context.Context, c client.Client, namespace, version string) (current bool, err error) {
 	for again := time.Tick(time.Second); ; {
 		if current, err = arrive(ctx, c, namespace, version); err == nil {

@@ -1,4 +1,4 @@
-// Package worker registers the catalog and the activities on the task queues.
+// Package worker builds the Temporal workers: it registers workflows and activities on their task queues and creates the schedules.
 package worker
 
 import (
@@ -16,13 +16,13 @@ import (
 // Sweeps is the task queue of the housekeeping that runs on schedules.
 const Sweeps = "gongzhi-sweeps"
 
-// The workflows that run on schedules, each of the same name.
+// Names of the scheduled workflows. Each schedule has its workflow's name.
 const (
 	Chores = "housekeeping"
 	Sweep  = "sweep"
 )
 
-// Cases makes the worker that carries all cases. The methods of acts are the activities.
+// Cases returns the worker that runs all case workflows. The methods of acts are registered as activities.
 func Cases(c client.Client, queue string, options worker.Options, acts ...any) worker.Worker {
 	w := worker.New(c, queue, options)
 	for kind, procedure := range workflows.Catalog() {
@@ -35,8 +35,8 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 	return w
 }
 
-// Housekeeping makes the worker of the scheduled sweeps. They live in a namespace of their own, whose histories are kept for a day:
-// a sweep a minute would otherwise fill the engine's database.
+// Housekeeping returns the worker of the scheduled workflows. They run in their own namespace with a retention of one day: a run
+// every minute would otherwise fill Temporal's database.
 func Housekeeping(c client.Client, chores *activities.Housekeeping, watch *activities.Watch, options worker.Options) worker.Worker {
 	options.Interceptors = append(slices.Clone(options.Interceptors), Beating())
 	w := worker.New(c, Sweeps, options)

@@ -1,5 +1,5 @@
-// Package demo is 星梧区, an invented district: its units, posts, people and lists, and the stories that can be played there.
-// Every name in it is fictional; people are called «示例-…».
+// Package demo seeds the fictional district 星梧区 with units, posts, people and lists, and plays demo scenarios in it. Every name in it is
+// fictional; people are called «示例-…».
 package demo
 
 import (

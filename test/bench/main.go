@@ -1,5 +1,5 @@
-// Command bench prints the figures that the product is held to. Each is measured in one run on one machine, and what depends on
-// the machine is a ratio to a bare workflow on the same engine. Nothing is asserted: the figure stands beside what is required of it.
+// Command bench measures the product's performance figures. Each is measured in one run on one machine; machine-dependent ones are ratios to
+// a minimal workflow on the same engine. Nothing is asserted: each figure is printed beside its target.
 //
 //	make bench                      everything, more than an hour; -only chooses
 //	go run ./test/bench -quick      a smoke run of two minutes; its figures mean little

@@ -1,5 +1,5 @@
-// Package system drives the real programs from outside: they are built once, started as processes on folders and ports of their
-// own, spoken to through their API and command line, killed and started again.
+// Package system holds the end-to-end tests. The real programs are built once, started as processes with their own folders and
+// ports, driven through their API and command line, killed and restarted.
 package system
 
 import (

@@ -1,9 +1,9 @@
-// Command gongzhilint is go vet with staticcheck and the project's own checks beside its usual ones, so that every package is read once
-// for all of them:
+// Command gongzhilint runs go vet's analyzers, staticcheck and the project's own analyzers in one pass over each package:
 //
 //	go vet -vettool=bin/tools/gongzhilint ./...
 //
-// Its own are rules of this house, which no ready-made linter knows; golangci-lint beside them would cost minutes of each cold build.
+// The project's analyzers check rules of this repository that no existing linter knows. Running golangci-lint as well would add minutes
+// to each cold build.
 package main
 
 import (

@@ -19,43 +19,43 @@ import (
 	"honnef.co/go/tools/unused"
 )
 
-// static are the checks of staticcheck. Its own command reads every dependency for them, which costs minutes of each cold build. Here
-// dependencies are read only for what says most: what is deprecated, and what formats like Printf.
+// static returns staticcheck's analyzers. The staticcheck command analyses every dependency, which adds minutes to each cold build. Here dependencies
+// are analysed only for the most useful facts: deprecations and Printf wrappers.
 func static() (list []*analysis.Analyzer) {
 	for _, a := range slices.Concat(simple.Analyzers, staticcheck.Analyzers, stylecheck.Analyzers) {
 		if !a.Doc.NonDefault {
-			list = append(list, heedful(a.Analyzer))
+			list = append(list, withIgnores(a.Analyzer))
 		}
 	}
-	return append(list, heedful(unusedCode))
+	return append(list, withIgnores(unusedCode))
 }
 
-// heedful leaves out what a comment excuses: //lint:ignore SA1019 the reason.
-func heedful(a *analysis.Analyzer) *analysis.Analyzer {
-	heeding := *a
-	heeding.Requires = append(slices.Clone(a.Requires), directives.Analyzer)
-	heeding.Run = func(pass *analysis.Pass) (any, error) {
-		excused := map[string]map[int]bool{} // lines of files
+// withIgnores wraps an analyzer so that it honours directives such as //lint:ignore SA1019 the reason.
+func withIgnores(a *analysis.Analyzer) *analysis.Analyzer {
+	wrapped := *a
+	wrapped.Requires = append(slices.Clone(a.Requires), directives.Analyzer)
+	wrapped.Run = func(pass *analysis.Pass) (any, error) {
+		ignored := map[string]map[int]bool{} // lines of files
 		for _, d := range pass.ResultOf[directives.Analyzer].([]lint.Directive) {
 			if d.Command != "ignore" || len(d.Arguments) < 2 || !matches(d.Arguments[0], a.Name) {
 				continue
 			}
 			at := pass.Fset.Position(d.Node.Pos())
-			if excused[at.Filename] == nil {
-				excused[at.Filename] = map[int]bool{}
+			if ignored[at.Filename] == nil {
+				ignored[at.Filename] = map[int]bool{}
 			}
-			excused[at.Filename][at.Line] = true
+			ignored[at.Filename][at.Line] = true
 		}
 		p, report := *pass, pass.Report
 		p.Report = func(d analysis.Diagnostic) {
-			if at := pass.Fset.Position(d.Pos); !excused[at.Filename][at.Line] {
+			if at := pass.Fset.Position(d.Pos); !ignored[at.Filename][at.Line] {
 				d.Message = a.Name + ": " + d.Message
 				report(d)
 			}
 		}
 		return a.Run(&p)
 	}
-	return &heeding
+	return &wrapped
 }
 
 func matches(checks, name string) bool {
@@ -80,11 +80,11 @@ var unusedCode = &analysis.Analyzer{
 	},
 }
 
-// wanted are the analyzers for the package of a configuration file, which the go command gives as the last argument.
+// wanted returns the analyzers for the package described by the configuration file that the go command passes as last argument.
 func wanted(args []string, own []*analysis.Analyzer) []*analysis.Analyzer {
 	all := slices.Concat(vet.Suite, static(), own)
 	for _, a := range all {
-		known(a)
+		registerFacts(a)
 	}
 	raw, err := os.ReadFile(args[len(args)-1])
 	if err != nil || !strings.HasSuffix(args[len(args)-1], ".cfg") {
@@ -100,12 +100,12 @@ func wanted(args []string, own []*analysis.Analyzer) []*analysis.Analyzer {
 	return append(slices.Clone(vet.Suite), deprecated.Analyzer)
 }
 
-// known lets the facts of an analyzer be read, also where it does not run itself.
-func known(a *analysis.Analyzer) {
+// registerFacts registers an analyzer's fact types with gob, so that they can be decoded even where it does not run.
+func registerFacts(a *analysis.Analyzer) {
 	for _, f := range a.FactTypes {
 		gob.Register(f)
 	}
 	for _, r := range a.Requires {
-		known(r)
+		registerFacts(r)
 	}
 }

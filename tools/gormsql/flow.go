@@ -11,9 +11,9 @@ import (
 	"gongzhi/tools/module"
 )
 
-// flow knows what flows into the local variables, parameters and unexported fields of a package, so that a helper which is
-// only ever given constants may put its parameter into a query, and may return what it makes of them. What comes from outside of
-// the package, from an exported field, from another function's result or through a pointer is unknown.
+// flow is a data-flow analysis of a package's local variables, parameters and unexported fields. It lets a helper that only receives constants
+// use its parameter in a query, and return text built from it. Values from other packages, exported fields, results of other functions and
+// pointers are unknown.
 type flow struct {
 	info    *types.Info
 	into    map[*types.Var][]ast.Expr // a variable is known when it has an entry
@@ -22,7 +22,7 @@ type flow struct {
 	results map[types.Object][]ast.Expr   // what an unexported function of one result returns
 	visited map[*types.Var]bool
 	asked   map[types.Object]bool // functions whose results are being judged
-	trusted map[string][]int      // functions whose texts are checked where they are called, see handsOn
+	trusted map[string][]int      // functions whose texts are checked where they are called, see sqlWrappers
 }
 
 func newFlow(pass *analysis.Pass) *flow {
@@ -31,7 +31,7 @@ func newFlow(pass *analysis.Pass) *flow {
 		params: map[types.Object][]*types.Var{}, visited: map[*types.Var]bool{},
 		results: map[types.Object][]ast.Expr{}, asked: map[types.Object]bool{},
 	}
-	f.trusted = handsOn[module.Plain(pass.Pkg.Path())]
+	f.trusted = sqlWrappers[module.Plain(pass.Pkg.Path())]
 	for _, file := range pass.Files {
 		ast.Inspect(file, f.declare)
 	}
@@ -255,7 +255,7 @@ func (f *flow) lose(variables ...*types.Var) {
 	}
 }
 
-// constant says whether a text can only be made of constants.
+// constant reports whether a text can only be made of constants.
 func (f *flow) constant(text ast.Expr) bool {
 	tv := f.info.Types[text]
 	if tv.Value != nil || tv.IsNil() {
@@ -292,7 +292,7 @@ var madeOf = map[string][]string{
 	"gongzhi/store/db": {"Repeated"},
 }
 
-// returnsConstants says whether a call can only give a text of constants: a function of this package that returns nothing else, or
+// returnsConstants reports whether a call can only give a text of constants: a function of this package that returns nothing else, or
 // one of madeOf that repeats or cuts a constant.
 func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	id := callee(call.Fun)
@@ -323,7 +323,7 @@ func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	return true
 }
 
-// fixed says whether only constants flow into a local variable or an unexported field. A cycle adds nothing of its own. A parameter that nothing
+// fixed reports whether only constants flow into a local variable or an unexported field. A cycle adds nothing of its own. A parameter that nothing
 // flows into belongs to a function that is called in a way not seen here, such as through an interface.
 func (f *flow) fixed(v *types.Var) bool {
 	sources, known := f.into[v]

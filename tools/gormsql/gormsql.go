@@ -1,5 +1,5 @@
-// Package gormsql keeps variables out of the places where GORM takes SQL text. GORM quotes what stands behind a question
-// mark, but writes the text of a condition, an order or a column into the query as it is.
+// Package gormsql is an analyzer that prevents SQL injection through GORM. GORM binds the arguments of placeholders, but copies the
+// text of a condition, an order or a column into the query unchanged, so that text must be constant.
 package gormsql
 
 import (
@@ -18,9 +18,9 @@ var sqlAt = map[string]int{
 	"First": 1, "Last": 1, "Take": 1, "Find": 1, "FirstOrInit": 1, "FirstOrCreate": 1, "Delete": 1,
 }
 
-// handsOn names the functions of our own that hand SQL text on to GORM, by their package, and the positions of that text. Wherever they
-// are called they are checked like GORM's methods, so that in their own package the text passes.
-var handsOn = map[string]map[string][]int{
+// sqlWrappers lists, by package, the project's functions that pass SQL text to GORM, with the argument positions of that text. Calls to
+// them are checked like calls to GORM, so their bodies may trust these parameters.
+var sqlWrappers = map[string]map[string][]int{
 	"gongzhi/store/db": {
 		"Each": {2}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
 		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
@@ -61,7 +61,7 @@ func run(pass *analysis.Pass) (any, error) {
 }
 
 // takesText returns the name of the function that is called, and the positions of its SQL text: of one of sqlAt on *gorm.DB, or of one
-// of handsOn.
+// of sqlWrappers.
 func takesText(pass *analysis.Pass, call *ast.CallExpr) (string, []int) {
 	id := callee(call.Fun)
 	if id == nil {
@@ -71,7 +71,7 @@ func takesText(pass *analysis.Pass, call *ast.CallExpr) (string, []int) {
 	if !ok || fn.Pkg() == nil {
 		return "", nil
 	}
-	if positions := handsOn[module.Plain(fn.Pkg().Path())][fn.Name()]; positions != nil {
+	if positions := sqlWrappers[module.Plain(fn.Pkg().Path())][fn.Name()]; positions != nil {
 		return fn.Pkg().Name() + "'s " + fn.Name(), positions
 	}
 	position, ok := sqlAt[fn.Name()]
@@ -94,7 +94,7 @@ func onGorm(fn *types.Func) bool {
 	return ok && named.Obj().Name() == "DB"
 }
 
-// mayBeText says whether a value of the type can be a string: a string type, or an interface without methods.
+// mayBeText reports whether a value of the type can be a string: a string type, or an interface without methods.
 func mayBeText(t types.Type) bool {
 	switch u := t.Underlying().(type) {
 	case *types.Basic:

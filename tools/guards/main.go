@@ -1,13 +1,13 @@
-// Command guards takes the checks of a package away, one at a time, and names those that no test misses.
+// Command guards is a mutation tester: it disables the checks of a package one at a time and lists those that no test covers.
 //
 //	guards [-only regexp] [-quick] package [more packages]
 //
-// Checks and tests are taken from all the packages. A check is an if, or a case of a switch without a tag, that ends in
-// returning a refusal, and the area to which somebody is bound. They are compiled once, each behind a switch with a number. One run of all
-// tests finds out which test makes which check refuse. Then those tests run again, with that check switched off: one of them must fail.
+// Checks and tests come from all the packages given. A check is an if, or a case of a tagless switch, that ends by returning a refusal, or
+// an assignment of the area to which a user is restricted. All checks are compiled once, each behind a numbered switch. One run of all
+// tests records which test triggers which check. Those tests then run again with the check disabled, and one of them must fail.
 //
-// Some checks can go without any answer changing: they pass on a fault, or a later check says the same. They stand with that reason in
-// testdata/guards.txt of the first package that has tests, and are left alone.
+// Some checks can be removed without changing any response: they only propagate an error, or a later check gives the same refusal. They
+// are listed with that reason in testdata/guards.txt of the first package that has tests, and are skipped.
 package main
 
 import (
@@ -34,8 +34,8 @@ func main() {
 	}
 }
 
-// errUnmissed says that the list above it is not empty.
-var errUnmissed = errors.New("these checks can be taken away, and every test passes")
+// errUncovered is returned when at least one check was listed as uncovered.
+var errUncovered = errors.New("these checks can be taken away, and every test passes")
 
 func run(ctx context.Context, args []string, out io.Writer) error {
 	f := flag.NewFlagSet("guards", flag.ContinueOnError)
@@ -63,7 +63,7 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	if len(suites) == 0 {
 		return errors.New("these packages have no tests")
 	}
-	if checks, err = unexcused(checks, filepath.Join(suites[0].dir, "testdata", "guards.txt")); err != nil {
+	if checks, err = withoutExempt(checks, filepath.Join(suites[0].dir, "testdata", "guards.txt")); err != nil {
 		return err
 	}
 	for _, s := range suites {
@@ -78,19 +78,19 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 			chosen = append(chosen, c)
 		}
 	}
-	unmissed := takeAway(ctx, chosen, suites, out)
+	uncovered := mutate(ctx, chosen, suites, out)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	fmt.Fprintf(out, "%d of %d checks\n", unmissed, len(chosen))
-	if unmissed > 0 {
-		return errUnmissed
+	fmt.Fprintf(out, "%d of %d checks\n", uncovered, len(chosen))
+	if uncovered > 0 {
+		return errUncovered
 	}
 	return nil
 }
 
-// unexcused leaves out the checks that a file names, one a line, by function and text. A line that names none is a mistake.
-func unexcused(checks []check, file string) ([]check, error) {
+// withoutExempt removes the checks listed in a file, one per line, by function and text. A line that matches no check is an error.
+func withoutExempt(checks []check, file string) ([]check, error) {
 	raw, err := os.ReadFile(file)
 	if err != nil && !os.IsNotExist(err) {
 		return nil, err

@@ -22,14 +22,14 @@ func TestPlanted(t *testing.T) {
 		var out bytes.Buffer
 		err := run(t.Context(), c.args, &out)
 		named := slices.Sorted(strings.Lines(out.String())) // as they are found
-		if !errors.Is(err, errUnmissed) || strings.Join(named, "") != c.want {
+		if !errors.Is(err, errUncovered) || strings.Join(named, "") != c.want {
 			t.Errorf("%v: %v\n%s", c.args, err, &out)
 		}
 	}
 }
 
 func TestStaleExcuse(t *testing.T) {
-	if _, err := unexcused([]check{{text: "Give: n < 0"}}, "testdata/planted/testdata/guards.txt"); err == nil {
+	if _, err := withoutExempt([]check{{text: "Give: n < 0"}}, "testdata/planted/testdata/guards.txt"); err == nil {
 		t.Error("an excuse has outlived its check")
 	}
 }

@@ -122,7 +122,7 @@ func switched(path string, first int) ([]byte, []check, error) {
 	return apply(source, edits, func(p token.Pos) int { return set.Position(p).Offset }), checks, nil
 }
 
-// refusing tells whether what a function returns last is an error.
+// refusing reports whether what a function returns last is an error.
 func refusing(f *ast.FuncType) bool {
 	if f.Results == nil {
 		return false
@@ -141,7 +141,7 @@ func refusing(f *ast.FuncType) bool {
 	return false
 }
 
-// refuses tells whether statements end in a refusal: an error of their own, or that of a function that was called for nothing else. What is
+// refuses reports whether statements end in a refusal: an error of their own, or that of a function that was called for nothing else. What is
 // only passed on, or wrapped, went wrong and was not refused.
 func refuses(body []ast.Stmt, init ast.Stmt) bool {
 	if len(body) == 0 {
@@ -161,7 +161,7 @@ func refuses(body []ast.Stmt, init ast.Stmt) bool {
 	return false
 }
 
-// asks tells whether a statement calls a function of one's own for nothing but its error.
+// asks reports whether a statement calls a function of one's own for nothing but its error.
 func asks(init ast.Stmt) bool {
 	a, ok := init.(*ast.AssignStmt)
 	if !ok || len(a.Rhs) != 1 || slices.ContainsFunc(a.Lhs, func(e ast.Expr) bool { return !isNamed(e, "_") && !isNamed(e, "err") }) {

@@ -90,9 +90,9 @@ func (t *suite) command(ctx context.Context, env string, args ...string) *exec.C
 }
 
 var (
-	passed = regexp.MustCompile(`--- PASS: (\S+) \(([\d.]+)s\)`)
-	failed = regexp.MustCompile(`(?m)^(panic:| *--- FAIL:| +\w+_test\.go:).*(\n +\t.*)*`)
-	turn   = regexp.MustCompile(`=== (?:RUN|CONT|NAME) +(\S+)|=== REFUSED (\d+)`)
+	passed   = regexp.MustCompile(`--- PASS: (\S+) \(([\d.]+)s\)`)
+	failed   = regexp.MustCompile(`(?m)^(panic:| *--- FAIL:| +\w+_test\.go:).*(\n +\t.*)*`)
+	progress = regexp.MustCompile(`=== (?:RUN|CONT|NAME) +(\S+)|=== REFUSED (\d+)`)
 )
 
 // refusals runs all tests, one at a time, and finds out which of them make a check refuse; the quickest first.
@@ -110,7 +110,7 @@ func (t *suite) refusals(ctx context.Context) (map[int][]string, error) {
 		}
 	}
 	tests, running := map[int][]string{}, ""
-	for _, m := range turn.FindAllStringSubmatch(string(said), -1) {
+	for _, m := range progress.FindAllStringSubmatch(string(said), -1) {
 		running = cmp.Or(m[1], running)
 		if n, err := strconv.Atoi(m[2]); err == nil && !slices.Contains(tests[n], running) {
 			tests[n] = append(tests[n], running)
@@ -131,7 +131,7 @@ func (t *suite) fails(ctx context.Context, off int, pattern string) bool {
 	return t.command(ctx, "GUARDS_OFF="+strconv.Itoa(off), "-test.failfast", "-test.run="+pattern).Run() != nil
 }
 
-// miss tells whether one of some tests fails without a check. A subtest that fails anyway when it runs alone proves nothing: then its
+// miss reports whether one of some tests fails without a check. A subtest that fails anyway when it runs alone proves nothing: then its
 // whole test is asked.
 func (t *suite) miss(ctx context.Context, n int, tests []string) bool {
 	var parts, wholes []string
@@ -147,7 +147,7 @@ func (t *suite) miss(ctx context.Context, n int, tests []string) bool {
 	return part == whole || sound.(func() bool)() || t.fails(ctx, n, whole)
 }
 
-// notices tells whether a test of the suite fails without a check.
+// notices reports whether a test of the suite fails without a check.
 func (t *suite) notices(ctx context.Context, c check) bool {
 	for left, some := t.tests[c.n], 1; len(left) > 0; some *= 4 { // the first is mostly enough
 		some = min(some, len(left))
@@ -159,26 +159,26 @@ func (t *suite) notices(ctx context.Context, c check) bool {
 	return false
 }
 
-// takeAway switches off one check after the other, two at the same time. It names those without which every test passes, and counts them.
-func takeAway(ctx context.Context, checks []check, suites []*suite, out io.Writer) (unmissed int) {
+// mutate disables each check in turn, two in parallel. It prints and counts those without which every test still passes.
+func mutate(ctx context.Context, checks []check, suites []*suite, out io.Writer) (uncovered int) {
 	var mu sync.Mutex
 	var all sync.WaitGroup
-	turns := make(chan struct{}, 2)
+	slots := make(chan struct{}, 2)
 	for _, c := range checks {
-		turns <- struct{}{}
+		slots <- struct{}{}
 		all.Go(func() {
-			defer func() { <-turns }()
+			defer func() { <-slots }()
 			if slices.ContainsFunc(suites, func(s *suite) bool { return s.notices(ctx, c) }) {
 				return
 			}
 			mu.Lock()
 			defer mu.Unlock()
 			if ctx.Err() == nil {
-				unmissed++
+				uncovered++
 				fmt.Fprintln(out, c)
 			}
 		})
 	}
 	all.Wait()
-	return unmissed
+	return uncovered
 }

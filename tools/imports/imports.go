@@ -16,7 +16,7 @@ import (
 // Test files are exempt: a test may join what the product keeps apart.
 var Analyzer = &analysis.Analyzer{
 	Name: "imports",
-	Doc:  "reports imports against the direction of the house (tools/imports/table.go)",
+	Doc:  "reports imports that the dependency rules forbid (tools/imports/table.go)",
 	Run:  run,
 }
 
@@ -61,8 +61,8 @@ func kindOf(path string) string {
 	return kind
 }
 
-// knows tells whether a file may know a kind of procedure. A procedure is one folder and one workflow: whatever else knew its kind
-// would have to be changed for the next one.
+// knows reports whether a file may import a procedure kind. A procedure is one folder and one workflow: any other importer would have to
+// change for each new procedure.
 func knows(folder, file, kind string) bool {
 	if folder == "workflows" {
 		return file == kind+".go" || file == "catalog.go" || slices.Contains(related[kind], file)

@@ -8,7 +8,7 @@ import (
 	"gongzhi/tools/imports"
 )
 
-// TestPlanted proves that an import against the direction is found for every part of the house.
+// TestPlanted proves that a forbidden import is found in every part of the repository.
 func TestPlanted(t *testing.T) {
 	t.Parallel()
 	analysistest.Run(t, analysistest.TestData(), imports.Analyzer, "gongzhi/...")

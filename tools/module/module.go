@@ -1,4 +1,5 @@
-// Package module knows how this repository names its packages and its test files.
+// Package module maps the packages and files under analysis to this repository's folders and tells test files from
+// product files.
 package module
 
 import (
@@ -23,7 +24,7 @@ func Rel(pass *analysis.Pass) (string, bool) {
 	return Cut(path)
 }
 
-// Plain is an import path without what the build adds to it for a package that is compiled with its tests.
+// Plain returns an import path without the suffix that the build adds for a package compiled with its tests.
 func Plain(path string) string {
 	path, _, _ = strings.Cut(path, " ")
 	return path
@@ -37,12 +38,12 @@ func Cut(path string) (string, bool) {
 	return strings.CutPrefix(path, Path+"/")
 }
 
-// Within says whether a folder is the given one or lies below it.
+// Within reports whether a folder is the given one or lies below it.
 func Within(folder, parent string) bool {
 	return folder == parent || strings.HasPrefix(folder, parent+"/")
 }
 
-// IsTest says whether a file is compiled for tests only.
+// IsTest reports whether a file is compiled for tests only.
 func IsTest(fset *token.FileSet, file *ast.File) bool {
 	return strings.HasSuffix(fset.Position(file.FileStart).Filename, "_test.go")
 }

@@ -1,5 +1,5 @@
-// Package nofloat keeps floating point away from votes: a share such as two thirds has no exact float,
-// so quorums and tallies are reckoned in integers, by cross multiplication.
+// Package nofloat is an analyzer that forbids floating point in vote counting. A share such as two thirds has no exact
+// float, so quorums and tallies are computed in integers, by cross multiplication.
 package nofloat
 
 import (
@@ -12,7 +12,7 @@ import (
 	"gongzhi/tools/module"
 )
 
-// folders are the parts of the product in which a vote is reckoned.
+// folders are the packages that count votes.
 var folders = []string{"rules", "internal/features/polls/ballot", "verify"}
 
 // Analyzer reports every literal, type, conversion and expression of a floating-point or complex type,
@@ -78,7 +78,7 @@ func typeOf(pass *analysis.Pass, expr ast.Expr) types.Type {
 	return nil
 }
 
-// inexact says whether values of a type are floats. Pointers, slices and the like are reported where their element is named.
+// inexact reports whether values of a type are floats. Pointers, slices and the like are reported where their element is named.
 func inexact(t types.Type) bool {
 	if tuple, ok := t.(*types.Tuple); ok {
 		for i := range tuple.Len() {

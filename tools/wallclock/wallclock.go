@@ -1,5 +1,5 @@
-// Package wallclock keeps the product on the injected clock, so that the demonstration can run on virtual time
-// and a deadline can be tested without waiting for it.
+// Package wallclock is an analyzer that requires product code to use the injected clock, so that the demo can run on virtual time and
+// deadlines can be tested without waiting.
 package wallclock
 
 import (
@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// free are the folders that own the wall clock: they hand it to all others.
+	// free are the folders that may read the wall clock: they inject it into all others.
 	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "test"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
 	injecting = []string{"store"}

@@ -1,4 +1,4 @@
-// Command engine is a Temporal of its own, as an installation has one: a process that can be killed apart from those that use it.
+// Command engine runs a standalone Temporal server, as an installation has one, so that a test can kill it separately from its clients.
 //
 //	engine FOLDER 127.0.0.1:PORT NAMESPACE…
 //

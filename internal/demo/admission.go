@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// player plays a story through the API as the real users would, and keeps its diary.
+// player plays a story through the API as the real users would, and prints a transcript.
 type player struct {
 	ctx     context.Context
 	base    string

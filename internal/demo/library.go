@@ -44,7 +44,7 @@ func samples() []sample {
 	}
 }
 
-// Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the diaries.
+// Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
 	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
 	for _, s := range samples() {

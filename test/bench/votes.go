@@ -110,7 +110,7 @@ func (l *laps) lap(name string) {
 	l.last = now
 }
 
-// conductor does what a workflow asks for. Time is real until the close, which comes when the bench wants it.
+// acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
 func acts(s *store.Store, secret ballot.Secret, l *laps) *ballot.Activities {
 	keeper := &ballot.Keeper{Store: s, Secret: secret, Now: time.Now}
 	return &ballot.Activities{Store: s, Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {

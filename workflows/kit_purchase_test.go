@@ -225,6 +225,7 @@ func purchaseScripts() []script {
 		// One supplier is not enough. The second time the documents are changed late, which postpones the end, and nobody's offer is good.
 		story("purchase-void", procedure.Rejected, homeCare(), func(b *buying) [][]scene {
 			return [][]scene{b.reviewed(), b.offered(1), {
+				says("2026-10-13 09:00", "bond_losers", procedure.Submit, office),
 				b.fills("2026-10-13 10:00", "again", procedure.Submit, func(f *purchase.Form) { f.Channel, f.Start = rules.Negotiation, date("2026-10-15") }),
 				passes("2026-10-15 01:00"),
 				b.fills("2026-10-15 10:00", "start", procedure.Publish, func(f *purchase.Form) { f.Open = date("2026-10-22") }),
@@ -233,6 +234,7 @@ func purchaseScripts() []script {
 				passes("2026-10-23 01:00"),
 				b.fills("2026-10-23 10:00", "open", procedure.Submit, func(f *purchase.Form) { f.Bidders[1].Passed, f.Bidders[2].Passed = true, true }),
 				b.ranked("2026-10-26 10:00"),
+				says("2026-10-27 10:00", "bond_losers", procedure.Submit, office),
 				abandon,
 			}}
 		}),
@@ -298,6 +300,7 @@ func purchaseScripts() []script {
 				rulesOn("2026-12-15 10:00", "XW-TS-1", purchase.Next, "投诉成立，由下一名候选供应商成交"),
 				says("2026-12-16 10:00", "decide", procedure.Agree, streetHead),
 				says("2026-12-17 10:00", "result", procedure.Publish, office),
+				says("2026-12-18 10:00", "bond_losers", procedure.Submit, office),
 				passes("2026-12-30 01:00"),
 				says("2026-12-30 10:00", "signed", purchase.Declined, office),
 				says("2027-01-04 10:00", "decide", procedure.Agree, streetHead),

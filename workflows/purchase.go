@@ -36,7 +36,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	for !c.over() && !c.buy() {
 		c.post(purchase.PaperVoid)
-		if c.Decide(purchase.Again) == procedure.Abandon {
+		if c.restart() == procedure.Abandon {
 			return c.Close(procedure.Rejected, "采购没有成交，街道不再采购")
 		}
 	}
@@ -57,6 +57,8 @@ type progress struct {
 	heard   map[string]bool // remedies whose result has been followed
 	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
 	depositHeld bool
+	// depositsDue: deposits of this round are held, and no task has been opened for their return.
+	depositsDue bool
 }
 
 // on is the branch's view of the same purchase.
@@ -120,6 +122,19 @@ func (c purchaseCase) buy() bool {
 	return false
 }
 
+// restart asks how to go on after a failed round. The deposits of that round are returned meanwhile.
+func (c purchaseCase) restart() (answer procedure.Answer) {
+	due := c.depositsDue || c.depositHeld
+	if c.depositsDue = false; !due || !c.since(depositsOfEveryRound) {
+		return c.Decide(purchase.Again)
+	}
+	c.depositHeld = false
+	c.Together(func(k Case) { k.Decide(purchase.Losers) }, func(k Case) { answer = k.Decide(purchase.Again) })
+	return answer
+}
+
+const depositsOfEveryRound = "deposits are returned in every round"
+
 // latest is a day of the plan, or today when that has passed.
 func (c purchaseCase) latest(d calendar.Date) calendar.Date {
 	if today := c.day(); d.Before(today) {
@@ -148,6 +163,7 @@ func (c purchaseCase) invite() {
 	c.pass("start", "可以发布采购公告的日期", first.Start(), purchase.Publicity.Basis, nil)
 	if c.take(purchase.Invitation, DueOn(c.latest(first))) == procedure.Publish {
 		c.post(purchase.PaperStart)
+		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource
 	}
 }
 
@@ -199,8 +215,8 @@ func (c purchaseCase) award(place int) (signed bool) {
 	c.signing = true
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)
 	lanes := []func(Case){func(k Case) { signed = c.on(k).sign(period) }}
-	if c.matter.Deposit && place == 1 || c.depositHeld {
-		c.depositHeld = false
+	if c.matter.Deposit && place == 1 || c.depositHeld || c.depositsDue && c.since(depositsOfEveryRound) {
+		c.depositHeld, c.depositsDue = false, false
 		lanes = append(lanes, func(k Case) { k.Decide(purchase.Losers) })
 	}
 	c.Together(lanes...)

@@ -19,6 +19,8 @@ func (c purchaseCase) sign(period *clock) bool {
 	answer := c.take(purchase.Signature)
 	c.Stop(period)
 	if answer != procedure.Submit {
+		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
+		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
 		return false
 	}
 	return c.awaitService()

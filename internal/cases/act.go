@@ -97,6 +97,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if no := m.snapshot.Fits(c); no != nil {
 		return a, no
 	}
+	if err := fitLevel(a.action.Needs.To, c); err != nil {
+		return a, err
+	}
 	if err := s.fitTarget(ctx, m, t, c); err != nil {
 		return a, err
 	}

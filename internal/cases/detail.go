@@ -66,6 +66,13 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Family, err = s.Reader.Family(ctx, m.who.Scope, number); err != nil {
 		return nil, err
 	}
+	if d.Family != nil && m.Case.State.Open() && slices.ContainsFunc(d.Family.Children, func(c record.Case) bool { return c.State.Open() }) {
+		events, err := s.Reader.Events(ctx, number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		announceEndingChildren(d.Actions, d.Family.Children, events)
+	}
 	if add := s.extension(m.proc).Detail; add != nil {
 		if err := add(ctx, &d); err != nil {
 			return nil, err

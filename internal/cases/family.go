@@ -108,6 +108,25 @@ func (s *Service) childForm(ctx context.Context, o procedure.Opening) (json.RawM
 	return json.Marshal(form)
 }
 
+// announceEndingChildren tells whoever ends a case early which of its running children end with it.
+func announceEndingChildren(actions []ActionView, children []record.Case, events []procedure.Event) {
+	var titles []string
+	for _, e := range events {
+		var child procedure.Child
+		if e.Type != procedure.ChildOpened || json.Unmarshal(e.Data, &child) != nil || !child.Ends {
+			continue
+		}
+		if slices.ContainsFunc(children, func(c record.Case) bool { return c.Number == child.Case && c.State.Open() }) {
+			titles = append(titles, child.Title())
+		}
+	}
+	for i, a := range actions {
+		if len(titles) > 0 && (a.Action == procedure.ActWithdraw || a.Action == procedure.ActTerminate) {
+			actions[i].Next += "子办件" + strings.Join(titles, "、") + "随之终止。"
+		}
+	}
+}
+
 // whole is what a person is told of a refusal, with everything that is wrong with a form.
 func whole(err error) string {
 	var p *rest.Problem

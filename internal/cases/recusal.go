@@ -158,6 +158,19 @@ func (s *Service) seating(m Loaded, name string, staffing procedure.Staffing) pr
 		Sign: stage.Sign, Above: stage.EscalateTo}
 }
 
+// fitLevel refuses to give a matter to a post in a kind of unit that has no such post, where the answer itself names no levels.
+func fitLevel(to *procedure.Addressee, c procedure.Command) error {
+	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
+		return nil
+	}
+	want := to.Role.Level()
+	if c.Level == want || want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community {
+		return nil
+	}
+	return procedure.Errorf(procedure.Invalid, "target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
+		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
+}
+
 // fitTarget refuses to give a task to a party, or to a post that only parties hold. An answer that names somebody gives him the stages
 // that are held by whoever is named.
 func (s *Service) fitTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {

@@ -1,0 +1,24 @@
+package cases_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+func TestNamedPostDecidesTheLevel(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.TaskRows[1].Options = []procedure.Option{{Answer: procedure.Accept, Label: "派给部门…", Effect: procedure.Forward, To: &procedure.Addressee{Role: procedure.DepartmentClerk}}}
+	assign := func(unit string) map[string]any {
+		return map[string]any{"action": "answer", "answer": "accept", "target": map[string]string{"unit": unit}}
+	}
+	path := w.TaskPath(w.TaskID) + "/actions"
+	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, assign("XW-01")), 422, "target.level")
+	r := w.As("member").Do(http.MethodPost, path, assign("XW-TJ"))
+	require.Equal(t, 200, r.Code, r.Body.String())
+}

@@ -48,6 +48,17 @@ func unitsAt(all []record.Unit, district string, level procedure.Level) []string
 	return codes
 }
 
+// CommunitiesOf implements procedure.Units.
+func (r applying) CommunitiesOf(ctx context.Context, street string) (codes []string, err error) {
+	all, err := r.Units(ctx)
+	for _, u := range all {
+		if !u.Disabled && u.Level == procedure.Community && u.Parent == street {
+			codes = append(codes, u.Code)
+		}
+	}
+	return codes, err
+}
+
 // UnitNames implements procedure.Units.
 func (r applying) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)

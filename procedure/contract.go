@@ -42,6 +42,12 @@ type ContractPart struct {
 // TerminationStage is the amendment in which a Contractor's case takes up that its contract was ended early.
 const TerminationStage = "termination"
 
+// SettlementGuard is a Contractor whose cases decide when the expenses of a grant may be settled in its book.
+type SettlementGuard interface {
+	// CheckSettlement refuses the settlement of a project that still runs.
+	CheckSettlement(ctx context.Context, number string, today calendar.Date) error
+}
+
 // Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
 type Purchaser interface {
 	// Purchases are those that the filer's unit has made in cases.

@@ -110,6 +110,12 @@ type Writer interface {
 	Names(n Posted, form []byte, before []Event) (string, error)
 }
 
+// OutcomeWriter is a Writer whose notices depend on how stages have ended. Its Names gets StageLeft events too, all in the order of the record.
+type OutcomeWriter interface {
+	Writer
+	ReadsOutcomes()
+}
+
 // Counted is the payload of BallotCounted: what a ballot came to, in numbers. The recorder adds the result with its names.
 type Counted struct {
 	Ballot   int                 `json:"ballot"` // from 1

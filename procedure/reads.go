@@ -47,6 +47,8 @@ type HolderQuery struct {
 type Units interface {
 	// UnitsAt are the codes of a district's units in use at a level.
 	UnitsAt(ctx context.Context, district string, level Level) ([]string, error)
+	// CommunitiesOf are the codes of a street's communities in use.
+	CommunitiesOf(ctx context.Context, street string) ([]string, error)
 	// UnitNames names units, in their order; one that does not exist has its code for a name.
 	UnitNames(ctx context.Context, codes ...string) ([]string, error)
 }

@@ -13,8 +13,10 @@ import (
 type Purchase struct {
 	Item   string       `json:"item"` // 品目
 	Kind   PurchaseKind `json:"kind"`
-	Day    string       `json:"day"`    // on which it starts, 2006-01-02; its year is the fiscal year
+	Day    string       `json:"day"`    // on which it starts, 2006-01-02
 	Budget int64        `json:"budget"` // fen
+	// BudgetYear is the fiscal year whose budget pays, where that is later than the year of Day.
+	BudgetYear int `json:"budget_year,omitempty"`
 	// InCatalogue: the item stands in the catalogue of what an agency buys for everybody (集中采购目录).
 	InCatalogue bool `json:"in_catalogue,omitempty"`
 	// Approved: the finance department of the city has admitted another way than a public tender.
@@ -28,6 +30,8 @@ type Bought struct {
 	Day     string  `json:"day"`
 	Budget  int64   `json:"budget"`
 	Channel Channel `json:"channel"`
+	// BudgetYear is as in Purchase.
+	BudgetYear int `json:"budget_year,omitempty"`
 	// Approved purchases do not count towards a split.
 	Approved bool `json:"approved,omitempty"`
 }
@@ -136,7 +140,7 @@ func (p Purchase) check() error {
 func (b Bought) splits(p Purchase) bool {
 	year, err := yearOf(b.Day)
 	now, _ := yearOf(p.Day)
-	return err == nil && year == now && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
+	return err == nil && max(year, b.BudgetYear) == max(now, p.BudgetYear) && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
 }
 
 // Reserve is what of a purchase is kept for small and medium firms (预留份额), in fen.

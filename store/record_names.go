@@ -34,6 +34,13 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return err
 	}
+	if _, reads := writer.(procedure.OutcomeWriter); reads {
+		all, err := earlierOf(tx, e.Case, before, procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.ChildEnded)
+		if err == nil {
+			e.Note, err = writer.Names(n, corrected(filing.Form, answers), all)
+		}
+		return err
+	}
 	ballots, err := earlier(tx, e.Case, procedure.BallotCounted, before)
 	if err != nil {
 		return err

@@ -131,13 +131,18 @@ func (s *Store) detailNotice(tx *gorm.DB, e *procedure.Event, before []procedure
 
 // earlier are the events of a kind on record and those about to be, in order.
 func earlier(tx *gorm.DB, number string, kind procedure.EventType, about []procedure.Event) ([]procedure.Event, error) {
+	return earlierOf(tx, number, about, kind)
+}
+
+// earlierOf is earlier for several types, in the order of the record.
+func earlierOf(tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType) ([]procedure.Event, error) {
 	var rows []eventRow
-	if err := tx.Where("case_number = ? AND type = ?", number, kind).Order("seq").Find(&rows).Error; err != nil {
+	if err := tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
 	list, err := events(rows)
 	for _, e := range about {
-		if e.Type == kind {
+		if slices.Contains(kinds, e.Type) {
 			list = append(list, e)
 		}
 	}

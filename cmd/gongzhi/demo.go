@@ -53,7 +53,7 @@ func demoCommand() *cobra.Command {
 		}}, &cobra.Command{Use: "election", Short: "两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return demo.Election(c.Context(), base, c.OutOrStdout())
-		}}, &cobra.Command{Use: "procurement", Short: "政府购买服务：五个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now " + demo.PurchaseFrom + "）", Args: cobra.NoArgs,
+		}}, &cobra.Command{Use: "procurement", Short: "政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now " + demo.PurchaseFrom + "）", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return demo.Purchase(c.Context(), base, c.OutOrStdout())
 		}}, &cobra.Command{Use: "report", Short: "我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项", Args: cobra.NoArgs,

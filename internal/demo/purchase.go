@@ -40,7 +40,7 @@ func civil(s string) calendar.Date {
 	return d
 }
 
-// Purchase plays the purchase of 居家养老 for five communities, by 竞争性磋商 across the National Day break of 2026: a 质疑 stops the signing,
+// Purchase plays the purchase of 居家养老 for three communities, by 竞争性磋商 across the National Day break of 2026: a 质疑 stops the signing,
 // an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
 	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
@@ -58,7 +58,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 
 func homeCare(p *player) *buyer {
 	return &buyer{player: p, form: purchase.Form{
-		Title: "五个社区居家养老服务", Item: "居家养老服务", Nature: "service", Communities: []string{"0101", "0102", "0103", "0201", "0202"},
+		Title: "三个社区居家养老服务", Item: "居家养老服务", Nature: "service", Communities: []string{"0101", "0102", "0103"},
 		Need: "为 75 岁以上独居老人送餐、助浴，每周回访一次。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
 		Budget: 960_000_00, BudgetLine: "居家养老服务（2026 年度）", Channel: rules.Talks, Start: civil("2026-09-24"), Deposit: 10_000_00,
 		Reserve: purchase.KeptOpen, KeptWhy: "按政策优先由社会组织承接",
@@ -141,7 +141,7 @@ func (b *buyer) filed() error {
 
 // reviewed: from the opinions of the communities to the review.
 func (b *buyer) reviewed() error {
-	for _, login := range directors {
+	for _, login := range directors[:len(b.form.Communities)] {
 		if err := b.answer(login, purchase.Voices.Name, procedure.Agree, ""); err != nil {
 			return err
 		}

@@ -70,7 +70,7 @@ func (b *buyer) writes(login, part string, entry any) error {
 
 // noted: each community writes down what was done there.
 func (b *buyer) noted(part int, day calendar.Date) error {
-	for i, login := range directors {
+	for i, login := range directors[:len(b.form.Communities)] {
 		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}
 		if err := b.writes(login, "work", w); err != nil {
 			return fmt.Errorf("服务记录：%w", err)

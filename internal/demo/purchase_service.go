@@ -14,7 +14,7 @@ func (b *buyer) served() error {
 		if err := b.at(part.accept); err != nil {
 			return err
 		}
-		for _, login := range directors {
+		for _, login := range directors[:len(b.form.Communities)] {
 			if err := b.answer(login, purchase.Opinion.Name, procedure.Satisfied, ""); err != nil {
 				return err
 			}

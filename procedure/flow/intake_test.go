@@ -24,6 +24,10 @@ func (district) UnitsAt(context.Context, string, procedure.Level) ([]string, err
 	return []string{"0101", "0102"}, nil
 }
 
+func (district) CommunitiesOf(context.Context, string) ([]string, error) {
+	return []string{"0101", "0102"}, nil
+}
+
 func (district) UnitNames(_ context.Context, codes ...string) (names []string, _ error) {
 	for _, code := range codes {
 		names = append(names, "社区"+code)

@@ -105,8 +105,16 @@ func (k *checker) opening() {
 			k.block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", withCode(firm))
 		}
 	}
+	k.soleSupplier("bidders", f.passed(), "只给公示的那一家勾选「通过资格审查」")
 	if err := f.tooFew(k.rule, k.Pack, f.passed()); err != nil {
 		k.add(procedure.Warn, rules.CodeSuppliers, "bidders", "%s", saidBy(err))
+	}
+}
+
+// soleSupplier refuses a choice among n suppliers in a purchase from a single source.
+func (k *checker) soleSupplier(field string, n int64, instead string) {
+	if k.form.Channel == rules.SoleSource && n > 1 {
+		k.block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
 	}
 }
 

@@ -20,6 +20,8 @@ type Context struct {
 	Pack     rules.Pack
 	Limits   []rules.Limits
 	Earlier  []rules.Bought // other purchases of the same street
+	// Communities are those of the street, in use.
+	Communities []string
 	// History and Stored are the record and the form in force of a purchase under way.
 	History
 	Stored Form
@@ -91,6 +93,9 @@ func (k *checker) filing() {
 	if len(k.form.Communities) == 0 {
 		k.block("form.required", "communities", "请选择服务哪些社区")
 	}
+	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
+		k.block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道：请只选择本街道的社区，其他社区由它所在的街道购买", i+1)
+	}
 	k.text("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
@@ -133,7 +138,7 @@ func (k *checker) term() {
 	k.ruled("until", k.rule.CheckTerm(f.period()))
 }
 
-// choice is in which ways the sum may be spent, together with what was bought of the same item in the same year.
+// choice is in which ways the sum may be spent, together with what was bought of the same item for the same year: that in which the service begins.
 func (k *checker) choice() (rules.ChannelChoice, error) {
 	f := k.form
 	day := k.Today
@@ -144,7 +149,8 @@ func (k *checker) choice() (rules.ChannelChoice, error) {
 	if err != nil {
 		return rules.ChannelChoice{}, err
 	}
-	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: f.Budget, Approved: strings.TrimSpace(f.Approval) != ""}, k.Earlier, limits)
+	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: f.Budget, BudgetYear: f.From.Year,
+		Approved: strings.TrimSpace(f.Approval) != ""}, k.Earlier, limits)
 }
 
 func (k *checker) method() {

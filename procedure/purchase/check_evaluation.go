@@ -19,6 +19,7 @@ func (k *checker) evaluation() {
 		k.add(procedure.Warn, "purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		return
 	}
+	k.soleSupplier("offers", f.valid(), "只列出公示的那一家")
 	if !k.offers() || !k.lowOffers() {
 		return
 	}
@@ -156,7 +157,11 @@ func (k *checker) offer(o Offer, b Bidder) {
 		k.add(procedure.Warn, "purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
 	case submitted == 0 || submitted == o.Price:
 	case !priceIsFinal(f.Channel):
-		k.add(procedure.Fine, "purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
+		level := procedure.Fine
+		if o.Price > submitted {
+			level = procedure.Warn
+		}
+		k.add(level, "purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
 	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
 		k.block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)

@@ -178,7 +178,9 @@ func TestSubmittedPrice(t *testing.T) {
 		r := reported(t, channel)
 		r.c.Offered = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 880_000_00}}
 		r.passes(Reported)
-		r.finds(Reported, procedure.Fine, "purchase.final_price", "首次报价是 880,000.00 元")
+		r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价是 880,000.00 元")
+		r.c.Offered[0].Fen = 920_000_00
+		r.finds(Reported, procedure.Fine, "purchase.final_price", "首次报价是 920,000.00 元")
 	}
 }
 
@@ -321,4 +323,35 @@ func TestSplitByAnotherSpelling(t *testing.T) {
 	r.finds("", procedure.Warn, rules.CodePurchaseSplit, "品目相近")
 	r.Item = "助餐服务"
 	require.Empty(t, Check(r.Form, "", r.c))
+}
+
+func TestSplitCountsByBudgetYear(t *testing.T) {
+	t.Parallel()
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
+	r.Channel, r.Budget, r.From = rules.BelowLimit, 290_000_00, day(t, "2027-01-01")
+	r.c.Earlier = []rules.Bought{{Number: "XW-CG-2026-001", Item: r.Item, Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	r.passes("")
+	r.c.Earlier[0].BudgetYear = 2027
+	r.finds("", procedure.Block, rules.CodePurchaseSplit, "580,000.00")
+}
+
+func TestSoleSourceHasOneSupplier(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.SoleSource)
+	r.Offers = []Offer{{Name: "乙", Price: 900_000_00}, {Name: "丙", Price: 950_000_00}}
+	r.finds(Open, procedure.Block, "purchase.sole_source", "这里有 3 家")
+	r.finds(Reported, procedure.Block, "purchase.sole_source", "这里有 2 家")
+	r.Offers = r.Offers[:1]
+	r.passes(Reported)
+	r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙", Price: 890_000_00, Passed: true}}
+	r.passes(Open)
+	r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价是 890,000.00 元")
+}
+
+func TestCommunitiesOfTheStreet(t *testing.T) {
+	t.Parallel()
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
+	r.passes("")
+	r.Form.Communities = []string{"0101", "0201"}
+	r.finds("", procedure.Block, "purchase.community", "第 2 个")
 }

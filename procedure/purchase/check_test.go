@@ -34,7 +34,7 @@ func contextOf(t testing.TB, today string) Context {
 	require.NoError(t, err)
 	limits, err := rules.PurchaseLimits()
 	require.NoError(t, err)
-	return Context{Limits: limits, Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t),
+	return Context{Limits: limits, Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t), Communities: []string{"0101", "0102"},
 		History: History{Award: 1, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}}
 }
 

@@ -97,6 +97,10 @@ func (p purchased) Concerning(ctx context.Context, _ string, kinds ...procedure.
 	return p.Running(ctx, "", kinds[0]) // it is under way, and the unit has had a part in it
 }
 
+func (purchased) CommunitiesOf(_ context.Context, street string) ([]string, error) {
+	return map[string][]string{"XW-01": {"0101", "0102"}}[street], nil
+}
+
 func (purchased) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {
 	return nil, nil
 }

@@ -44,6 +44,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Limits, err = rules.PurchaseLimits(); err != nil {
 		return procedure.Check{}, err
 	}
+	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
+		return procedure.Check{}, err
+	}
 	if c.Earlier, err = i.earlier(ctx, who); err != nil {
 		return procedure.Check{}, err
 	}
@@ -140,7 +143,8 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.B
 			continue
 		}
 		if seen[o.Number] = true; o.State.Open() || o.State == procedure.Completed {
-			all = append(all, rules.Bought{Number: o.Number, Item: old.Item, Day: old.Start.String(), Budget: old.Budget, Channel: old.Channel, Approved: old.Approval != ""})
+			all = append(all, rules.Bought{Number: o.Number, Item: old.Item, Day: old.Start.String(), Budget: old.Budget, BudgetYear: old.From.Year,
+				Channel: old.Channel, Approved: old.Approval != ""})
 		}
 	}
 	return all, err

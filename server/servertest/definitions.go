@@ -26,6 +26,10 @@ func (formReads) UnitsAt(_ context.Context, district string, _ procedure.Level) 
 	return map[string][]string{"XW": {"0101"}}[district], nil
 }
 
+func (formReads) CommunitiesOf(_ context.Context, street string) ([]string, error) {
+	return map[string][]string{"XW-01": {"0101"}}[street], nil
+}
+
 func (formReads) UnitNames(_ context.Context, codes ...string) ([]string, error) { return codes, nil }
 
 // Defines stores a definition: published, or as a draft.

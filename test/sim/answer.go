@@ -11,7 +11,7 @@ import (
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
 	w := c.W
-	optional := c.stage(task.Stage).Optional
+	optional := c.stage(task.Stage).Optional && (task.Stage != procedure.TerminationStage || task.Added == "") // the termination waits for an added signer
 	skip := optional && !w.Upset(8)
 	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
 		return false

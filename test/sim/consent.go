@@ -12,20 +12,20 @@ import (
 
 // consentModel drives 改造事项表决.
 func consentModel() Model {
-	return Model{Name: "consent", Kinds: []procedure.Kind{"consent"}, Weight: 1, File: fileConsent, Drive: driveConsent}
+	return Model{Name: "consent", Kinds: []procedure.Kind{"consent"}, Weight: 2, File: fileConsent, Drive: driveConsent}
 }
 
 func fileConsent(w *World) {
 	form := Object{"estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1), "question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。",
 		"proposer": "residents_committee", "counting": "owner", "revisable": w.Chance(50), "extension": Pick(w, []int{0, 0, 10})}
 	role := Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
-	switch form["rule"] = Pick(w, []string{"cc278.special", "cc278.ordinary", "seed75.of_all", "seed75.of_all", "seed75.of_all", "seed75.of_all", "lift.jinan2019", "lift.jinan2019"}); form["rule"] {
+	switch form["rule"] = Pick(w, []string{"cc278.special", "cc278.ordinary", "cc278.ordinary", "seed75.of_all", "seed75.of_all", "seed75.of_all", "lift.jinan2019", "lift.jinan2019"}); form["rule"] {
 	case "seed75.of_all":
 		form["animal"], form["counting"], form["affects_all"], role = "RESIDENT_POLL", "household", w.Chance(50), procedure.CommunityDirector
 	case "lift.jinan2019":
 		form["animal"] = "UNIT_LIFT"
 	default:
-		if form["animal"] = "OWNER_278"; w.Chance(30) {
+		if form["animal"] = "OWNER_278"; w.Chance(50) {
 			form["platform"], form["extension"] = "市业主决策平台", 0
 		}
 	}
@@ -76,7 +76,7 @@ func (p *consentPoll) answer(t *Turn) {
 	w := p.W
 	switch t.Task.Stage {
 	case "advice":
-		if w.Chance(6) {
+		if w.Chance(10) {
 			t.Answer = procedure.Object
 		}
 	case "roll":
@@ -95,13 +95,17 @@ func (p *consentPoll) answer(t *Turn) {
 		for ; len(p.objections) > 0 && !w.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
-		if t.Task.Stage == "settle" && t.Task.Round == 1 && w.Chance(12) {
+		if t.Task.Stage == "settle" && t.Task.Round == 1 && w.Chance(25) {
 			t.Answer = "recount"
 		}
 		t.Done = func(r *Response) {
 			if r.OK() && t.Answer == procedure.Submit && len(p.objections) > 0 {
 				p.Failf("consent.objection", "%s is passed over an objection without an answer", t.Task.Title)
 			}
+		}
+	case "witness":
+		if t.Task.Round == 1 && w.Chance(15) && t.allows("recount") {
+			t.Answer = "recount"
 		}
 	case "certify":
 		p.certify()

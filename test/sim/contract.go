@@ -81,7 +81,7 @@ func (w *World) contractWithoutCase(street string) {
 	half := func(name string, due calendar.Date) any {
 		return Object{"name": name, "due": due.String(), "items": []any{Object{"name": "服务", "fen": float64(l.price / 2)}}}
 	}
-	purchase := bought{street, w.usualItem(), l.channel, l.signed.Year, l.budget}
+	purchase := bought{street, w.usualItem(), l.channel, l.from.Year, l.budget}
 	terms := Object{"title": "小额服务", "item": purchase.item, "communities": l.communities, "channel": l.channel, "price": l.price, "budget": l.budget, "signed": l.signed.String(),
 		"term":       Object{"from": l.from.String(), "until": l.until.String(), "fixed": false, "continuous": false, "funded": false, "stable": false},
 		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)}}

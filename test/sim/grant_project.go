@@ -46,6 +46,7 @@ func driveProject(c *Case) Driver {
 				return
 			}
 			p.book.step()
+			p.settleEarly()
 			if p.quit = p.quit || quits && c.W.Chance(30) || c.W.Upset(1); p.quit && !p.At("termination") && !c.W.Upset(50) {
 				p.amend("termination")
 			}
@@ -95,6 +96,17 @@ func (p *projectRun) answer(t *Turn) {
 	p.detours.take(t)
 }
 
+// settleEarly tries to settle a project that waits for half time or for its last day.
+func (p *projectRun) settleEarly() {
+	w := p.W
+	if p.Waiting("midterm") == nil && p.Waiting("project") == nil || p.book.view.ID == "" || !w.Today().Before(p.form.Until) || !w.Chance(50) {
+		return
+	}
+	if p.book.write("settlement", Object{"spent": 0, "day": w.Today().String(), "text": "票据已核对"}, true) {
+		w.Fatalf("project.settled-early", p.Number, "the project runs until %s, and is settled", p.form.Until)
+	}
+}
+
 func (p *projectRun) agree(t *Turn) {
 	w := p.W
 	if w.Upset(12) {
@@ -131,6 +143,9 @@ func (p *projectRun) check() {
 			}
 		case procedure.NoticePosted:
 			must := []string{"认定支出 " + yuan(*p.book.spent)}
+			if p.book.returned > 0 {
+				must = append(must, "已经退回")
+			}
 			if p.heard > 0 {
 				must = append(must, fmt.Sprintf("听取 %d 名", p.heard))
 			}

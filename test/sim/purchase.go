@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // purchaseModel drives 政府购买服务 by all methods, and contracts that are registered without a case.
@@ -83,7 +84,7 @@ func filePurchase(w *World) {
 		form["item"] = item
 		c, r := w.File(w.Actor(street, procedure.StreetOffice), "purchase", form)
 		if c != nil {
-			w.checkSplit(c.Number, bought{street, item, channel, start.Year, budget})
+			w.checkSplit(c.Number, bought{street, item, channel, from.Year, budget})
 			return
 		}
 		if i == len(items)-1 {
@@ -165,6 +166,7 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "need":
 		t.Form["survey"], t.Form["asked"], t.Form["heard"] = w.Today().String(), supplierNames[:3], "采纳了增加回访的意见"
 		p.postponeTerm(t, latest(w.Today(), t.day("start")).AddDays(45))
+		tenderIfSplit(t)
 	case "start":
 		p.invite(t)
 	case "change":
@@ -181,6 +183,7 @@ func (p *purchaseRun) answer(t *Turn) {
 		p.evaluate(t)
 	case "again":
 		p.restart(t)
+		tenderIfSplit(t)
 	case "signed":
 		p.sign(t)
 	case "accepted":
@@ -199,6 +202,17 @@ func (p *purchaseRun) answer(t *Turn) {
 		p.book.close()
 	}
 	p.detours.take(t)
+}
+
+// tenderIfSplit changes to a tender where a postponed service has come into a year in which the street has bought the same item.
+func tenderIfSplit(t *Turn) {
+	split := func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Code == rules.CodePurchaseSplit }
+	if !slices.ContainsFunc(t.precheck().Findings, split) {
+		return
+	}
+	delete(t.Form, "kept")
+	delete(t.Form, "kept_small")
+	t.Form["channel"], t.Form["reserve"], t.Form["kept_why"] = "tender", "open", "按政策优先由社会组织承接"
 }
 
 func latest(a, b calendar.Date) calendar.Date {

@@ -58,9 +58,9 @@ var remedyDetours = []detourOdds{
 }
 
 var grantDetours = []detourOdds{
-	{"approval", procedure.Supplement, 18}, {"approval", procedure.Object, 5}, {"revision", procedure.Abandon, 25},
+	{"approval", procedure.Supplement, 18}, {"approval", procedure.Object, 9}, {"revision", procedure.Abandon, 25},
 	{"change", procedure.Publish, 12}, {"screening", procedure.Supplement, 22}, {"completion", procedure.Missing, 50},
-	{"none", procedure.Abandon, 40}, {"few", procedure.Submit, 35}, {"few", procedure.Abandon, 45},
+	{"none", procedure.Abandon, 55}, {"few", procedure.Submit, 35}, {"few", procedure.Abandon, 60},
 	{"decision", procedure.Return, 10}, {"decision", procedure.Object, 6}, {"objections", "hold", 12},
 	{"succession", procedure.Object, 20}, {"opening", procedure.Abandon, 45},
 }

@@ -226,7 +226,7 @@ func (p *purchaseRun) checkEnd() {
 		p.Failf("purchase.result-untrue", "terminated: %t; result: %s", p.book.terminated, p.CaseDetail.Case.Result)
 	}
 	if p.book.checkClosed(); !p.book.terminated && f.Approval == "" {
-		p.W.noteBought(bought{p.CaseDetail.Case.Unit, f.Item, f.Channel, f.Start.Year, f.Budget})
+		p.W.noteBought(bought{p.CaseDetail.Case.Unit, f.Item, f.Channel, f.From.Year, f.Budget})
 	}
 }
 

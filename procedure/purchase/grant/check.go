@@ -18,7 +18,7 @@ type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
 	Pack        rules.Pack
-	Communities []string                // of the district, in use
+	Communities []string                // of the street, in use
 	Offered     []procedure.OpenedOffer // in all rounds, once they are opened
 	Screened    []Proposal              // as the screening has registered them
 }
@@ -91,7 +91,7 @@ func (k *checker) needs() {
 	seen := map[Need]bool{}
 	for i, n := range k.form.Needs {
 		if !slices.Contains(k.Communities, n.Community) {
-			k.block("grant.community", "needs", "第 %d 项：请选择本区的社区", i+1)
+			k.block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
 		}
 		for _, t := range []struct {
 			name, text string

@@ -76,7 +76,7 @@ func TestCheck(t *testing.T) {
 		{"", "2026-08-03", func(f *Form) { f.Budget = -1 }, "总预算须大于 0"},
 		{"", "2026-08-03", func(f *Form) { f.Expected = 0 }, "1 至 200"},
 		{"", "2026-08-03", func(f *Form) { f.Needs = nil }, "至少一个社区"},
-		{"", "2026-08-03", func(f *Form) { f.Needs[0].Community = "9901" }, "本区的社区"},
+		{"", "2026-08-03", func(f *Form) { f.Needs[0].Community = "9901" }, "本街道的社区"},
 		{"", "2026-08-03", func(f *Form) { f.Needs[1] = f.Needs[0] }, "写了两次"},
 		{"", "2026-08-03", func(f *Form) { f.Needs[0].Text = " " }, "请填写需求"},
 		{"", "2026-08-03", func(f *Form) { f.Criteria[0].Most = 59 }, "须为 100 分"},

@@ -56,7 +56,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, PackID); err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community); err != nil {
+	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
 		return procedure.Check{}, err
 	}
 	if who.Stage == Screening.Name || who.Stage == Review.Name {

@@ -44,6 +44,9 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
+// ReadsOutcomes implements procedure.OutcomeWriter.
+func (intake) ReadsOutcomes() {}
+
 // Names implements procedure.Writer: what a notice says of organisations and money.
 func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
 	f, err := Parse(raw)

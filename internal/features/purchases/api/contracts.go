@@ -227,7 +227,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	for _, f := range b.Funds {
 		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
-			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.PaidIn(f.Year)})
+			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.Drawn(f.Year)})
 		}
 	}
 	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/contracts"
@@ -94,6 +95,21 @@ func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntr
 		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
 	}
 	return nil
+}
+
+// checkSettlement asks the case of a grant whether its project is over.
+func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book) error {
+	if b.Case == "" || !b.Unsettled() {
+		return nil
+	}
+	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
+	if procedure.AsError(err) != nil { // there is no such case
+		return nil
+	}
+	if guard, ok := s.Cases.Intakes[kase.Kind].(procedure.SettlementGuard); ok && err == nil {
+		return guard.CheckSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
+	}
+	return err
 }
 
 // cancelledText says what to do about a contract that a remedy has cancelled.

@@ -154,6 +154,9 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 		}
 	}
 	if b.Settlement != nil {
+		if err := s.checkSettlement(ctx, h.book); err != nil {
+			return nil, err
+		}
 		if b.Settlement.PayBy, err = s.after(ctx, b.Settlement.Day, h.book.PayWithin, calendar.Day); err != nil {
 			return nil, err
 		}

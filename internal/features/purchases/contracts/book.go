@@ -263,6 +263,20 @@ func (b *Book) FundsOf(year int) (fen int64) {
 	return fen
 }
 
+// Drawn is what was paid out of a year's budget: in that year, and in the next one beyond the next one's own budget (结转, 预算法第四十二条).
+func (b *Book) Drawn(year int) int64 {
+	return min(b.PaidIn(year), b.FundsOf(year)) + max(b.PaidIn(year+1)-b.FundsOf(year+1), 0)
+}
+
+// available is what can still be paid in a year: the rest of its own budget, and then that of the year before.
+func (b *Book) available(year int) int64 {
+	own := b.FundsOf(year) - b.Drawn(year)
+	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own
+		return own
+	}
+	return own + b.FundsOf(year-1) - b.Drawn(year-1)
+}
+
 // Undone tells whether a payment was taken back.
 func (b *Book) Undone(seq int) bool {
 	return slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Undo != nil && e.Undo.Seq == seq })

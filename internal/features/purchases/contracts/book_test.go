@@ -130,9 +130,9 @@ func TestContract(t *testing.T) {
 	p.refused("rules.supplement_too_high", Entry{Supplement: &Supplement{Number: "HT-2026-08-2", Signed: day(t, "2027-08-01"), Why: "再加", Milestone: Milestone{Name: "再加", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(on(p.today, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
-	p.refused(CodeBudget, paid(t, 2, 220_000_01, "P3")) // 660,000 were granted for 2027, 440,000 are paid
-	p.does(Entry{Fund: &Fund{Year: 2027, Fen: 400_000_00, Basis: "调整〔2027〕9号"}})
 	p.does(paid(t, 2, 456_000_00, "P3"))
+	p.refused(CodeBudget, on(p.today, paid(t, 3, 64_000_01, "P4"))) // 960,000 were granted for 2026 and 2027, 896,000 are paid
+	p.does(Entry{Fund: &Fund{Year: 2027, Fen: 400_000_00, Basis: "调整〔2027〕9号"}})
 	p.does(on(p.today, paid(t, 3, 91_200_00, "P4")))
 	require.False(t, p.book.Finished())
 	p.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
@@ -310,7 +310,7 @@ func balanced(t *testing.T, b *Book) {
 	require.Equal(t, paid, b.Balances[Paid])
 	years := int64(0)
 	for year := 2026; year < 2031; year++ {
-		require.LessOrEqual(t, b.PaidIn(year), b.FundsOf(year))
+		require.LessOrEqual(t, b.Drawn(year), b.FundsOf(year))
 		years += b.PaidIn(year)
 	}
 	require.Equal(t, paid, years)

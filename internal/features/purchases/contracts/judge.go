@@ -140,8 +140,8 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if err := b.judgePaymentDay(p); err != nil {
 		return err
 	}
-	if left := b.FundsOf(p.Day.Year) - b.PaidIn(p.Day.Year); p.Fen > left {
-		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
+	if left := b.available(p.Day.Year); p.Fen > left {
+		return conflict(CodeBudget, "支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.by("政府采购法第六条：严格按照批准的预算执行"))
 	}
 	return nil
 }

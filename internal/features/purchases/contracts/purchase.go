@@ -13,7 +13,7 @@ func FromPurchase(number string, c procedure.SignedContract) Terms {
 	t := Terms{Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode}, Budget: c.Budget,
 		Signed: c.Signed, Term: c.Term, Funds: []Fund{}, Milestones: []Milestone{}}
 	if c.BudgetLine != "" {
-		t.Funds = append(t.Funds, Fund{Year: c.Signed.Year, Fen: c.Budget, Basis: c.BudgetLine})
+		t.Funds = append(t.Funds, Fund{Year: firstYear(c), Fen: c.Budget, Basis: c.BudgetLine})
 	}
 	for i, p := range c.Parts {
 		t.Price += p.Fen
@@ -24,6 +24,16 @@ func FromPurchase(number string, c procedure.SignedContract) Terms {
 		t.Milestones = append(t.Milestones, Milestone{Name: name, Due: p.Due, Advance: p.Advance, Items: []Item{{Name: c.Item, Fen: p.Fen}}})
 	}
 	return t
+}
+
+// firstYear is the first year in which a contract needs money: that in which its service begins, or an advance falls due.
+func firstYear(c procedure.SignedContract) int {
+	from, _ := calendar.ParseDate(c.Term.From)
+	year := from.Year
+	for _, p := range c.Parts {
+		year = min(year, p.Due.Year)
+	}
+	return max(year, c.Signed.Year)
 }
 
 // ForCase is what the purchase is told that has led to the contract.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // TestForCase: a purchase reads from the book what was judged, what is owed and what is left to do, by the days that were agreed at first.
@@ -27,4 +28,28 @@ func TestForCase(t *testing.T) {
 		Items:    []procedure.AcceptedItem{{Name: "上门照护", Passed: true}, {Name: "助浴", Note: "只完成六成"}},
 		Payments: []string{"2027年6月20日（周日）支付 100,000.00 元（“上半年”），凭证 P1。"}}, told.Milestones[0])
 	require.Equal(t, []string{"支付“上半年” 300,000.00 元", "“上半年”完成并验收", "“下半年”完成并验收", "退还投标保证金 10,000.00 元", "退还履约保证金 45,600.00 元"}, told.Left)
+}
+
+func TestProposedBudgetYear(t *testing.T) {
+	t.Parallel()
+	c := procedure.SignedContract{BudgetLine: "部门预算", Budget: 500_000_00, Signed: day(t, "2026-12-14"), Term: rules.Term{From: "2027-01-01", Until: "2027-12-31"},
+		Parts: []procedure.ContractPart{{Due: day(t, "2027-12-31"), Fen: 400_000_00}}}
+	require.Equal(t, []Fund{{2027, 500_000_00, "部门预算"}}, FromPurchase("", c).Funds)
+	c.Parts = append(c.Parts, procedure.ContractPart{Due: day(t, "2026-12-28"), Fen: 100_000_00, Advance: true})
+	require.Equal(t, 2026, FromPurchase("", c).Funds[0].Year)
+}
+
+// TestCarryOver: the rest of a budget pays in the next year, once, and not in the year after.
+func TestCarryOver(t *testing.T) {
+	t.Parallel()
+	p := &play{t, &Book{}, day(t, "2028-01-10")}
+	terms := care(t)
+	terms.Funds = []Fund{{Year: 2026, Fen: 100_000_00, Basis: "部门预算"}}
+	p.does(Entry{Agreed: &terms})
+	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed}))
+	p.refused(CodeBudget, Entry{Payment: &Payment{Milestone: 1, Fen: 1, Day: p.today, Voucher: "P0"}})
+	p.does(paid(t, 1, 60_000_00, "P1"))
+	p.refused(CodeBudget, paid(t, 1, 40_000_01, "P2"))
+	p.does(paid(t, 1, 40_000_00, "P2"))
+	require.Equal(t, []int64{100_000_00, 0}, []int64{p.book.Drawn(2026), p.book.Balances[Funds]})
 }

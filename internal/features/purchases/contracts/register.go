@@ -130,11 +130,21 @@ func (t Terms) checkGrant(from calendar.Date, months int, limit int64) error {
 
 // checkChannel refuses a method that the year's sum of the item closes.
 func (t Terms) checkChannel(earlier []rules.Bought, limits rules.Limits) error {
-	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, Approved: !blank(t.Approval)}, earlier, limits)
+	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
+		Approved: !blank(t.Approval)}, earlier, limits)
 	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
 		return err
 	}
 	return choice.Check(t.Channel)
+}
+
+// budgetYear is the fiscal year towards which a contract counts: that in which its service begins, unless its first budget is a later one.
+func (t Terms) budgetYear() int {
+	from, _ := calendar.ParseDate(t.Term.From) // Check refuses a bad one
+	if len(t.Funds) == 0 {
+		return from.Year
+	}
+	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
 // distinction puts on record why the item was not counted with a similar one.
@@ -164,7 +174,8 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 		if err != nil {
 			return nil, err
 		}
-		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, Channel: b.Channel, Approved: strings.TrimSpace(b.Approval) != ""}
+		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, BudgetYear: b.budgetYear(),
+			Channel: b.Channel, Approved: strings.TrimSpace(b.Approval) != ""}
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)

@@ -103,3 +103,15 @@ func TestCheckWithoutCase(t *testing.T) {
 		})
 	}
 }
+
+func TestSplitCountsByBudgetYear(t *testing.T) {
+	t.Parallel()
+	terms := care(t) // signed in 2026
+	terms.Budget, terms.Channel = 290_000_00, rules.BelowLimit
+	earlier := []rules.Bought{{Number: "A1", Item: terms.Item, Day: "2027-04-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	require.NoError(t, terms.CheckWithoutCase(limits(t), earlier))
+	served, funded := terms, terms
+	served.Term.From, funded.Funds = "2027-04-02", []Fund{{Year: 2027}}
+	require.ErrorContains(t, served.CheckWithoutCase(limits(t), earlier), "化整为零")
+	require.ErrorContains(t, funded.CheckWithoutCase(limits(t), earlier), "化整为零")
+}

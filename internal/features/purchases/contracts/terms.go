@@ -61,7 +61,7 @@ type Provider struct {
 	Code string `json:"code" minLength:"18" maxLength:"18" doc:"统一社会信用代码"`
 }
 
-// Fund is money of one year's budget. Payments of a year never exceed it.
+// Fund is money of one year's budget. What is left of it can be paid in the next year too.
 type Fund struct {
 	Year  int    `json:"year"`
 	Fen   int64  `json:"fen"`

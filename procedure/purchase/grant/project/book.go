@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -103,6 +105,23 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 		return paidFor(f.booked(book, stage))
 	}
 	return &procedure.Settlement{}, nil
+}
+
+var _ procedure.SettlementGuard = intake{}
+
+// CheckSettlement implements procedure.SettlementGuard: a project is settled after its last day, or once its case has asked for that.
+func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
+	r, err := purchase.ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) {
+		return err
+	}
+	for _, e := range r.Events {
+		var task procedure.Opened
+		if e.Type == procedure.TaskOpened && json.Unmarshal(e.Data, &task) == nil && task.Stage == Settlement.Name {
+			return nil
+		}
+	}
+	return procedure.Errorf(procedure.Conflict, "project.running", "项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。", r.Form.Until.Long(), number, Termination.Title)
 }
 
 // paidFor says what was paid for an instalment, or why it is not paid yet.

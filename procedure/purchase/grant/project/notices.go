@@ -18,18 +18,38 @@ func (f Facts) Paper() procedure.Posted {
 	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
-// Names implements procedure.Writer: the verdict on each item, who was heard, and the money.
-func (intake) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+// ReadsOutcomes implements procedure.OutcomeWriter.
+func (intake) ReadsOutcomes() {}
+
+// Names implements procedure.Writer: an early end, the verdict on each item, who was heard, and the money.
+func (intake) Names(_ procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return "", err
 	}
-	lines := purchase.Verdicts(f.Checked)
+	var lines []string
+	refunded := false
+	for _, e := range before {
+		var left procedure.Left
+		switch {
+		case e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil:
+		case left.Stage == Termination.Name && left.Answer == procedure.Submit:
+			lines = []string{"项目提前终止"}
+		case left.Stage == Midterm.Name && left.Answer == procedure.Revoke:
+			lines = []string{"项目没有通过中期评估，提前终止"}
+		case left.Stage == Refund.Name && left.Answer == procedure.Received:
+			refunded = true
+		}
+	}
+	lines = append(lines, purchase.Verdicts(f.Checked)...)
 	if f.Heard > 0 {
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
 	}
 	if f.Spent != nil {
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
+	}
+	if refunded {
+		lines = append(lines, "已拨付而没有用完的资助款已经退回")
 	}
 	return strings.Join(lines, "\n"), nil
 }

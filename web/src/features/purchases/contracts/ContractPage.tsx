@@ -100,6 +100,20 @@ function Ended({ of: c }: { of: Contract }) {
   );
 }
 
+/** A grant whose expenses are settled. */
+const isSettled = (c: Contract) => c.terms.channel === "grant" && !c.settles;
+
+function finishedText(c: Contract): string {
+  if (c.termination) {
+    return "款项已经结清。";
+  }
+  if (isSettled(c)) {
+    const stopped = c.stages.some((s) => s.items.some((i) => i.verdict === "stopped"));
+    return stopped ? "资助已经结算，款项已经结清；没有通过验收的部分不再履行。" : "资助已经结算，款项已经结清。";
+  }
+  return c.bonds.length > 0 ? "全部验收、付清，保证金已经结清。" : "全部验收、付清。";
+}
+
 /** What must be done next, the latest first. */
 function Dues({ of: c }: { of: Contract }) {
   const dues = [...c.dues].sort((a, b) => a.day.localeCompare(b.day));
@@ -108,7 +122,7 @@ function Dues({ of: c }: { of: Contract }) {
     return <p className="sentence-large tone-done">这份合同登记错了，已经作废。</p>;
   }
   if (c.finished) {
-    return <p className="sentence-large tone-done">{c.termination ? "款项已经结清。" : "全部验收、付清，保证金已退还。"}</p>;
+    return <p className="sentence-large tone-done">{finishedText(c)}</p>;
   }
   return (
     <ul className={`sentence-large ${late ? "tone-red" : ""}`} aria-label="到期事项">
@@ -137,7 +151,7 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
         <dt>已验收待付</dt>
         <dd>{formatYuan(fen("owed"))} 元</dd>
         {c.years.map((y) => (
-          <YearPair key={y.year} {...y} ended={Boolean(c.termination)} />
+          <YearPair key={y.year} {...y} ended={Boolean(c.termination) || isSettled(c)} />
         ))}
         {c.termination && (
           <>

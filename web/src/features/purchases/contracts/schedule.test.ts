@@ -63,5 +63,6 @@ it("takes over what the purchase knows", () => {
     milestones,
     bonds: [],
   });
+  expect(initialTerms("2026-12-14", { ...known, funds: [{ year: 2027 }] } as never).year).toBe(2027);
   expect(termsOf(initialTerms("2026-09-07")).case).toBeUndefined();
 });

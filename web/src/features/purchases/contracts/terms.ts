@@ -44,7 +44,7 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
     signed: known?.signed || today,
     term: known?.term ?? { from: "", until: "", fixed: false, continuous: false, funded: false, stable: false },
     within: 30,
-    year: Number(today.slice(0, 4)),
+    year: known?.funds[0]?.year ?? Number(today.slice(0, 4)),
     granted: known?.funds[0]?.fen,
     basis: known?.funds[0]?.basis ?? "",
     bid: undefined,

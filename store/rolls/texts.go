@@ -87,9 +87,12 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 	return nil
 }
 
-// Find gives the numbers of those after a number who have a text in one of theirs, or in their number, in order.
+// unspaced removes the spaces and dots with which names are padded or divided.
+var unspaced = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
+
+// Find gives the numbers of those after a number who have a text in one of theirs, or in their number, in order. Spaces are ignored.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
-	wanted := record.Searched(text)
+	wanted := unspaced.Replace(record.Searched(text))
 	var found []string
 	err := db.Each(tx, func(rows *sql.Rows) error {
 		var row textsRow
@@ -100,7 +103,7 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 		if !ok {
 			return r.strange(row.whose())
 		}
-		if !strings.Contains(all, wanted) {
+		if all = unspaced.Replace(all); !strings.Contains(all, wanted) {
 			return nil
 		}
 		for person := range strings.SplitSeq(all, between) {

@@ -54,6 +54,9 @@ func testElectorate(t *testing.T, b Bundle) {
 	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选1200"}, "", 3)
 	require.NoError(t, err)
 	require.Equal(t, roll[1199:], page)
+	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选　12 00"}, "", 3)
+	require.NoError(t, err)
+	require.Equal(t, roll[1199:], page, "spaces make no difference")
 
 	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)

@@ -81,6 +81,8 @@ type Election struct {
 	Seated    []Seated    `json:"seated,omitempty"`
 	// Barred are people whose election is void: a write-in who did not pass the review (资格复核), or an election by illegal means (art. 22).
 	Barred []string `json:"barred,omitempty"`
+	// BarredBefore are those of Barred who were known to be so before this ballot. Votes for them keep nobody else from a seat.
+	BarredBefore []string `json:"-"`
 	// Withdrawn are candidates who have withdrawn or died: see Refill.
 	Withdrawn []string `json:"withdrawn,omitempty"`
 	// Second marks a second ballot (另行选举) for the seats that the first left open.

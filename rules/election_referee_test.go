@@ -55,14 +55,14 @@ func (p poll) referee() outcome {
 		return outcome{state: ElectionTooFew}
 	}
 	out := outcome{state: ElectionValid}
-	sit := people(0)
+	sit, kept := people(0), people(0) // kept: from an earlier ballot; their relatives take no rank
 	for o := range officeCount {
 		for i := range 8 {
 			if p.seated[o].has(i) && !sit.has(i) && p.kin[i]&sit == 0 {
 				out.seated[o] |= 1 << i
 			}
 		}
-		sit |= out.seated[o]
+		sit, kept = sit|out.seated[o], kept|out.seated[o]
 		if p.seats[o] == 0 {
 			continue
 		}
@@ -73,7 +73,7 @@ func (p poll) referee() outcome {
 			if p.second {
 				enough = 3*v >= cast
 			}
-			if enough && !sit.has(i) && (o != womanMember || p.women.has(i)) {
+			if enough && !sit.has(i) && p.kin[i]&kept == 0 && (o != womanMember || p.women.has(i)) {
 				passed |= 1 << i
 			}
 		}

@@ -40,6 +40,13 @@ func (c *seating) barred(name string) bool {
 		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && related(s) })
 }
 
+// ineligible tells whether it was known before this ballot that somebody cannot sit, so that he takes no place in the order of votes.
+func (c *seating) ineligible(name string) bool {
+	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
+		return c.e.related(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
+	})
+}
+
 // hasWoman tells whether a woman sits on the committee.
 func (c *seating) hasWoman() bool {
 	return slices.ContainsFunc(c.seated, c.e.woman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.woman(s) })
@@ -56,6 +63,8 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 			passed = append(passed, v)
 		}
 	}
+	unranked := only(passed, func(v Votes) bool { return c.ineligible(v.Name) })
+	passed = only(passed, func(v Votes) bool { return !c.ineligible(v.Name) })
 	_, apart := c.e.contest(WomanMember)
 	if c.revote == nil && c.err == nil {
 		byVotes(passed)
@@ -67,7 +76,7 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 		}
 		r.Elected = append(r.Elected, names(only(in, func(v Votes) bool { return c.sits(v.Name) }))...)
 		if r.Settled {
-			r.GaveWay = names(only(in, func(v Votes) bool { return !c.sits(v.Name) }))
+			r.GaveWay = names(only(slices.Concat(in, unranked), func(v Votes) bool { return !c.sits(v.Name) }))
 			for _, name := range r.GaveWay {
 				if slices.Contains(c.e.Barred, name) {
 					r.Voided = append(r.Voided, name)

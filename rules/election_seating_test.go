@@ -220,3 +220,15 @@ func TestResultText(t *testing.T) {
 	e.Women = nil
 	require.Equal(t, NextSecond, count(t, e, last).Next, "no seat stays vacant while no woman sits")
 }
+
+func TestKnownIneligibleTakesNoRank(t *testing.T) {
+	t.Parallel()
+	s := sheet(150, 150, office(Member, "甲", 55, "乙", 10, "戊", 80))
+	e := ballot(t, AllVoters, 200, map[Office]int64{Member: 1}, s)
+	e.Second, e.Seated, e.Women, e.Barred = true, []Seated{{Name: "主", Office: Chair}}, []string{"主"}, []string{"戊"}
+	require.Empty(t, count(t, e, s).Offices[0].Elected, "a ruling after the ballot leaves the seat open")
+	e.BarredBefore = e.Barred
+	require.Equal(t, "委员应选 1 人：甲当选。戊得票过线，因当选无效，不能任职。", count(t, e, s).String())
+	e.Barred, e.BarredBefore, e.Relatives = nil, nil, [][2]string{{"主", "戊"}}
+	require.Equal(t, "委员应选 1 人：甲当选。戊得票过线，因近亲属回避，不能任职。", count(t, e, s).String())
+}

@@ -33,7 +33,7 @@ func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result,
 	}
 	e := b.Election
 	r.Barred = known.all(barred)
-	e.Women, e.Barred = r.Women, r.Barred
+	e.Women, e.Barred, e.BarredBefore = r.Women, r.Barred, known.all(b.Election.Barred)
 	var err error
 	switch {
 	case b.Tie == nil:

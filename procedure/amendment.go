@@ -7,6 +7,8 @@ import "slices"
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open.
 	During []string
+	// Unless names stages and waits of which none may be open.
+	Unless []string
 	// Closed is the refusal at any other time. It names what to do instead.
 	Closed string
 	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one, and in a case that was filed
@@ -46,7 +48,8 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 
 // Possible tells whether the amendment can be made while these stages and waits are open.
 func (a Amendment) Possible(open []string) bool {
-	return slices.ContainsFunc(a.During, func(name string) bool { return slices.Contains(open, name) })
+	isOpen := func(name string) bool { return slices.Contains(open, name) }
+	return slices.ContainsFunc(a.During, isOpen) && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
 func (a Amendment) closed() *Error {

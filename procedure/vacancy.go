@@ -2,7 +2,7 @@ package procedure
 
 import "context"
 
-// Vacater is an Intake whose cases end somebody's office.
+// Vacater is an Intake whose cases can leave a seat vacant.
 type Vacater interface {
 	// MembersLeft is how many sit on the committee once the case has taken effect, by the records of all cases that concern it.
 	MembersLeft(ctx context.Context, form []byte) (Remaining, error)

@@ -9,7 +9,7 @@ import (
 // Short tells whether a contest has too few candidates: there must be more than seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill brings a second ballot up to date with the list of candidates as it stands now. Those who have withdrawn leave it. A contest with
+// Refill brings a second or repeated ballot up to date with the list of candidates as it stands now. Those who have withdrawn leave it. A contest with
 // too few candidates gets everybody on the list who stands for its office and can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))

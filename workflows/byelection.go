@@ -33,18 +33,30 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		c.nominate()
 		c.finalList()
 	}
-	elected := c.hold()
-	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", elected.Sitting))
+	members, follows := c.hold().Sitting, ""
+	if c.since("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
+		c.record(c.ctx)
+		if members = c.members(members); committee.Short(members, filing.Figures) {
+			follows = c.openByElection(matter.Community)
+		}
+	}
+	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
+}
+
+// members counts the committee by the record. For one that was not elected here, the case's own number stands.
+func (c Case) members(own int64) int64 {
+	var now procedure.Remaining
+	if c.lasting("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
+		return now.Members
+	}
+	return own
 }
 
 // vacate publishes that a seat is vacant, and opens the by-election that must follow when too few members are left. It says what has come of
 // that, for the result of the case.
 func (c Case) vacate(community string, left int64, paper func(follows string) procedure.Posted) string {
 	if c.since("members left by the record") { // others may have left since the case was filed
-		var now procedure.Remaining
-		if c.lasting("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
-			left = now.Members
-		}
+		left = c.members(left)
 	}
 	c.Post(paper(committee.Vacancy(left, c.filing.Figures)))
 	if !committee.Short(left, c.filing.Figures) {
@@ -53,6 +65,11 @@ func (c Case) vacate(community string, left int64, paper func(follows string) pr
 	if c.since("vacancy on record") { // the by-election is checked against the record, which would get the notice only with the reply
 		c.record(c.ctx)
 	}
+	return c.openByElection(community)
+}
+
+// openByElection says what has come of opening one, for the result of the case.
+func (c Case) openByElection(community string) string {
 	child := c.Launch(Subcase{Key: "by-election", Kind: committee.ByElection, Form: map[string]any{"community": community, "since": c.day()}})
 	switch {
 	case child == nil: // the case is over

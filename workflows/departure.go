@@ -41,6 +41,12 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 			return c.Close(procedure.Rejected, matter.Body.Name()+"没有通过辞职，继续任职："+matter.Result())
 		}
 	}
-	c.Decide(departure.Change)
+	change := departure.Change
+	if matter.Doubt != "" {
+		change = departure.DoubtfulChange
+	}
+	if c.Decide(change, About(matter.Doubt)) == procedure.Object {
+		return c.Close(procedure.Rejected, "经街道核实，辞职不成立，继续任职")
+	}
 	return c.Close(procedure.Completed, "职务已终止"+c.vacate(matter.Community, matter.Serving-1, matter.Paper))
 }

@@ -90,6 +90,7 @@ func electing(k Case, matter *election.Facts) electionCase {
 		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
 	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
+	c.OnAmendment(election.MoveNext, func(k Case) { c.on(k).post(election.MoveNext.Name, procedure.Submit) })
 	return c
 }
 
@@ -233,7 +234,7 @@ func (c electionCase) partyFirst() string {
 // elect holds ballots until the committee is there, beginning with the n-th of the case, and has the result filed. It ends early when too
 // few took part: then there is another election day, on which the same seats are voted on.
 func (c electionCase) elect(n int) (procedure.Counted, int) {
-	day := c.matter.Day
+	day, tied := c.matter.Day, false
 	for kind := count.First; !c.over(); n++ {
 		t := c.cast(n, kind, day)
 		for !c.over() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
@@ -251,17 +252,15 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 		case t.Next == rules.NextAnew:
 			kind = count.Again
 		case t.Next == rules.NextRevote:
-			kind = count.Tied
+			kind, tied = count.Tied, true
 		default:
-			kind = count.Second
+			kind, tied = count.Second, false
 		}
-		c.arrangeAgain(day, t.Short)
+		for inTime := false; !inTime && !c.over(); {
+			c.arrangeAgain(day, t.Short)
+			inTime = c.awaitNextBallot(tied)
+		}
 		day = c.matter.Next
-		what := election.WaitPolling
-		if c.since("wait for another ballot") { // the election day cannot be moved during this one
-			what = "next_ballot"
-		}
-		c.until(what, "投票日", day.Start(), c.counting.Basis)
 	}
 	return procedure.Counted{}, n
 }

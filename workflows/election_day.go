@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"gongzhi/activities"
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
@@ -38,10 +39,11 @@ func (c electionCase) redatePlanned() {
 	}
 }
 
-// movedSince returns a condition that holds once the election day has been moved from now on.
+// movedSince returns a condition that holds once the day of a ballot has been moved from now on.
 func (c electionCase) movedSince() func() bool {
-	moves := c.Amendments(election.MoveDay)
-	return func() bool { return c.Amendments(election.MoveDay) != moves }
+	moves := func() int { return c.Amendments(election.MoveDay) + c.Amendments(election.MoveNext) }
+	before := moves()
+	return func() bool { return moves() != before }
 }
 
 // ready prepares the vote and waits for its day. Meanwhile residents meet the candidates, and candidates may still withdraw; neither
@@ -51,7 +53,7 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 	polls := func() bool { return polling }
 	work := []func(Case){func(k Case) {
 		if c.on(k).arrange(); open {
-			inTime = c.on(k).awaitPoll()
+			inTime = c.on(k).awaitPoll(election.WaitPolling, &c.matter.Day)
 			polling = true
 		}
 	}}
@@ -71,7 +73,7 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 		c.Together(work...)
 	}
 	if !open {
-		return c.awaitPoll()
+		return c.awaitPoll(election.WaitPolling, &c.matter.Day)
 	}
 	return inTime
 }
@@ -105,15 +107,36 @@ func (c electionCase) listProxies(moved func() bool) (answer procedure.Answer) {
 	return answer
 }
 
-// awaitPoll waits for the election day, wherever it is moved, and for what must be done before people vote. It returns false when that
+// awaitNextBallot waits for the day of another ballot. Candidates may withdraw until then, except from a vote that settles equal votes.
+// It returns false when the further nomination after a withdrawal took until after the day.
+func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
+	what := election.WaitPolling
+	if c.since("wait for another ballot") {
+		what = election.WaitNextBallot
+	}
+	_, may := c.filing.Figures[election.StandDownFigure]
+	if !may || tied || !c.day().Before(c.matter.Next) || !c.since("withdrawals before another ballot") {
+		return c.awaitPoll(what, &c.matter.Next)
+	}
+	polling := false
+	c.Together(
+		func(k Case) {
+			inTime = c.on(k).awaitPoll(what, &c.matter.Next)
+			polling = true
+		},
+		func(k Case) { c.on(k).withdrawals(func() bool { return polling }) })
+	return inTime
+}
+
+// awaitPoll waits for a day of the facts, wherever it is moved, and for what must be done before people vote. It returns false when that
 // took until after the day.
-func (c electionCase) awaitPoll() (inTime bool) {
+func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	for again := true; again && !c.over(); {
 		moved := c.movedSince()
-		c.untilOr(election.WaitPolling, "投票日", c.matter.Day.Start(), c.counting.Basis, moved)
+		c.untilOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.poll.pending == 0; !inTime {
 			c.park(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
-			inTime = !c.day().After(c.matter.Day)
+			inTime = !c.day().After(*day)
 		}
 		again = moved()
 	}

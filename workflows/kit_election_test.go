@@ -245,7 +245,10 @@ func electionScripts() []script {
 				says("2026-11-22 20:10", "witness", procedure.Object, watch), // the boxes are counted again
 				says("2026-11-22 21:00", "count", procedure.Submit, organiser),
 				says("2026-11-22 21:10", "witness", procedure.Agree, watch),
-				brings("2026-11-23 10:00", "arrange", organiser, func(f *election.Form) { listed(f); f.Next = date("2026-11-29") }),
+				brings("2026-11-23 10:00", "arrange", organiser, func(f *election.Form) { listed(f); f.Next = date("2026-11-28") }),
+				refused("amend.closed", movesDay("2026-11-24 08:00", office)),
+				does("2026-11-24 09:00", "", procedure.Command{Action: procedure.ActAmend, Stage: election.MoveNext.Name, Actor: organiser}),
+				brings("2026-11-24 10:00", "move_next", organiser, func(f *election.Form) { listed(f); f.Next = date("2026-11-29") }),
 				passes("2026-11-29 01:00"),
 				says("2026-11-29 19:00", "count", procedure.Submit, organiser),
 				says("2026-11-29 19:10", "witness", procedure.Agree, watch),

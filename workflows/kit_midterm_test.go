@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
@@ -50,8 +51,11 @@ func departureScripts() []script {
 	second := play("-second", procedure.Completed, departure.Death, 6,
 		says("2027-03-05 10:00", "verify", procedure.Agree, office), says("2027-03-08 10:00", "change", procedure.Publish, office))
 	second.count.left = 4
+	doubted := play("-doubted", procedure.Rejected, departure.Resignation, 7,
+		passes("2027-09-03 01:00"), says("2027-09-03 10:00", "change", procedure.Object, office))
+	doubted.filing.Facts = append([]byte(`{"doubt":"请街道核实",`), doubted.filing.Facts[1:]...)
 	return []script{
-		second,
+		second, doubted,
 		play("", procedure.Completed, departure.Resignation, 7,
 			met("2027-03-15 20:00", 39, 39), // fewer than two thirds
 			met("2027-03-22 20:00", 40, 21), says("2027-03-24 10:00", "change", procedure.Publish, office)),
@@ -127,6 +131,13 @@ func byElectionScripts() []script {
 	}
 	first = append(first, counted("2027-05-16")...)
 	first = append(first, takes("2027-05-17 10:00", "arrange", organiser, func(f *byelection.Form) { all(f); f.Next = date("2027-05-23") }))
+	movesNext := func(moment string) scene {
+		return does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: election.MoveNext.Name, Actor: organiser})
+	}
+	ballotMoved := play("-next", []count.Judged{valid(rules.NextSecond, 0, 4), valid(rules.NextCompleted, 1, 4)}, slices.Concat(first, []scene{
+		movesNext("2027-05-18 09:00"), says("2027-05-18 10:00", "move_next", procedure.Abandon, organiser),
+		movesNext("2027-05-19 09:00"), takes("2027-05-19 10:00", "move_next", organiser, func(f *byelection.Form) { all(f); f.Next = date("2027-05-25") }),
+	}, counted("2027-05-25"), []scene{says("2027-05-26 10:00", "review", procedure.Agree, office)})...) // four sit: another one opens
 	first = append(first, counted("2027-05-23")...)
 	first = append(first, says("2027-05-24 10:00", "review", procedure.Object, office),
 		takes("2027-05-24 16:00", "bar", office, func(f *byelection.Form) { all(f); f.Next = date("2027-05-23") }),
@@ -179,7 +190,7 @@ func byElectionScripts() []script {
 		movesDay("2027-06-09 09:00", office), says("2027-06-09 10:00", "move_day", procedure.Abandon, office),
 		does("2027-06-10 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))...)
 	putOff.state = procedure.Terminated
-	return []script{putOff,
+	return []script{putOff, ballotMoved,
 		play("", []count.Judged{valid(rules.NextSecond, 0, 4), valid(rules.NextCompleted, 1, 5)}, first...),
 		older,
 		play("-roll", []count.Judged{few, valid(rules.NextCompleted, 1, 5)}, third...),

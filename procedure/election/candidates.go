@@ -129,9 +129,9 @@ func (k *checker) voided(h history) {
 	elected, found := h.last.elected(), false
 	for _, name := range k.form.Barred {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
-		case slices.Contains(elected, name):
+		case hasName(elected, name):
 			found = true
-		case slices.Contains(h.barred, name):
+		case hasName(h.barred, name):
 		case near >= 0:
 			k.block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return

@@ -79,6 +79,9 @@ func (k *planner) remedy() string {
 	if !k.draft.Running {
 		return ""
 	}
+	if k.draft.DayOpen {
+		return "请另选投票日。"
+	}
 	return "请在办件里办理「变更选举日」。"
 }
 

@@ -41,7 +41,7 @@ func (k *checker) stage(stage string) {
 	at := map[string]func(){
 		"": k.filing, Committee.Name: k.committee, Method.Name: k.method, Roll.Name: k.roll, Nomination.Name: k.nomination,
 		Preselection.Name: k.candidates, Final.Name: k.candidates, StandDown.Name: k.standDown, Place.Name: k.place, Proxies.Name: k.proxies, Arrange.Name: k.next,
-		NewDay.Name: k.newDay, MoveDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
+		MoveNext.Name: k.next, NewDay.Name: k.newDay, MoveDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
 	}
 	if check := at[stage]; check != nil {
 		check()
@@ -104,6 +104,9 @@ func (k *checker) roll() {
 	if k.form.Voters < 1 || k.form.Voters > 1_000_000 {
 		k.block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
 	}
+	if n := int64(len(k.form.Representatives)); k.form.Mode == rules.ResidentReps && n > 0 && n != k.form.Voters {
+		k.add(procedure.Warn, "election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", k.form.Voters, n)
+	}
 }
 
 // nomination checks who nominated whom. Too many nominees are no fault: a pre-selection follows.
@@ -124,6 +127,10 @@ func (k *checker) nominees(people []Person) {
 		case p.By != ByVoters && p.By != ByParty:
 			k.block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
+		if !slices.ContainsFunc(k.form.offices(), func(c rules.Contest) bool { return c.Office == p.Office }) {
+			k.block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
+		}
+		k.besideSitting(p)
 		if p.Relative != "" && k.form.relativeOf(p) == "" {
 			k.block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
@@ -279,9 +286,4 @@ func (k *checker) barred() {
 
 func (k *checker) supervisors() {
 	k.names("supervisors", "居务监督委员会", k.form.Supervisors, 1, 99)
-	for _, name := range k.form.Supervisors {
-		if k.form.stands(name, "") {
-			k.add(procedure.Warn, "election.supervisor", "supervisors", "%s是居民委员会候选人：当选的和他们的近亲属不能担任监督委员会成员（%s第三十六条）", name, lawCommittee)
-		}
-	}
 }

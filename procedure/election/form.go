@@ -55,6 +55,8 @@ type Form struct {
 	Partial  bool     `json:"-"`
 	Enrolled bool     `json:"-"`
 	Sitting  []Member `json:"-"`
+	// Deceased are former members whose death is on record.
+	Deceased []string `json:"-"`
 }
 
 // Chooser is who chooses the election committee.

@@ -78,7 +78,7 @@ func (c *counted) next(list rules.Election) []rules.Contest {
 	switch {
 	case c == nil:
 		return nil
-	case c.Result.Next == rules.NextRevote, c.Result.Next == rules.NextAnew && len(c.Result.Seated) == 0:
+	case c.Result.Next == rules.NextRevote:
 		return c.Open
 	}
 	return rules.Election{Contests: c.Open, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests

@@ -26,6 +26,9 @@ const (
 	WaitPolling      = "polling"
 )
 
+// WaitNextBallot is the wait for the day of another ballot.
+const WaitNextBallot = "next_ballot"
+
 // MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has failed, NewDay does.
 var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segment: "投票", Does: "写明理由，另定选举日并公布", Undated: "需要变更才办理，到投票日为止",
 	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + lawCommittee + "第十七条）", Tag: string(rules.Default)},
@@ -35,9 +38,18 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segmen
 		During: []string{MeetingNotice.Name, Audit.Name, Committee.Name, Method.Name, WaitRegistration, Roll.Name, WaitObjections, Objections.Name,
 			procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
 			Place.Name, Proxies.Name, Meeting.Name, WaitPolling},
-		Closed: "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
+		Unless: []string{WaitNextBallot},
+		Closed: "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；再次投票要改期的，由选举委员会办理「再次投票改期」；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
 		Figure: DeciderFigure, Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
 	}}
+
+// MoveNext is the amendment that moves the announced day of another ballot.
+var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", Segment: "投票", Does: "写明理由，另定再次投票的日期并公布", Undated: "需要改期才办理，到投票日为止",
+	Basis: procedure.Basis{Text: "本平台设定：再次投票改期须公告，期限不变（" + LikeSichuan + "第三十五条）", Tag: string(rules.Default)},
+	Seat:  organisers, EscalateTo: street, Corrects: true, Optional: true, Binding: true, Writes: []string{"next"}, Excludes: candidatesRecuse,
+	Options: procedure.AmendmentOptions("写明理由，公布新的日期"),
+	Amends: &procedure.Amendment{During: []string{WaitNextBallot},
+		Closed: "再次投票的日期公布以后、投票日以前才能改期。第一次投票要改期的，请办理「变更选举日」；已经到投票日的，请如实录入计票单"}}
 
 // maxSearchDays bounds the search for the first lawful election day. No legal period is as long.
 const maxSearchDays = 90

@@ -57,11 +57,16 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 		}
 		return left, nil
 	case PaperNominees, PaperPreselected, PaperFinal:
-		return f.listed(), nil
+		return strings.TrimSpace(f.listed() + "\n" + f.quota()), nil
+	case PaperDay:
+		return f.quota(), nil
 	case PaperNewDay:
 		return f.withOpenSeats(reason(before), before)
-	case PaperRenominated, PaperAgain:
+	case PaperRenominated:
 		return f.nextBallot(n.What, before)
+	case PaperAgain:
+		list, err := f.nextBallot(n.What, before)
+		return strings.TrimSpace(reason(before) + "\n" + list), err
 	case PaperStoodDown:
 		list, err := f.nextBallot(n.What, before)
 		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + list, err
@@ -106,7 +111,7 @@ func listed(contests []rules.Contest) string {
 // nextBallot lists the seats and the candidates of the coming ballot.
 func (f Form) nextBallot(what string, before []procedure.Event) (string, error) {
 	last, err := lastCount(before)
-	if err != nil || what != PaperAgain && (last == nil || len(last.Result.Seated) == 0) {
+	if err != nil || what != PaperAgain && (last == nil || len(last.Result.Seated) == 0 && last.Result.State == rules.ElectionTooFew) {
 		return f.listed(), err
 	}
 	list, _ := f.Election(nil) // the rule plays no part
@@ -133,7 +138,7 @@ func (f Form) newlyBarred(before []procedure.Event) (string, error) {
 	return strings.Join(names, "、"), err
 }
 
-// reason is why the election day was moved by an amendment; empty: it was set anew after a vote.
+// reason is why the day of a ballot was moved by an amendment; empty: it was set after a vote.
 func reason(before []procedure.Event) (text string) {
 	for _, e := range before {
 		var a procedure.Answered
@@ -143,7 +148,9 @@ func reason(before []procedure.Event) (text string) {
 		switch a.Stage {
 		case MoveDay.Name:
 			text = "理由：" + e.Note
-		case NewDay.Name:
+		case MoveNext.Name:
+			text = "改期理由：" + e.Note
+		case NewDay.Name, Arrange.Name:
 			text = ""
 		}
 	}
@@ -247,10 +254,18 @@ func Result(before []procedure.Event) (string, error) {
 func (c *counted) standing() (lines []string) {
 	var seated, open []string
 	for _, s := range c.Result.Seated {
+		if s.Office == rules.WomanMember { // the quota is no office
+			s.Office = rules.Member
+		}
 		seated = append(seated, s.Office.Label()+s.Name)
 	}
 	for _, o := range c.Open {
 		open = append(open, fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats))
+	}
+	for _, s := range c.Result.Left {
+		if s.Sitting {
+			open = append(open, fmt.Sprintf("%s缺 1 人（%s改任）", s.Office.Label(), s.Name))
+		}
 	}
 	if len(seated) > 0 {
 		lines = append(lines, "现有成员："+strings.Join(seated, "、"))

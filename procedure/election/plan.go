@@ -23,6 +23,8 @@ type Draft struct {
 	Renewed bool `json:"renewed,omitempty"`
 	// Running plans an election that is under way: a window begins no earlier than today, nor than its notice.
 	Running bool `json:"running,omitempty"`
+	// DayOpen tells that the form which is checked still chooses the election day.
+	DayOpen bool `json:"-"`
 	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when it has a roll of its own.
 	Partial  bool `json:"partial,omitempty"`
 	Enrolled bool `json:"enrolled,omitempty"`

@@ -36,6 +36,8 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		k.enoughCandidates(h)
 	case Bar.Name:
 		k.voided(h)
+	case Leaders.Name:
+		k.independent(h)
 	}
 	switch {
 	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
@@ -53,6 +55,7 @@ func (k *checker) ahead(h history, stage string) error {
 	if err != nil {
 		return err
 	}
+	p.draft.DayOpen = stage == SchemeStage
 	plan, err := p.plan(k.form.Day, k.today)
 	if err != nil {
 		return err

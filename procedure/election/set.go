@@ -147,6 +147,8 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 		return nil
 	case stage == MoveDay.Name:
 		stage = NewDay.Name
+	case stage == MoveNext.Name:
+		stage = Arrange.Name
 	case stage == Final.Name:
 		for _, what := range f.Republished {
 			all = append(all, Hung{what, true})

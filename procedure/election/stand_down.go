@@ -42,10 +42,13 @@ func (k *checker) withdrawal(h history) {
 			free[p.Office]++
 		}
 	}
+	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
+		return h.last != nil && !hasName(h.withdrawn, name) && slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) })
+	}
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
-		return hasName(h.withdrawn, name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
+		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
 	})
-	if len(free) == 0 && len(unknown) == 0 {
+	if len(free) == 0 && len(unknown) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
 		unknown = f.Withdrawn
 	}
 	if len(unknown) > 0 {
@@ -60,8 +63,12 @@ func (k *checker) withdrawal(h history) {
 		k.successor(h, p, free[p.Office] >= 0)
 	}
 	k.shortage(h)
-	if days := k.figures[StandDownFigure]; int64(k.today.DaysUntil(f.Day)) < days {
-		k.add(procedure.Warn, "election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请变更选举日", days)
+	poll, move := f.Day, MoveDay.Title
+	if h.voting {
+		poll, move = f.Next, MoveNext.Title
+	}
+	if days := k.figures[StandDownFigure]; int64(k.today.DaysUntil(poll)) < days {
+		k.add(procedure.Warn, "election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」", days, move)
 	}
 }
 

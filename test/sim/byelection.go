@@ -96,3 +96,13 @@ func (e *electionRun) scheme(t *Turn) {
 		}
 	}
 }
+
+// onlyWomen: no woman stays, and the one seat to be filled is a member's (art. 8).
+func (e *electionRun) onlyWomen() bool {
+	var f struct {
+		Chairs, Vices, Members int
+		Sitting                []electionNominee
+	}
+	e.Decode(e.Filing.Form, &f)
+	return e.audit.partial && f.Chairs+f.Vices == 0 && f.Members == 1 && !slices.ContainsFunc(f.Sitting, func(p electionNominee) bool { return p.Sex == "female" })
+}

@@ -27,7 +27,7 @@ func fileDeparture(w *World) {
 }
 
 func fileDepartureOf(w *World, m *electionCommunity, name, cause string) {
-	form := Object{"community": m.code, "name": name, "cause": cause, "day": w.Today().AddDays(-Pick(w, []int{0, 3, 20, 178})), "proof": "书面材料", "serving": len(m.members)}
+	form := Object{"community": m.code, "name": name, "cause": cause, "day": w.Today().AddDays(-Pick(w, []int{0, 3, 20, 178, 200})), "proof": "书面材料", "serving": len(m.members)}
 	if w.Upset(10) {
 		form["name"] = mistypedName(w, name)
 	}
@@ -35,7 +35,7 @@ func fileDepartureOf(w *World, m *electionCommunity, name, cause string) {
 		form["serving"] = len(m.members) + 1
 	}
 	if c, _ := w.File(m.filer(w), "departure", form); c == nil {
-		form["name"], form["serving"] = name, len(m.members)
+		form["name"], form["serving"], form["day"] = name, len(m.members), w.Today()
 		_, r := w.File(m.filer(w), "departure", form)
 		r.Must()
 	}
@@ -65,6 +65,7 @@ func driveDeparture(c *Case) Driver {
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
 	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
 	rare := drawScenario(w, 12, "adopt/abandon", "verify/object") // the member changes his mind, or the papers prove nothing
+	rare.draw(w, 30, "change/object")
 	answer := func(t *Turn) {
 		rare.steer(t)
 		if t.Task.Stage != "adopt" {
@@ -100,7 +101,9 @@ func driveDeparture(c *Case) Driver {
 				if f.Cause == "resignation" && !f.adopted() && !deemed || f.Cause != "resignation" && !verified {
 					c.Failf("departure.unfounded", "%s is published as gone: %+v", f.Name, f)
 				}
-				m.leave(f.Name)
+				if m.leave(f.Name); f.Cause == "death" {
+					m.deceased = append(m.deceased, f.Name)
+				}
 				m.checkVacancy(c, e, []string{f.Name})
 			case e.Type == procedure.CaseClosed:
 				m.checkByElection(c)
@@ -148,7 +151,7 @@ func (m *electionCommunity) checkVacancy(c *Case, e procedure.Event, gone []stri
 
 // checkByElection: a case that leaves fewer than five members opens a by-election, or tells the street to (四川 art. 43).
 func (m *electionCommunity) checkByElection(c *Case) {
-	follows := strings.Contains(c.Case.Result, "补选") && !strings.Contains(c.Case.Result, "没有缺额")
+	follows := strings.Contains(c.Case.Result, "发起") && !strings.Contains(c.Case.Result, "没有缺额")
 	if c.Case.State == procedure.Completed && len(m.members) < minCommittee && !follows {
 		c.Failf(string(c.Case.Kind)+".no-by-election", "%d members are left: %s", len(m.members), c.Case.Result)
 	}

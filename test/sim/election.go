@@ -69,7 +69,7 @@ func driveElection(c *Case) Driver {
 	e.audit = newElectionAudit(e)
 	e.scenario = drawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
 	e.scenario.draw(c.W, 30, "review/object")
-	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate")
+	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
 	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check}
 }
 
@@ -92,6 +92,9 @@ func (e *electionRun) step() {
 	if e.hasStage("move_day") && !e.At("move_day") && (e.late || e.audit.ballots == 0 && e.W.Upset(1)) {
 		e.Act(e.street(), Object{"action": "amend", "stage": "move_day"})
 	}
+	if e.Waiting("next_ballot") != nil && !e.At("move_next") && (e.scenario.take("move_next") || e.W.Upset(5)) {
+		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), Object{"action": "amend", "stage": "move_next"})
+	}
 }
 
 func (e *electionRun) answer(t *Turn) {
@@ -100,7 +103,7 @@ func (e *electionRun) answer(t *Turn) {
 		"scheme": e.scheme, "committee": e.committee, "method": e.method, "roll": e.publishRoll, "decision": e.answerObjections,
 		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.shortlist, "final": e.shortlist,
 		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
-		"arrange": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
+		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
 	}[t.Task.Stage]
 	e.scenario.steer(t)
 	if fill != nil {
@@ -232,7 +235,15 @@ func (e *electionRun) bar(t *Turn) {
 
 func (e *electionRun) leaders(t *Turn) {
 	free := slices.DeleteFunc(electorNames(e.others(e.community.residents, 12)), e.community.sits)
+	if elected := e.audit.elected(); len(elected) > 0 && e.W.Upset(20) {
+		free[0], t.Doubtful = Pick(e.W, elected).Name, true
+	}
 	t.Form["supervisors"] = free[:3]
+	t.Done = func(r *Response) {
+		if r.OK() && seatOf(e.audit.elected(), free[0]) != nil {
+			e.Failf("election.supervisor", "%s is elected, and is published as a supervisor", free[0])
+		}
+	}
 }
 
 // pollingStations are one to three stations, the last of which may be a mobile box.

@@ -91,15 +91,20 @@ func (a *electionAudit) check() {
 		case procedure.NoticePosted:
 			a.posted(e)
 		case procedure.CaseClosed:
-			if c.Case.State == procedure.Completed && !strings.Contains(c.Case.Result, fmt.Sprintf(" %d 人", len(a.seated))) {
-				a.failf("result.text", "%d sit, and the case says: %s", len(a.seated), c.Case.Result)
+			sit := len(a.seated)
+			if m := a.run.community; a.partial && m.electedHere { // members may have left meanwhile
+				sit = len(m.members)
+				m.checkByElection(c)
+			}
+			if c.Case.State == procedure.Completed && !strings.Contains(c.Case.Result, fmt.Sprintf(" %d 人", sit)) {
+				a.failf("result.text", "%d sit, and the case says: %s", sit, c.Case.Result)
 			}
 		}
 	}
 }
 
 // organisersStages are those from which a candidate is barred (art. 15; 四川 art. 26).
-var organisersStages = []string{"nominees", "preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange"}
+var organisersStages = []string{"nominees", "preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange", "move_next"}
 
 func (a *electionAudit) answered(e procedure.Event) {
 	var answer procedure.Answered
@@ -180,7 +185,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 		names = []string{fmt.Sprintf("共%d人", a.electorate())}
 	case "nominees", "final", "stood_down":
 		names, a.listed = nomineeNames(a.form.standing()), text
-		if len(a.elected()) > 0 { // only the open seats are listed
+		if a.ballots > 0 { // only the open seats are listed
 			names = a.form.Withdrawn
 		}
 	case "renominated":
@@ -277,22 +282,23 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 			}
 		}
 	}
+	voided := slices.Clone(a.voided)
 	a.pending = func(r *pollResult) {
 		for _, c := range b.Contests {
-			a.checkWinners(c, tally.votes[c.Office], passed[c.Office], r.Seated)
+			a.checkWinners(c, tally.votes[c.Office], passed[c.Office], voided, r.Seated)
 		}
 	}
 }
 
 // checkWinners: whoever passed, and was outvoted by fewer people than there are seats, sits. One member's seat may be a woman's.
-func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed []string, seated []committeeSeat) {
+func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed, voidedBefore []string, seated []committeeSeat) {
 	for _, name := range passed {
 		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || c.Office == officeWoman && !a.woman(name) {
 			continue
 		}
 		ahead, womanAhead := 0, false
 		for _, other := range passed {
-			if other != name && votes[other] >= votes[name] {
+			if other != name && votes[other] >= votes[name] && !hasPerson(voidedBefore, other) {
 				ahead++
 			}
 		}

@@ -62,7 +62,11 @@ func (e *electionRun) anyCandidate() *elector {
 // newNominee nominates a voter who has not been named in this election.
 func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee {
 	w := e.W
-	free := slices.DeleteFunc(e.others(e.voters(), len(e.voters())), func(p *elector) bool { return e.poll.writtenIn[p.name] || e.onDuty[p.name] })
+	womanOnly = womanOnly || e.onlyWomen()
+	sitting := e.form().Sitting
+	free := slices.DeleteFunc(e.others(e.voters(), len(e.voters())), func(p *elector) bool {
+		return e.poll.writtenIn[p.name] || e.onDuty[p.name] || hasPerson(e.community.deceased, p.name) || seatOf(sitting, p.name) != nil
+	})
 	i := slices.IndexFunc(free, func(p *elector) bool { return p.woman || !womanOnly })
 	if i < 0 { // a small roll of representatives: any resident can stand
 		free, i = []*elector{e.community.add(w, w.PersonName()+"新")}, 0

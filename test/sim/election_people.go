@@ -65,6 +65,7 @@ type electionCommunity struct {
 	seats       map[string]int // by office
 	members     []committeeSeat
 	women       map[string]bool // by plain name, of everybody who has stood or was written in
+	deceased    []string        // former members
 }
 
 // electionCommunityOf generates a community's residents when it is first asked for. Its officials are among them.

@@ -23,9 +23,9 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		e.vote(850, scriptedWinners)
 		bar := func(names ...string) *Response { return e.try(e.street, "bar", "submit", Object{"barred": names}) }
 		e.do(e.street, "review", "object", nil)
-		e.refused(bar("主 甲"), "election.barred", "是不是主甲")
+		e.refused(bar("主甲（一组）"), "election.barred", "是不是主甲")
 		e.refused(bar("主乙"), "election.barred", "主乙没有当选")
-		bar("主甲").Must()
+		bar("主 甲").Must()
 		require.Contains(t, e.lastNotice("选举结果公告"), "主任应选 1 人：没有人当选，缺 1 人")
 		require.Equal(t, []string{"副甲", "委甲", "委乙", "委戊"}, e.seated())
 
@@ -44,7 +44,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		e.vote(600, map[string]int{"主丙": 400})
 
 		e.do(e.street, "review", "object", nil)
-		e.refused(bar("副甲"), "election.barred", "主甲的当选已经公告无效")
+		e.refused(bar("副甲"), "election.barred", "的当选已经公告无效")
 		bar("主甲", "副甲").Must()
 		require.Equal(t, "经核实，下列人员当选无效：\n副甲", e.lastNotice("当选无效公告"))
 		e.submit("arrange", Object{"next": "2026-11-24"}) // without a further nomination

@@ -3,6 +3,7 @@ package byelection
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -45,6 +46,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if form.Enrolled, err = i.enrols(ctx, who.Case, against.Figures); err != nil {
 		return procedure.Check{}, err
 	}
+	form.Deceased = against.Committee.Deceased
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {
 		check.Proposed = form.proposed(against.Committee, against.Rolls)
@@ -121,7 +123,14 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 		return check, err
 	}
 	for _, r := range running {
-		if other, err := Parse(r.Form); err == nil && other.Community == f.Community {
+		if other, err := Parse(r.Form); err != nil || other.Community != f.Community {
+			continue
+		}
+		events, err := i.Events(ctx, r.Number, 0, 0)
+		if err != nil {
+			return check, err
+		}
+		if !slices.ContainsFunc(events, certifies) { // one that is on file may open the next before it closes
 			found.Block("election.running", "community", "这个社区的补选 %s 还没有办结", r.Number)
 		}
 	}
@@ -135,6 +144,21 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
 		Basis: procedure.Basis{Text: lawCommittee + "第十八条、第十九条", Tag: "T"}})
 	return check, err
+}
+
+func certifies(e procedure.Event) bool {
+	var left procedure.Left
+	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name && left.Answer == procedure.Agree
+}
+
+// MembersLeft implements procedure.Vacater.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return procedure.Remaining{}, err
+	}
+	c, err := committee.Of(ctx, i, f.Community)
+	return procedure.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
 }
 
 // File implements procedure.Intake.
@@ -176,6 +200,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 
 var (
 	_ procedure.RecordPlanner   = intake{}
+	_ procedure.Vacater         = intake{}
 	_ procedure.PartyNamer      = intake{}
 	_ procedure.WriteInResolver = intake{}
 )

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -32,6 +33,10 @@ type Committee struct {
 	Members  []election.Member
 	// Vetted are the members who stood as candidates: their sex is on record. That of a write-in need not be.
 	Vetted []string
+	// Deceased are those whose office has ended by their death.
+	Deceased []string
+	// Elected is the day on which each member was elected, by name.
+	Elected map[string]calendar.Date
 }
 
 // Known tells whether the committee was elected here.
@@ -133,7 +138,9 @@ type form struct {
 	Vices   int64              `json:"vices"`
 	Members int64              `json:"members"`
 	Voters  int64              `json:"voters"`
+	Day     calendar.Date      `json:"day"`
 	Name    string             `json:"name"`
+	Cause   string             `json:"cause"`
 	People  []election.Person  `json:"people"`
 }
 
@@ -159,6 +166,9 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 			if b.Result.State != rules.ElectionValid {
 				continue
 			}
+			if counted := calendar.DateOf(e.At); counted.Before(asked.Day) { // a later election day was only for the seats left open
+				asked.Day = counted
+			}
 			last = change{e.At, func(c *Committee) { c.take(f, asked, b) }}
 		case e.Type == procedure.StageLeft:
 			var left procedure.Left
@@ -168,7 +178,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 		case f.Kind == Departure && e.Type == procedure.NoticePosted:
 			var n procedure.Posted
 			if err := json.Unmarshal(e.Data, &n); err == nil && n.What == PaperChange {
-				last = change{e.At, func(c *Committee) { c.leave(asked.Name) }}
+				last = change{e.At, func(c *Committee) { c.depart(asked) }}
 			}
 		}
 	}
@@ -204,6 +214,9 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 		*c = Committee{Election: f.Number, Mode: asked.Mode,
 			Seats: map[rules.Office]int64{rules.Chair: asked.Chairs, rules.ViceChair: asked.Vices, rules.Member: asked.Members}}
 	}
+	if c.Elected == nil {
+		c.Elected = map[string]calendar.Date{}
+	}
 	if !c.Known() { // the by-election's own list is all that is known
 		c.Members = nil
 	}
@@ -220,6 +233,9 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 			m.Sex = "female"
 		}
 		c.Members = append(c.Members, m)
+		if !s.Sitting {
+			c.Elected[s.Name] = asked.Day
+		}
 		if slices.ContainsFunc(asked.People, func(p election.Person) bool {
 			return Named([]string{p.Name, procedure.WithRollNumber(p.Name, p.No)}, s.Name)
 		}) {
@@ -233,4 +249,13 @@ func rank(o rules.Office) int { return slices.Index(rules.CommitteeOffices(), o)
 
 func (c *Committee) leave(names ...string) {
 	c.Members = slices.DeleteFunc(c.Members, func(m election.Member) bool { return Named(names, m.Name) })
+}
+
+// Death is the cause of a departure after which somebody cannot stand again.
+const Death = "death"
+
+func (c *Committee) depart(asked form) {
+	if c.leave(asked.Name); asked.Cause == Death {
+		c.Deceased = append(c.Deceased, asked.Name)
+	}
 }

@@ -1,6 +1,7 @@
 package departure
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -34,7 +35,7 @@ const (
 	Incapacity  Cause = "incapacity"
 	Sentence    Cause = "sentence"
 	Appraisal   Cause = "appraisal"
-	Death       Cause = "death"
+	Death       Cause = committee.Death
 )
 
 var causes = map[Cause]string{Resignation: "辞职", Incapacity: "丧失行为能力", Sentence: "被判处刑罚", Appraisal: "连续两次被评议为不称职", Death: "去世"}
@@ -50,6 +51,7 @@ type Facts struct {
 	Cause     Cause         `json:"cause"`
 	Serving   int64         `json:"serving"`
 	Deemed    calendar.Date `json:"deemed,omitzero"` // a resignation that nobody has dealt with by then is accepted
+	Doubt     string        `json:"doubt,omitempty"` // what the street must verify before it publishes the resignation
 	rules.Meeting
 }
 
@@ -106,6 +108,11 @@ func (k *checker) filing() {
 	if k.Day.IsZero() || k.Day.After(k.Today) {
 		k.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
 	}
+	if m, sits := k.Committee.Find(k.Name); sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
+		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), lawCommittee)
+	} else if doubt := k.deemed(); doubt != "" {
+		k.Warn("departure.deemed", "day", "%s", doubt)
+	}
 	if n := utf8.RuneCountInString(k.Proof); strings.TrimSpace(k.Proof) == "" || n > 500 {
 		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", lawCommittee)
 	}
@@ -126,6 +133,10 @@ func (k *checker) meeting() {
 	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.Least(mode).Voters) {
 		k.Electorate(k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
 	}
+	if doubt := k.unconfirmed(); doubt != "" && len(k.Findings) == 0 {
+		k.Warn("departure.base", "eligible", "%s", doubt)
+	}
+	valid := !slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 	switch {
 	case k.Eligible < 1 || k.Present < 0 || k.Present > k.Eligible || k.Yes < 0 || k.Yes > k.Present:
 		k.Block("departure.meeting", "present", "请核对人数：到会的不能多于应到的，同意的不能多于到会的")
@@ -133,9 +144,42 @@ func (k *checker) meeting() {
 		k.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开", k.Quorum().Least(k.Eligible))
 	case !k.Adopted():
 		k.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职", rules.MoreThanHalf.Least(k.Present))
-	case len(k.Findings) == 0:
+	case valid:
 		k.Fine("departure.adopted", "yes", "会议有效，通过：%s。本人的职务终止", k.Result())
 	}
+}
+
+// deemed asks the street to verify a resignation that takes effect without a meeting as soon as it is filed; empty: it does not.
+func (k *checker) deemed() string {
+	if day := k.Facts("", "", k.Figures).Deemed; k.Figures["resignation"] == 0 || day.IsZero() || !day.Before(k.Today) {
+		return ""
+	}
+	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期", k.Day.Long(), k.Figures["resignation"])
+}
+
+// unconfirmed asks the street to verify the size of a meeting that the community's rolls do not confirm; empty: they do, or there is none.
+func (k *checker) unconfirmed() string {
+	mode := modes[k.Body]
+	switch roll, widest := k.Rolls.Least(mode), k.Rolls.Least(rules.AllVoters); {
+	case !k.Body.Known() || k.Eligible < 1 || widest.Voters == 0:
+	case roll.Voters == 0:
+		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实", mode.Label(), k.Eligible, widest.Case, widest.Voters)
+	case k.Eligible < roll.Voters:
+		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因", k.Eligible, roll.Case, roll.Voters)
+	}
+	return ""
+}
+
+// doubt is what the street must verify before it publishes a resignation, as of the filing or of a meeting; empty: nothing.
+func (f Form) doubt(stage string, c Context) string {
+	k := checker{Form: f, Context: c}
+	switch {
+	case stage == "":
+		return k.deemed()
+	case f.Adopted():
+		return k.unconfirmed()
+	}
+	return ""
 }
 
 // running are those whose office is ending in other cases.

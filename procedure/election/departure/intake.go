@@ -94,6 +94,11 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if left.Known { // others may have left since it was filed
 		facts.Serving = left.Members + 1
 	}
+	against, err := committee.Judge(ctx, i, form.Community, now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	facts.Doubt = form.doubt(who.Stage, Context{Context: against})
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

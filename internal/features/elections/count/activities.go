@@ -84,7 +84,7 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	default:
 		b = last.Next(o.Kind)
 	}
-	if b.Election.Second && b.Tie == nil {
+	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
 		b.Election = b.Election.Refill(e)
 	}
 	b.Day = o.Day

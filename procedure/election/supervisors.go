@@ -1,0 +1,32 @@
+package election
+
+import (
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// independent refuses the elected and their declared close relatives as members of the supervisory committee (art. 36).
+func (k *checker) independent(h history) {
+	const remedy = "请另行推选；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
+	elected := h.last.elected()
+	list, _ := k.form.Election(k.figures) // the rule plays no part
+	for _, typed := range k.form.Supervisors {
+		name := typed
+		if at := slices.IndexFunc(k.form.People, func(p Person) bool { return p.among([]string{typed}) }); at >= 0 {
+			name = k.form.People[at].Name
+		}
+		related := slices.ContainsFunc(list.Relatives, func(pair [2]string) bool {
+			return hasName(pair[:], name) && (hasName(elected, pair[0]) || hasName(elected, pair[1]))
+		})
+		switch {
+		case hasName(elected, name):
+			k.block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+		case related:
+			k.block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+		case slices.ContainsFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }):
+			k.add(procedure.Warn, "election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, lawCommittee)
+		}
+	}
+}

@@ -1,0 +1,132 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// untilFiled elects 主甲, 副甲, 委甲, 委乙 and 委戊 on 22 November.
+func (e *scriptedElection) untilFiled() {
+	e.untilPoll("一站")
+	e.vote(850, scriptedWinners)
+	e.do(e.street, "review", "agree", nil)
+}
+
+// vacate has a member of that committee die, and publishes the scheme of the by-election that opens.
+func (e *scriptedElection) vacate(name, seats string, stay ...string) {
+	e.file("departure", Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": "2026-11-22", "proof": "死亡证明", "serving": 5})
+	e.do(e.street, "verify", "agree", nil)
+	e.do(e.street, "change", "publish", nil)
+	e.Case = e.W.Case(EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
+	sitting := scriptedPeople(stay...)
+	for _, p := range sitting {
+		delete(p, "by")
+	}
+	e.submit("scheme", Object{"mode": "all_voters", "size": 5, seats: 1, "sitting": sitting, "day": "2027-01-17"})
+	e.to("2026-12-23")
+	e.submit("roll", Object{"voters": 1000})
+}
+
+func TestElection_TheElectedAndTheirRelativesDoNotSupervise(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		people := scriptedPeople(scriptedNames...)
+		people[0]["relative"] = "委丙"
+		e.untilFinal(people)
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2026-11-22")
+		e.vote(850, scriptedWinners)
+		e.do(e.street, "review", "agree", nil)
+		with := func(name string) *Response {
+			return e.try(e.director, "leaders", "submit", Object{"supervisors": []string{name, "主乙", "监丙"}})
+		}
+		e.refused(with("副 甲"), "election.supervisor", "已经当选")
+		e.refused(with("委丙"), "election.supervisor", "近亲属")
+		with("副甲（三组）").Must()
+	})
+}
+
+func TestByElection_PromotionOfAMemberOpensTheNext(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.vacate("主甲", "chairs", "副甲", "委甲", "委乙", "委戊")
+		people := scriptedPeople("主乙", "副甲")
+		people[1]["office"] = "chair"
+		e.submit("nomination", Object{"people": people})
+		e.to("2026-12-31")
+		e.submit("decision", nil)
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.submit("final", Object{})
+		e.place("一站")
+		e.to("2027-01-17")
+		e.vote(600, map[string]int{"副甲": 400})
+		require.Contains(t, e.lastNotice("结果公告"), "现有缺额：副主任缺 1 人（副甲改任）")
+		e.do(e.street, "review", "agree", nil)
+		require.Contains(t, e.Case.Case.Result, "现有成员 4 人")
+		require.Contains(t, e.Case.Case.Result, "已发起补选")
+	})
+}
+
+func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		e.vacate("委戊", "members", "主甲", "副甲", "委甲", "委乙")
+		require.Contains(t, e.notices("补选")[0], "妇女名额")
+		people := scriptedPeople("委丙", "委丁")
+		people[0]["sex"] = "female"
+		e.refused(e.try(e.organiser, "nomination", "submit", Object{"people": people}), "election.woman", "委丁不能被提名")
+		people[1]["sex"] = "female"
+		with := func(more Object) *Response {
+			more["sex"], more["by"] = "female", "party"
+			return e.try(e.organiser, "nomination", "submit", Object{"people": []Object{people[0], people[1], more}})
+		}
+		e.refused(with(Object{"name": "委 戊", "office": "member"}), "election.deceased", "去世")
+		e.refused(with(Object{"name": "主甲", "office": "member"}), "election.sitting", "现任主任")
+		e.refused(with(Object{"name": "委己", "office": "member", "relative": "主甲"}), "election.sitting", "近亲属")
+		e.refused(with(Object{"name": "委己", "office": "chair"}), "election.office", "没有名额")
+		with(Object{"name": "委戊（三组）", "office": "member"}).Must()
+		e.submit("nomination", Object{"people": people})
+	})
+}
+
+func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilFiled()
+		letter := func(name, day string) Object {
+			return Object{"community": scriptedCommunity, "name": name, "cause": "resignation", "day": day, "proof": "辞职书", "serving": 5}
+		}
+		_, r := e.W.File(e.street, "departure", letter("主甲", "2026-11-21"))
+		e.refused(r, "departure.day", "辞职不能早于这一天")
+
+		meet := func(body string, eligible int) {
+			e.file("departure", letter("主甲", "2026-11-22"))
+			e.director.Post("/tasks/"+e.open("adopt").ID+"/actions", Object{"action": "answer", "answer": "submit", "files": []string{e.director.Attach()},
+				"form": Object{"body": body, "held": e.W.Today(), "eligible": eligible, "present": eligible, "yes": eligible}}).Must()
+			e.W.Observe()
+		}
+		meet("households", 3)
+		require.Contains(t, e.open("change").Subject, "无法核对应到 3 人")
+		require.False(t, e.withoutOpinion("change", "publish").OK())
+		e.do(e.street, "change", "object", nil)
+		require.Equal(t, procedure.Rejected, e.Case.Case.State)
+
+		meet("residents", 1000)
+		require.False(t, e.try(e.street, "change", "object", nil).OK())
+		confirmed := e.Case
+
+		e.to("2027-06-01")
+		e.file("departure", letter("副甲", "2026-11-23"))
+		e.to("2027-06-02")
+		require.Contains(t, e.open("change").Subject, "不经会议即视为辞职")
+		e.do(e.street, "change", "object", nil)
+
+		e.Case = confirmed
+		e.withoutOpinion("change", "publish").Must()
+	})
+}

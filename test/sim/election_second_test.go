@@ -1,0 +1,72 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		amend := func() *Response {
+			defer e.W.Observe()
+			return e.Act(e.organiser, Object{"action": "amend", "stage": "move_next"})
+		}
+		e.untilPoll("一站")
+		votes := maps.Clone(scriptedWinners)
+		votes["委乙"] = 400
+		e.vote(850, votes)
+		e.refused(amend(), "amend.closed", "公布以后")
+		e.submit("arrange", Object{"next": "2026-11-28"})
+		e.refused(e.try(e.organiser, "stand_down", "submit", Object{"withdrawn": []string{"委甲"}}), "election.withdrawn", "已经当选")
+		e.submit("stand_down", Object{"withdrawn": []string{"委乙"}})
+
+		amend().Must()
+		e.refused(e.try(e.organiser, "move_next", "submit", Object{"next": "2027-02-01"}), "election.next", "不能晚于")
+		e.submit("move_next", Object{"next": "2026-11-30"})
+		require.Contains(t, e.lastNotice("再次投票公告"), "2026年11月30日")
+		require.Contains(t, e.lastNotice("再次投票公告"), "改期理由：台风\n委员（应选 1 人）：委丙")
+		e.to("2026-11-28")
+		require.Len(t, e.board().Ballots, 1)
+		e.to("2026-11-30")
+		require.Equal(t, []string{"count"}, e.openStages())
+		require.Equal(t, []string{"委丙"}, e.board().Ballots[1].Contests[0].Candidates)
+	})
+}
+
+func TestElection_RepeatedBallotTakesAWithdrawal(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.sheet("一站", 850, 851, scriptedWinners)
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		e.submit("arrange", Object{"next": "2026-11-24"})
+		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}})
+		e.to("2026-11-25") // the further nomination takes too long
+		e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
+		e.do(e.street, "revetting", "agree", nil)
+		e.submit("arrange", Object{"next": "2026-11-28"})
+		require.Contains(t, e.lastNotice("再次投票公告"), "主任（应选 1 人）：主甲、主丙")
+		e.to("2026-11-28")
+		require.Equal(t, []string{"主甲", "主丙"}, e.board().Ballots[1].Contests[0].Candidates)
+	})
+}
+
+func TestElection_WriteInOfSomebodyVoidedBlocksNoSeat(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.do(e.street, "review", "object", nil)
+		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
+		e.submit("arrange", Object{"next": "2026-11-22"})
+		offices := []Object{{"office": "chair", "votes": []Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}}}
+		for _, by := range []*Actor{e.organiser, e.witness} {
+			by.Post("/elections/"+e.Number+"/ballots/2/sheets", Object{"station": "一站", "count": Object{"issued": 600, "returned": 600, "offices": offices}}).Must()
+		}
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		require.Equal(t, "主乙", e.seated()[0])
+	})
+}

@@ -46,7 +46,7 @@ export const keys = {
   incidentCounts: ["incidents", "counts"] as const,
   incidentRuns: ["incidents", "runs"] as const,
   remedies: ["incidents", "remedies"] as const,
-  machine: ["machine"] as const,
+  systemHealth: ["system-health"] as const,
   board: (filter: unknown) => ["board", filter] as const,
   performance: (filter: unknown) => ["performance", filter] as const,
   registers: (...part: unknown[]) => ["registers", ...part] as const,

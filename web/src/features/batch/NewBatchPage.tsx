@@ -8,7 +8,7 @@ import { useFilters } from "../../components/useFilters";
 import { ActionFields } from "../act/ActionFields";
 import { useOperates } from "../ops/api";
 import { missingInOrder } from "../ops/remedies";
-import { useBatchRemedies, useMakeBatch } from "./api";
+import { useBatchRemedies, useCreateBatch } from "./api";
 import { kindOf, type Source, sourceOf } from "./batch";
 import { SourceFields } from "./SourceFields";
 import "../act/act.css";
@@ -74,7 +74,7 @@ function OrderForm({ source }: { source: Source }) {
 type Filled = Pick<BatchOrder, "reason" | "target" | "days">;
 
 function Order({ source, offers }: { source: Source; offers: Remedy[] }) {
-  const make = useMakeBatch();
+  const make = useCreateBatch();
   const navigate = useNavigate();
   const [name, setName] = useState<string>();
   const [input, setInput] = useState<Filled>({ reason: "" });

@@ -59,7 +59,7 @@ export function useBatchRemedies(kind?: IncidentKind) {
 }
 
 /** Chooses the cases and rehearses. */
-export function useMakeBatch() {
+export function useCreateBatch() {
   const client = useQueryClient();
   const { header, answered } = useIdempotencyKey();
   return useMutation({

@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { Left, Who } from "./cells";
+import { TimeLeftCell, HolderCell } from "./cells";
 
 /** The same list for a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {
@@ -22,11 +22,11 @@ export function CaseCards({ rows }: { rows: Case[] }) {
           <div className="case-card-two">
             <div>
               <span className="task-label">等谁</span>
-              <Who of={c} />
+              <HolderCell of={c} />
             </div>
             <div>
               <span className="task-label">还剩</span>
-              <Left of={c} />
+              <TimeLeftCell of={c} />
             </div>
           </div>
         </li>

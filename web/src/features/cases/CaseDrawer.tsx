@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
-import { Left, Who } from "./cells";
+import { TimeLeftCell, HolderCell } from "./cells";
 
 /** What does not fit into a row of the list. */
 export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void }) {
@@ -37,11 +37,11 @@ export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void 
           <dd>{c.next_title || c.segment || "无"}</dd>
           <dt>等谁</dt>
           <dd>
-            <Who of={c} />
+            <HolderCell of={c} />
           </dd>
           <dt>还剩</dt>
           <dd>
-            <Left of={c} />
+            <TimeLeftCell of={c} />
           </dd>
           <dt>发起</dt>
           <dd>

@@ -5,7 +5,7 @@ import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { CaseDrawer } from "./CaseDrawer";
-import { Left, Who } from "./cells";
+import { TimeLeftCell, HolderCell } from "./cells";
 
 /** Seven columns at most; the rest is in the drawer of the row. */
 export function CaseTable({ rows }: { rows: Case[] }) {
@@ -34,8 +34,8 @@ export function CaseTable({ rows }: { rows: Case[] }) {
         </div>
       ),
     },
-    { title: "等谁", key: "who", width: 168, render: (_, c) => <Who of={c} /> },
-    { title: "还剩", key: "due", width: 148, render: (_, c) => <Left of={c} /> },
+    { title: "等谁", key: "who", width: 168, render: (_, c) => <HolderCell of={c} /> },
+    { title: "还剩", key: "due", width: 148, render: (_, c) => <TimeLeftCell of={c} /> },
     { title: "发起单位", key: "unit", width: 128, render: (_, c) => c.unit_name },
     {
       title: "最近变动",

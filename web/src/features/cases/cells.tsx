@@ -3,7 +3,7 @@ import { DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 
 /** For whom a case waits. */
-export function Who({ of: c }: { of: Case }) {
+export function HolderCell({ of: c }: { of: Case }) {
   if (c.closed_at) {
     return <span className="muted">无需等待</span>;
   }
@@ -20,7 +20,7 @@ export function Who({ of: c }: { of: Case }) {
 }
 
 /** What is left of its nearest deadline. */
-export function Left({ of: c }: { of: Case }) {
+export function TimeLeftCell({ of: c }: { of: Case }) {
   return c.closed_at ? (
     <span className="muted">{moment(c.closed_at)} 结束</span>
   ) : (

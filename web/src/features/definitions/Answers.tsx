@@ -7,7 +7,7 @@ import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, Te
 import { uniqueName, newAnswer, refusal, withRefusal } from "./create";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
-import { leading } from "./references";
+import { withTarget } from "./references";
 import type { Answer, Editing, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
 import { lineOptions, namedOptions, optionsOf } from "./labels";
@@ -58,7 +58,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
               <TextField label="按钮文字" value={a.label} maxLength={30} onChange={(label) => change({ ...a, label })} />
               <span className="def-then">
                 然后
-                <SelectField label="然后" value={a.then} options={targets(a)} onChange={(to) => change(leading(a, to))} />
+                <SelectField label="然后" value={a.then} options={targets(a)} onChange={(to) => change(withTarget(a, to))} />
               </span>
               <span className="def-tools">
                 <Button

@@ -5,7 +5,7 @@ import { Add, NumberField, Part, SelectField, MultiSelectField, Tool } from "./c
 import { newTest } from "./create";
 import { fieldOf, placesOf, replaced, without } from "./order";
 import type { Definition, Editing, Option, Test } from "./types";
-import { fieldOptions, optionsOf, possible } from "./labels";
+import { fieldOptions, optionsOf, conditionOptions } from "./labels";
 
 /** What a condition can look at. */
 export function subjectsOf(d: Definition): Option[] {
@@ -92,7 +92,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
           <MultiSelectField
             label="其中之一"
             value={t.is}
-            options={possible(d, t.of)}
+            options={conditionOptions(d, t.of)}
             locked={locked}
             onChange={(is) => onChange({ of: t.of, not: t.not, is })}
           />

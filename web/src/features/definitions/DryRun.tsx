@@ -21,7 +21,7 @@ interface Props {
 }
 
 /** What the changes of a draft are counted from. */
-export const againstOf = (view: View) => (view.version > 0 ? `第 ${view.version} 版` : "模板");
+export const baselineOf = (view: View) => (view.version > 0 ? `第 ${view.version} 版` : "模板");
 
 /** Beside the definition, and following every change: what is wrong, what would happen on which day, and what has changed. */
 export function DryRun({ view, proving: { proof, current, error, retry }, ...playing }: Props) {
@@ -45,7 +45,7 @@ export function DryRun({ view, proving: { proof, current, error, retry }, ...pla
                 children: (
                   <Changes
                     changes={proof.changes}
-                    none={view.version > 0 || view.template ? `和${againstOf(view)}一样。` : "还没有可以对比的版本。"}
+                    none={view.version > 0 || view.template ? `和${baselineOf(view)}一样。` : "还没有可以对比的版本。"}
                   />
                 ),
               },

@@ -3,7 +3,7 @@ import { MoneyInput } from "../../components/MoneyInput";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { Add, NumberField, Fixed, More, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, BlurTextField, TextField } from "./controls";
-import { days, typed, unused } from "./create";
+import { days, withType, unused } from "./create";
 import { moved, without } from "./order";
 import { PeriodInput } from "./Periods";
 import { fixedTests, putChoice } from "./references";
@@ -38,7 +38,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           value={f.type}
           options={optionsOf(fieldTypes)}
           locked={stays}
-          onChange={(type) => put(typed(f, type))}
+          onChange={(type) => put(withType(f, type))}
         />
         {(f.type === "unit" || f.type === "units") && (
           <SelectField

@@ -7,7 +7,7 @@ import { ReasonForm } from "../../components/ReasonForm";
 import { type DryRunQuery, publish, review, save } from "./api";
 import { Changes } from "./Changes";
 import { useEditor } from "./context";
-import { againstOf } from "./DryRun";
+import { baselineOf } from "./DryRun";
 import type { View } from "./types";
 import type { Draft } from "./useDraft";
 import { Warnings } from "./Warnings";
@@ -26,7 +26,7 @@ function Consequences({ view, proving: { proof } }: Omit<Props, "draft">) {
       <p>
         发布以后，新发起的按第 {view.version + 1} 版办理{running > 0 && `；在办的 ${running} 件仍按原来的版本办完`}。
         {view.retired && "这个事项也就恢复使用。"}
-        {changes.length > 0 && `比${againstOf(view)}改了 ${changes.length} 处：`}
+        {changes.length > 0 && `比${baselineOf(view)}改了 ${changes.length} 处：`}
       </p>
       {changes.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard

@@ -1,7 +1,7 @@
 import { Answers } from "./Answers";
 import { useEditor } from "./context";
 import { More, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
-import { signed, workdays } from "./create";
+import { withSignMode, workdays } from "./create";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import type { Editing, Option, Stage } from "./types";
@@ -66,7 +66,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             label="几家怎样办理"
             value={s.sign}
             options={signs}
-            onChange={(sign) => edit((old) => signed(old, at.name, sign || undefined))}
+            onChange={(sign) => edit((old) => withSignMode(old, at.name, sign || undefined))}
           />
         </FormRow>
         <FormRow lead="答复时">

@@ -1,8 +1,8 @@
 // New things of a definition. Each is complete as it comes, so that the rehearsal goes on while it is being filled in.
 import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
-import { leading, recode } from "./references";
+import { withTarget, recode } from "./references";
 import type { Answer, Basis, Clock, Definition, Field, Line, Period, Stage, Test } from "./types";
-import { fieldTypes, possible } from "./labels";
+import { fieldTypes, conditionOptions } from "./labels";
 
 /**
  * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions
@@ -34,7 +34,7 @@ export const days = (n: number): Period => ({ n, unit: "day" });
 export const refusal = "object";
 
 /** A field of another type keeps what that type can have. */
-export function typed(f: Field, type: Field["type"]): Field {
+export function withType(f: Field, type: Field["type"]): Field {
   const ofUnits = type === "unit" || type === "units";
   return {
     ...f,
@@ -49,7 +49,7 @@ export function typed(f: Field, type: Field["type"]): Field {
 
 export function newField(d: Definition, type: Field["type"], title = fieldTypes[type]): Field {
   const taken = d.form.map((f) => f.title);
-  return typed({ name: uniqueName(d, "f"), title: unused(title, taken), type }, type);
+  return withType({ name: uniqueName(d, "f"), title: unused(title, taken), type }, type);
 }
 
 /** Residents choose their community: that is how their matter finds its people. */
@@ -81,7 +81,7 @@ export function newTest(d: Definition, of: string): Test {
   if (type === "number" || type === "money") {
     return { of, at_least: type === "money" ? 1_000_000 : 1 };
   }
-  const [first] = possible(d, of);
+  const [first] = conditionOptions(d, of);
   return { of, is: first ? [first.value] : [] };
 }
 
@@ -95,7 +95,7 @@ export function withRefusal(d: Definition, stage: string, code: string | undefin
 }
 
 /** Where all must sign, the red answer is the one that ends it. */
-export function signed(d: Definition, name: string, sign: Stage["sign"]): Definition {
+export function withSignMode(d: Definition, name: string, sign: Stage["sign"]): Definition {
   const line = placeOf(d, name)?.line;
   if (!line?.ask) {
     return d;
@@ -172,7 +172,7 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
         to = uniqueName(d, "s");
         d = insertLine(d, { index: d.order.length }, { name: to, end: { state: "rejected", text: "没有批准" } });
       }
-      const no = leading({ answer: refusal, label: "不同意", opinion: true, danger: true }, to);
+      const no = withTarget({ answer: refusal, label: "不同意", opinion: true, danger: true }, to);
       return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意" }, no]) };
     },
     handle: () => ({ ask: handles("办理") }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Addition, additions, addLine, openedToResidents, signed, typed, withRefusal } from "./create";
+import { type Addition, additions, addLine, openedToResidents, withSignMode, withType, withRefusal } from "./create";
 import { quickFixOf } from "./quickFix";
 import { moveLine, placeOf, placesOf, putLine, reachOf } from "./order";
 import { holdsFixed, mapAnswers, namesOf, putChoice, removeClock, removeLine, pruneReferences } from "./references";
@@ -94,7 +94,7 @@ describe("a change", () => {
 
   it("makes the red answer the refusal of a 会签", () => {
     const codes = (d: Definition) => lineOf(d, "callback").ask?.answers.map((a) => a.answer === "object");
-    const d = edited((old) => signed(old, "callback", "all"));
+    const d = edited((old) => withSignMode(old, "callback", "all"));
     expect(codes(d)).toEqual([false, true]);
     expect(lineOf(d, "both").when?.[0]?.is).toEqual(["object"]);
     const other = edited((old) => withRefusal(old, "callback", "fine"), d);
@@ -103,7 +103,7 @@ describe("a change", () => {
   });
 
   it("gives a field what its type needs, and residents their community once", () => {
-    expect(typed({ name: "a", title: "甲", type: "text", most: 9 }, "units")).toEqual({
+    expect(withType({ name: "a", title: "甲", type: "text", most: 9 }, "units")).toEqual({
       name: "a",
       title: "甲",
       type: "units",

@@ -82,7 +82,7 @@ export function namedOptions(d: Definition): Option[] {
 }
 
 /** All that a condition may say of a field or of a line. */
-export function possible(d: Definition, name: string): Option[] {
+export function conditionOptions(d: Definition, name: string): Option[] {
   const field = fieldOf(d, name);
   if (field) {
     const choices = field.choices ?? [];

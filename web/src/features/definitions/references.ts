@@ -2,7 +2,7 @@
 // condition, who may read a secret) stays as it is, and the checker points at it.
 import { fieldOf, mapLines, placeOf, placesOf, replaced, withoutLine } from "./order";
 import type { Answer, Choice, Definition, Line, Period, Stage, Test } from "./types";
-import { namedOptions, possible } from "./labels";
+import { namedOptions, conditionOptions } from "./labels";
 
 function mapStages(d: Definition, change: (stage: Stage, line: Line) => Stage): Definition {
   return mapLines(d, (l) => (l.ask ? { ...l, ask: change(l.ask, l) } : l));
@@ -49,7 +49,7 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
   const gone = new Set(namesOf(before).filter((name) => !stays.has(name)));
   const kept = (name: string) => !gone.has(name);
   const lost = (t: Test, value: string) =>
-    !possible(after, t.of).some((o) => o.value === value) && possible(before, t.of).some((o) => o.value === value);
+    !conditionOptions(after, t.of).some((o) => o.value === value) && conditionOptions(before, t.of).some((o) => o.value === value);
   let d = mapTests(after, (t) => (t.is ? { ...t, is: t.is.filter((value) => !lost(t, value)) } : t));
   if (gone.size === 0) {
     return d;
@@ -90,7 +90,7 @@ export function removeLine(d: Definition, name: string): Definition {
   }
   const to = (target?: string) => (target === name ? next : target);
   const led = mapLines(rest, (l) => ({ ...l, go: to(l.go), ask: l.ask && { ...l.ask, silence: to(l.ask.silence) } }));
-  return mapAnswers(led, (a) => leading(a, to(a.then)));
+  return mapAnswers(led, (a) => withTarget(a, to(a.then)));
 }
 
 export function removeClock(d: Definition, name: string): Definition {
@@ -99,7 +99,7 @@ export function removeClock(d: Definition, name: string): Definition {
 }
 
 /** An answer with where it leads; absent: to the next line. */
-export function leading(answer: Answer, to: string | undefined): Answer {
+export function withTarget(answer: Answer, to: string | undefined): Answer {
   // biome-ignore lint/suspicious/noThenProperty: the word of the format; a text does not make a promise
   return { ...answer, then: to };
 }
@@ -122,7 +122,7 @@ export function putChoice(d: Definition, name: string, index: number, choice: Ch
     [old?.group, choice.group],
   ]) {
     // A choice that joins another group does not hand that group the conditions of its former one.
-    const known = (of: Definition, value: string) => possible(of, name).some((o) => o.value === value);
+    const known = (of: Definition, value: string) => conditionOptions(of, name).some((o) => o.value === value);
     if (from && to && !known(next, from) && !known(d, to)) {
       next = renamed(next, name, from, to);
     }

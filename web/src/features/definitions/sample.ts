@@ -1,12 +1,12 @@
 // A definition for the tests: small, and with most of what can refer to something else.
 import { placeOf } from "./order";
-import { leading } from "./references";
+import { withTarget } from "./references";
 import type { Answer, Definition, Line, Stage } from "./types";
 
 const basis = { text: "本区设定", tag: "D" };
 
 const answer = (code: string, to?: string, more?: Partial<Answer>) =>
-  leading({ answer: code, label: code, ...more }, to);
+  withTarget({ answer: code, label: code, ...more }, to);
 
 function stage(name: string, answers: Answer[], more?: Partial<Stage>): Line {
   const who = { role: "street.office", at: "streets" };

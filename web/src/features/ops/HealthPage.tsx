@@ -9,7 +9,7 @@ import type { HealthVerdict, NotifyHealth, Run } from "../../api/types";
 import { useNow } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { useMachine, useRuns } from "./api";
+import { useSystemHealth, useRuns } from "./api";
 import { HealthPanels } from "./HealthPanels";
 import { formatDuration } from "./incidents";
 import "./ops.css";
@@ -30,7 +30,7 @@ const unreached: HealthVerdict = {
 /** Is the machine well? */
 export function Component() {
   const runs = useRuns();
-  const machine = useMachine();
+  const machine = useSystemHealth();
   const notify = useQuery({
     queryKey: keys.notifyHealth,
     queryFn: () => data(api.GET("/api/v1/notify/health")),

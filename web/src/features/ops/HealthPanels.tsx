@@ -1,14 +1,14 @@
 import { WarningOutlined } from "@ant-design/icons";
 import { Table, type TableColumnsType } from "antd";
 import type { ReactNode } from "react";
-import type { DatabaseFigures, EngineFigures, Lane, MachineHealth, Trouble } from "../../api/types";
+import type { DatabaseFigures, EngineFigures, Lane, SystemHealth, Trouble } from "../../api/types";
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { formatBytes } from "../../lib/files";
-import type { useMachine } from "./api";
+import type { useSystemHealth } from "./api";
 import { formatDuration } from "./incidents";
 import { type Program, programsOf, formatRate } from "./health";
 
-type Asked = ReturnType<typeof useMachine>;
+type Asked = ReturnType<typeof useSystemHealth>;
 
 /** One panel each for the programs with their queues, the database and the engine. Each says first what is wrong with it. */
 export function HealthPanels({ machine }: { machine: Asked }) {
@@ -32,7 +32,7 @@ function Panel(props: {
   title: string;
   machine: Asked;
   rows: number;
-  children: (h: MachineHealth) => ReactNode;
+  children: (h: SystemHealth) => ReactNode;
 }) {
   const { part, machine } = props;
   const id = `health-${part}`;
@@ -52,7 +52,7 @@ function Panel(props: {
   );
 }
 
-function Troubles({ of, part }: { of: MachineHealth; part: Trouble["part"] }) {
+function Troubles({ of, part }: { of: SystemHealth; part: Trouble["part"] }) {
   const troubles = of.troubles.filter((t) => t.part === part);
   const unasked = part === "queues" && of.engine.error && of.queues.some((q) => q.error);
   if (troubles.length === 0 && !unasked) {
@@ -140,7 +140,7 @@ const columns: TableColumnsType<Row> = [
   },
 ];
 
-function Queues({ of }: { of: MachineHealth }) {
+function Queues({ of }: { of: SystemHealth }) {
   const programs = programsOf(of.queues);
   const rows = of.queues.flatMap((q) =>
     q.lanes.map((lane): Row => ({ key: `${q.name} ${lane.kind}`, queue: q.title, lane })),

@@ -4,7 +4,7 @@ import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { SavedView } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { useDropView, useSaveView, useViews } from "./api";
+import { useDeleteView, useSaveView, useViews } from "./api";
 
 /** Filters kept under a name: on the server, opened by a link, also by somebody else. */
 export function Views({ query }: { query: string }) {
@@ -76,7 +76,7 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
 }
 
 function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
-  const drop = useDropView();
+  const drop = useDeleteView();
   const { message, modal } = App.useApp();
   const link = `/ops?view=${encodeURIComponent(of.id)}`;
   const copy = async () => {

@@ -3,7 +3,7 @@ import { api, data, once } from "../../api/client";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
-import type { Incident, Order, Remedy } from "../../api/types";
+import type { Incident, RemedyOrder, Remedy } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";
@@ -42,9 +42,9 @@ export function useRuns() {
 }
 
 /** How the programs, the database and the engine are now. */
-export function useMachine() {
+export function useSystemHealth() {
   return useQuery({
-    queryKey: keys.machine,
+    queryKey: keys.systemHealth,
     queryFn: () => data(api.GET("/api/v1/ops/health")),
     refetchInterval: 15_000,
   });
@@ -117,7 +117,7 @@ export function useRemedy(incident: Incident) {
   const { header, answered } = useIdempotencyKey();
   return useMutation({
     mutationFn: ({ remedy, order }: { remedy: Remedy; order: OrderInput }) => {
-      const body: Order = { remedy: remedy.remedy as Order["remedy"], version: incident.version, ...order };
+      const body: RemedyOrder = { remedy: remedy.remedy as RemedyOrder["remedy"], version: incident.version, ...order };
       return data(
         api.POST("/api/v1/incidents/{id}/remedies", {
           params: { path: { id: incident.id }, header: header(body) },
@@ -196,7 +196,7 @@ export function useSaveView() {
   });
 }
 
-export function useDropView() {
+export function useDeleteView() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (id: string) => api.DELETE("/api/v1/views/{id}", { params: { path: { id }, header: once() } }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Lane, MachineQueue } from "../../api/types";
+import type { Lane, TaskQueue } from "../../api/types";
 import { programsOf, formatRate } from "./health";
 
 const lane = (kind: Lane["kind"], more: Partial<Lane> = {}): Lane => ({
@@ -14,7 +14,7 @@ const lane = (kind: Lane["kind"], more: Partial<Lane> = {}): Lane => ({
   taken: 0,
   ...more,
 });
-const queue = (title: string, more: Partial<MachineQueue> = {}): MachineQueue => ({
+const queue = (title: string, more: Partial<TaskQueue> = {}): TaskQueue => ({
   name: title,
   title,
   stops: "办件停在原处",

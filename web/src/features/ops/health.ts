@@ -1,4 +1,4 @@
-import type { MachineQueue } from "../../api/types";
+import type { TaskQueue } from "../../api/types";
 
 /** A program that takes work, with the queues it takes it from. */
 export interface Program {
@@ -11,7 +11,7 @@ export interface Program {
 }
 
 /** The programs behind the queues: one process asks for several kinds of work. */
-export function programsOf(queues: MachineQueue[]): Program[] {
+export function programsOf(queues: TaskQueue[]): Program[] {
   const all = new Map<string, Program>();
   for (const q of queues) {
     for (const w of q.lanes.flatMap((l) => l.workers)) {

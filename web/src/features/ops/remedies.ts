@@ -1,9 +1,9 @@
-import type { Incident, Order, Remedy, RemedyResult } from "../../api/types";
+import type { Incident, RemedyOrder, Remedy, RemedyResult } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { missingIn } from "../act/missing";
 
 /** What an operator fills in. */
-export type OrderInput = Omit<Order, "remedy" | "version">;
+export type OrderInput = Omit<RemedyOrder, "remedy" | "version">;
 
 /** Why a remedy cannot be used; undefined when it can. */
 export function whyNot(remedy: Remedy): string | undefined {

@@ -2,10 +2,10 @@ import { useRef, useState } from "react";
 import { Problem, Screen } from "../Screen";
 import { follow, whyNotRead } from "./api";
 import { codeProblem, plainCode } from "./code";
-import type { Go } from "./place";
+import type { Navigate } from "./place";
 
 /** A code from a slip of paper, or that of a link which was cut short. A wrong one is mended here, in its field. */
-export function CodeScreen({ typed = "", go }: { typed?: string; go: Go }) {
+export function CodeScreen({ typed = "", go }: { typed?: string; go: Navigate }) {
   const [text, setText] = useState(typed);
   const [problem, setProblem] = useState(typed ? codeProblem(typed) : undefined);
   const [busy, setBusy] = useState(false);

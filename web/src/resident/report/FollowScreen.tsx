@@ -5,11 +5,11 @@ import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
 import { forget, isKept, keep } from "./savedReports";
-import type { Go } from "./place";
-import { Keeping, Slip } from "./Slip";
+import type { Navigate } from "./place";
+import { SaveOptions, Slip } from "./Slip";
 
 /** Where a report stands, by when it is answered, and what has been done. */
-export function FollowScreen({ code, go }: { code: string; go: Go }) {
+export function FollowScreen({ code, go }: { code: string; go: Navigate }) {
   const [seen, setSeen] = useState<Followed>();
   const [error, setError] = useState<unknown>();
   const [busy, setBusy] = useState(true);
@@ -125,7 +125,7 @@ export function FollowScreen({ code, go }: { code: string; go: Go }) {
         </ol>
       </section>
       <Slip report={report} />
-      <Keeping report={report} go={go} />
+      <SaveOptions report={report} go={go} />
     </Screen>
   );
 }

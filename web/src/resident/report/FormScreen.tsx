@@ -3,20 +3,20 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { newKey } from "../../lib/ids";
 import { Problem, Screen } from "../Screen";
 import { file, type PublicForm, type Receipt } from "./api";
-import { arrived, type Draft, drafts, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
+import { findReceipt, type Draft, drafts, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
 import { FieldBox, showField } from "./FieldBox";
 import { check, fill, type Problems, titleOf } from "./form";
 import { keep } from "./savedReports";
 import { PictureBox, picturesName } from "./PictureBox";
 import { blobOf } from "./pictures";
-import type { Go } from "./place";
+import type { Navigate } from "./place";
 import { ConfirmButton } from "./ConfirmButton";
 
 interface Props {
   form: PublicForm;
   /** The one that the notice board names. */
   community: string | null;
-  go: Go;
+  go: Navigate;
   /** The server has refused something: the form may have been published anew meanwhile. */
   onStale: () => void;
 }
@@ -76,7 +76,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
       done(await file(filing, draft.key, setPercent), sent.title, false);
     } catch (error) {
       if (isTaken(error)) {
-        await arrived({ ...draft, unsure: others }, filing).then(
+        await findReceipt({ ...draft, unsure: others }, filing).then(
           (first) => (first ? done(first.receipt, first.sent.title, true) : takenElsewhere()),
           () => setProblem(unsureWords),
         );

@@ -3,13 +3,13 @@ import type { PublicForm } from "./api";
 import { Danger } from "./Danger";
 import { drafts } from "./draft";
 import { savedReports } from "./savedReports";
-import type { Go } from "./place";
+import type { Navigate } from "./place";
 
 interface Props {
   /** None while they are on their way. */
   forms?: PublicForm[];
   problem?: string;
-  go: Go;
+  go: Navigate;
   onRetry: () => void;
 }
 

@@ -1,15 +1,15 @@
 import { Problem, Screen } from "../Screen";
 import type { Receipt } from "./api";
 import { isKept } from "./savedReports";
-import type { Go } from "./place";
-import { Keeping, Slip } from "./Slip";
+import type { Navigate } from "./place";
+import { SaveOptions, Slip } from "./Slip";
 
 interface Props {
   receipt: Receipt;
   title: string;
   /** It is that of an earlier attempt, after which the words were changed. */
   changed: boolean;
-  go: Go;
+  go: Navigate;
 }
 
 /** The report has arrived, and this is how to find it again. */
@@ -33,7 +33,7 @@ export function ReceiptScreen({ receipt, title, changed, go }: Props) {
       >
         查看进展
       </button>
-      <Keeping report={report} go={go} />
+      <SaveOptions report={report} go={go} />
     </Screen>
   );
 }

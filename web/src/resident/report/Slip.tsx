@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { grouped, linkOf } from "./code";
 import { forget, isKept, keep, type SavedReport } from "./savedReports";
-import type { Go } from "./place";
+import type { Navigate } from "./place";
 import { ConfirmButton } from "./ConfirmButton";
 
 /** Number and code, as they would stand on a slip from the counter. */
@@ -24,7 +24,7 @@ export function Slip({ report }: { report: SavedReport }) {
 }
 
 /** The ways to find a report again, and to leave nothing of it on a phone that is somebody else's. */
-export function Keeping({ report, go }: { report: SavedReport; go: Go }) {
+export function SaveOptions({ report, go }: { report: SavedReport; go: Navigate }) {
   const [kept, setKept] = useState(() => isKept(report.code));
   const [said, setSaid] = useState("");
   const [shown, setShown] = useState(false);

@@ -71,7 +71,7 @@ export function isTaken(error: unknown): boolean {
  * Finds the receipt of the earlier attempt that has taken the key; none: it was sent from another tab. Nothing can be filed under that key
  * any more, so blank pictures stand in for those that went with it.
  */
-export async function arrived(draft: Draft, filing: Filing): Promise<{ receipt: Receipt; sent: Sent } | undefined> {
+export async function findReceipt(draft: Draft, filing: Filing): Promise<{ receipt: Receipt; sent: Sent } | undefined> {
   for (const sent of draft.unsure) {
     try {
       const pictures = Array.from({ length: sent.pictures }, blankPicture);

@@ -11,16 +11,16 @@ export type Place =
   | { at: "follow"; code: string };
 
 /** With `instead` the back key does not lead to the screen that is left: a form that was sent, a code that was forgotten. */
-export type Go = (to: Place, how?: "instead") => void;
+export type Navigate = (to: Place, how?: "instead") => void;
 
-export function usePlace(): [Place, Go] {
+export function usePlace(): [Place, Navigate] {
   const [place, setPlace] = useState(present);
   useEffect(() => {
     const moved = () => setPlace(present());
     window.addEventListener("popstate", moved); // also when another link is opened in the same tab
     return () => window.removeEventListener("popstate", moved);
   }, []);
-  const go = useCallback<Go>((to, how) => {
+  const go = useCallback<Navigate>((to, how) => {
     // The code of a link leaves the address; what the notice board has chosen stays.
     const address = window.location.pathname + window.location.search;
     window.history[how ? "replaceState" : "pushState"](to, "", address);

@@ -1,13 +1,13 @@
 import { Qr } from "../../../components/Qr";
 import { endMoment, longMoment } from "../../../lib/dates";
 import { groupedCode } from "../../../lib/votes";
-import { PapersPage } from "./PapersPage";
+import { PrintoutPage } from "./PapersPage";
 import { useLetters } from "./usePapers";
 
 /** Prints the letters with personal codes, one A4 sheet each. */
 export function Component() {
   return (
-    <PapersPage pages={useLetters()} empty="没有要打印的信" hint="按这个条件没有还未表决的人家。">
+    <PrintoutPage pages={useLetters()} empty="没有要打印的信" hint="按这个条件没有还未表决的人家。">
       {(poll, l) => (
         <article key={l.no} className="sheet paper paper-letter">
           <p className="paper-no num">第 {l.no} 号</p>
@@ -60,6 +60,6 @@ export function Component() {
           <p className="paper-sign">{poll.organiser}</p>
         </article>
       )}
-    </PapersPage>
+    </PrintoutPage>
   );
 }

@@ -6,7 +6,7 @@ interface Props {
 }
 
 /** Shows how many sheets are loaded, and loads more. Only loaded sheets are printed. */
-export function MorePapers({ n, pages }: Props) {
+export function MorePrintouts({ n, pages }: Props) {
   return (
     <>
       已备好 {n} 份{" "}

@@ -2,19 +2,19 @@ import type { ReactNode } from "react";
 import { ApiError } from "../../../api/errors";
 import type { PollHead } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
-import { MorePapers } from "./MorePapers";
+import { MorePrintouts } from "./MorePapers";
 import { PollPrint } from "./PollPrint";
-import type { PaperPages } from "./usePapers";
+import type { PrintoutPages } from "./usePapers";
 
 interface Props<T> {
-  pages: PaperPages<T>;
+  pages: PrintoutPages<T>;
   empty: string;
   hint: string;
   children: (poll: PollHead, item: T) => ReactNode;
 }
 
 /** The layout of a printout with one sheet per voter. Only loaded sheets are printed. */
-export function PapersPage<T>({ pages, empty, hint, children }: Props<T>) {
+export function PrintoutPage<T>({ pages, empty, hint, children }: Props<T>) {
   const n = pages.data?.items.length ?? 0;
   if (pages.error instanceof ApiError && pages.error.status === 409) {
     return (
@@ -24,7 +24,7 @@ export function PapersPage<T>({ pages, empty, hint, children }: Props<T>) {
     );
   }
   return (
-    <PollPrint ready={n > 0} note={pages.data && <MorePapers n={n} pages={pages} />}>
+    <PollPrint ready={n > 0} note={pages.data && <MorePrintouts n={n} pages={pages} />}>
       <Loaded query={pages} rows={12}>
         {({ poll, items }) =>
           items.length === 0 ? (

@@ -1,13 +1,13 @@
 import { Qr } from "../../../components/Qr";
 import { endMoment } from "../../../lib/dates";
 import { choiceLabels, formatProject, formatSpeaker, squareMetres } from "../../../lib/votes";
-import { PapersPage } from "./PapersPage";
+import { PrintoutPage } from "./PapersPage";
 import { usePrintSheets } from "./usePapers";
 
 /** Prints numbered ballot papers, one A4 sheet each. */
 export function Component() {
   return (
-    <PapersPage pages={usePrintSheets()} empty="没有要打印的表决票" hint="清册确定后，每个票号一张。">
+    <PrintoutPage pages={usePrintSheets()} empty="没有要打印的表决票" hint="清册确定后，每个票号一张。">
       {(poll, s) => (
         <article key={s.no} className="sheet paper paper-ballot">
           <div className="paper-head">
@@ -76,6 +76,6 @@ export function Component() {
           </footer>
         </article>
       )}
-    </PapersPage>
+    </PrintoutPage>
   );
 }

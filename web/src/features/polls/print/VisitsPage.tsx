@@ -6,7 +6,7 @@ import { useSearchParams } from "react-router";
 import { formatBuilding, formatSpeaker } from "../../../lib/votes";
 import { useBoard, usePrintedVoters } from "../api";
 import type { Voter } from "../../../api/types";
-import { MorePapers } from "./MorePapers";
+import { MorePrintouts } from "./MorePapers";
 import { PollPrint } from "./PollPrint";
 import { usePrintFilter } from "./usePapers";
 
@@ -20,7 +20,7 @@ export function Component() {
   const now = useNow();
   const n = pages.data?.length ?? 0;
   return (
-    <PollPrint ready={n > 0} note={pages.data && <MorePapers n={n} pages={pages} />}>
+    <PollPrint ready={n > 0} note={pages.data && <MorePrintouts n={n} pages={pages} />}>
       <Loaded query={pages} rows={12}>
         {(voters) =>
           voters.length === 0 ? (

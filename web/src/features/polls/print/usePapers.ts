@@ -23,7 +23,7 @@ interface Papers<T> {
   next?: string;
 }
 
-export type PaperPages<T> = ReturnType<typeof usePaperPages<T, Papers<T>>>;
+export type PrintoutPages<T> = ReturnType<typeof usePaperPages<T, Papers<T>>>;
 
 /** Reads page by page. Letters hold personal codes, so that nothing is asked for twice or kept. */
 function usePaperPages<T, P extends Papers<T>>(

@@ -9,7 +9,7 @@ import { useFilters } from "../../../components/useFilters";
 import { shortDay } from "../../../lib/dates";
 import { compact } from "../../../lib/filters";
 import { formatYuan } from "../../../lib/money";
-import { registerLink, useAwaited, useContracts } from "./api";
+import { registerLink, useUnregisteredContracts, useContracts } from "./api";
 import "./contracts.css";
 
 /** Lists a street's service contracts with price, amount paid and the next due date. */
@@ -65,7 +65,7 @@ export function Component() {
 
 /** What was signed in a purchase has to be registered before anything can be accepted or paid. */
 function Awaited() {
-  const list = useAwaited(true).data ?? [];
+  const list = useUnregisteredContracts(true).data ?? [];
   if (list.length === 0) {
     return null;
   }

@@ -14,7 +14,7 @@ import { Loaded } from "../../../components/Loaded";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { useUnits } from "../../../components/useUnits";
 import { formatYuan } from "../../../lib/money";
-import { register, useAwaited } from "./api";
+import { register, useUnregisteredContracts } from "./api";
 import { ScheduleEditor } from "./ScheduleEditor";
 import { sumOf } from "./schedule";
 import { initialTerms, type TermsForm, termsOf } from "./terms";
@@ -40,7 +40,7 @@ const conditions = [
 export function Component() {
   const [search] = useSearchParams();
   const number = search.get("case");
-  const awaited = useAwaited(Boolean(number));
+  const awaited = useUnregisteredContracts(Boolean(number));
   if (!number) {
     return <Register />;
   }

@@ -23,7 +23,7 @@ export function useContract(id: string) {
 }
 
 /** Loads the purchases whose contract is not registered yet. */
-export function useAwaited(enabled: boolean) {
+export function useUnregisteredContracts(enabled: boolean) {
   return useQuery({
     queryKey: keys.contracts("awaited"),
     enabled,

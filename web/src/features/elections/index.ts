@@ -12,7 +12,7 @@ export const elections: Feature = {
     { path: "/elections", lazy: () => import("./ElectionsPage") },
     { path: "/elections/terms", lazy: () => import("./TermsPage") },
     { path: "/elections/:number", lazy: () => import("./ElectionPage") },
-    { path: "/elections/:number/ballots/:ballot/voters", lazy: () => import("./attendance/TablePage") },
+    { path: "/elections/:number/ballots/:ballot/voters", lazy: () => import("./attendance/CheckInPage") },
     { path: "/elections/:number/roll", lazy: () => import("./roll/RollPage") },
   ],
   printRoutes: [

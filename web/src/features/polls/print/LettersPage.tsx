@@ -1,8 +1,8 @@
 import { Qr } from "../../../components/Qr";
 import { endMoment, longMoment } from "../../../lib/dates";
 import { groupedCode } from "../../../lib/votes";
-import { PrintoutPage } from "./PapersPage";
-import { useLetters } from "./usePapers";
+import { PrintoutPage } from "./PrintoutPage";
+import { useLetters } from "./usePrintouts";
 
 /** Prints the letters with personal codes, one A4 sheet each. */
 export function Component() {

@@ -1,8 +1,8 @@
 import { Qr } from "../../../components/Qr";
 import { endMoment } from "../../../lib/dates";
 import { choiceLabels, formatProject, formatSpeaker, squareMetres } from "../../../lib/votes";
-import { PrintoutPage } from "./PapersPage";
-import { usePrintSheets } from "./usePapers";
+import { PrintoutPage } from "./PrintoutPage";
+import { usePrintSheets } from "./usePrintouts";
 
 /** Prints numbered ballot papers, one A4 sheet each. */
 export function Component() {

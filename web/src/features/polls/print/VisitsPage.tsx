@@ -6,9 +6,9 @@ import { useSearchParams } from "react-router";
 import { formatBuilding, formatSpeaker } from "../../../lib/votes";
 import { useBoard, usePrintedVoters } from "../api";
 import type { Voter } from "../../../api/types";
-import { MorePrintouts } from "./MorePapers";
+import { MorePrintouts } from "./MorePrintouts";
 import { PollPrint } from "./PollPrint";
-import { usePrintFilter } from "./usePapers";
+import { usePrintFilter } from "./usePrintouts";
 
 /** Prints the door-to-door list by building, with room for notes. */
 export function Component() {

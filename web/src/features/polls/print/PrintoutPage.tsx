@@ -2,9 +2,9 @@ import type { ReactNode } from "react";
 import { ApiError } from "../../../api/errors";
 import type { PollHead } from "../../../api/types";
 import { EmptyState, Loaded } from "../../../components/Loaded";
-import { MorePrintouts } from "./MorePapers";
+import { MorePrintouts } from "./MorePrintouts";
 import { PollPrint } from "./PollPrint";
-import type { PrintoutPages } from "./usePapers";
+import type { PrintoutPages } from "./usePrintouts";
 
 interface Props<T> {
   pages: PrintoutPages<T>;

@@ -19,6 +19,8 @@ type checker struct {
 	findings []procedure.Finding
 	// nominating tells that the announced window for nominations is still open.
 	nominating bool
+	// vetted are all earlier nominees. One who has left the list may still be named as a relative.
+	vetted []Person
 }
 
 func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
@@ -131,7 +133,8 @@ func (k *checker) nominees(people []Person) {
 			k.block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
 		k.besideSitting(p)
-		if p.Relative != "" && k.form.relativeOf(p) == "" {
+		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.among([]string{p.Relative}) })
+		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier {
 			k.block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}

@@ -16,7 +16,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	k := checker{form: f, figures: h.progress.pack.Values(), today: calendar.DateOf(now)}
+	k := checker{form: f, figures: h.progress.pack.Values(), today: calendar.DateOf(now), vetted: h.vetted}
 	proposed, err := k.onRoll(ctx, r, who, h)
 	if err != nil {
 		return procedure.Check{}, err

@@ -1,21 +1,20 @@
-// Package roll is what the rolls of votes and of elections share: the audit of who has read one, objections, and the answers that a unit
-// has given about its tables.
+// Package roll holds what the rolls of polls (清册) and of elections (选民名单) share: the checks of an import, the rule that an objection is
+// answered once, and the audit of who has read a roll. Row types and tables belong to each feature.
 package roll
 
-import (
-	"context"
-	"time"
-)
+import "gongzhi/procedure"
 
-// ObjectionAnswer answers an objection.
+// ObjectionAnswer is the answer to an objection to a roll or a result.
 type ObjectionAnswer struct {
 	Answer string `json:"answer" minLength:"1" maxLength:"2000" text:"lines"`
 	Upheld bool   `json:"upheld"`
 }
 
-// TableAnswers remembers what each unit has answered about the headings of its tables.
-type TableAnswers interface {
-	// TableAnswers are the answers of a unit to questions about the headings of tables, by the questions' IDs; KeepTableAnswers adds some.
-	TableAnswers(ctx context.Context, unit string) (map[string]string, error)
-	KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error
+// Repeat handles a second answer to an objection that already has the answer a. The same answer again is a retry and returns nil. Any
+// other is refused with code; noun is what the message calls the objection (异议, 申诉).
+func (a ObjectionAnswer) Repeat(again ObjectionAnswer, code, noun string) error {
+	if again != a {
+		return procedure.Errorf(procedure.Conflict, code, "这件%s已经答复，答复不能更改", noun)
+	}
+	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"io"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -100,14 +99,11 @@ func firstPasswordText() string {
 
 func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
-	defer form.File.Close()
-	answers := map[string]string{}
-	if form.Answers != "" {
-		if err := rest.ReadJSON(form.Answers, &answers); err != nil {
-			return v, change, err
-		}
+	content, err := rest.Upload(form.File, staff.MaxBytes)
+	if err != nil {
+		return v, change, err
 	}
-	content, err := io.ReadAll(io.LimitReader(form.File, staff.MaxBytes+1))
+	answers, err := rest.ParseAnswers(form.Answers)
 	if err != nil {
 		return v, change, err
 	}

@@ -17,26 +17,18 @@ import (
 )
 
 func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[record.Attachment], error) {
-	file := in.RawBody.Data().File
-	defer file.Close()
-	name, err := rest.FileName(file.Filename)
+	file, err := rest.NamedUpload(in.RawBody.Data().File, rest.MaxFile)
 	if err != nil {
 		return nil, err
 	}
-	content, err := io.ReadAll(io.LimitReader(file, rest.MaxFile+1))
-	switch {
-	case err != nil:
+	if err := file.CheckSize(rest.MaxFile, rest.ErrFileTooLarge); err != nil {
 		return nil, err
-	case len(content) > rest.MaxFile:
-		return nil, rest.ErrFileTooLarge
-	case len(content) == 0:
-		return nil, rest.Invalid("file.empty", "文件「%s」是空的。", name)
 	}
-	kind, err := rest.FileType(name, content)
+	kind, err := rest.FileType(file.Name, file.Content)
 	if err != nil {
 		return nil, err
 	}
-	a, err := s.Cases.KeepFile(ctx, name, kind, content)
+	a, err := s.Cases.KeepFile(ctx, file.Name, kind, file.Content)
 	return rest.Answer(a), err
 }
 

@@ -2,7 +2,6 @@ package caseapi
 
 import (
 	"context"
-	"io"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -88,17 +87,7 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	if access.From(ctx).District != district {
 		return lists.Report{}, record.ListVersion{}, procedure.Errorf(procedure.Forbidden, "list.district", "只能导入本区的清单。")
 	}
-	answers := map[string]string{}
-	if answered != "" {
-		if err := rest.ReadJSON(answered, &answers); err != nil {
-			return lists.Report{}, record.ListVersion{}, err
-		}
-	}
-	name, err := rest.FileName(file.Filename)
-	if err != nil {
-		return lists.Report{}, record.ListVersion{}, err
-	}
-	content, err := io.ReadAll(io.LimitReader(file, lists.MaxBytes+1))
+	upload, err := rest.TableUpload(file, answered, lists.MaxBytes)
 	if err != nil {
 		return lists.Report{}, record.ListVersion{}, err
 	}
@@ -106,7 +95,7 @@ func (s *Service) readList(ctx context.Context, district string, file huma.FormF
 	if err != nil {
 		return lists.Report{}, current, err
 	}
-	report, err := lists.Read(name, content, current.Items, answers)
+	report, err := lists.Read(upload.Name, upload.Content, current.Items, upload.Answers)
 	return report, current, err
 }
 

@@ -7,7 +7,6 @@ import (
 	"image"
 	"image/jpeg"
 	_ "image/png"
-	"io"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -32,7 +31,7 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 		return nil, rest.Invalid("picture.many", "最多 %d 张照片。", maxPictures)
 	}
 	for _, f := range files {
-		content, err := io.ReadAll(io.LimitReader(f, maxPictureBytes+1))
+		content, err := rest.Upload(f, maxPictureBytes)
 		if err != nil {
 			return nil, err
 		}

@@ -116,7 +116,7 @@ var Table = []Rule{
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
 	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/noticedoc", "server/rest"}), Never: frameworks},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "server/rest"}), Never: frameworks},
-	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table", "server/rest"}), Never: frameworks},
+	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
 	// No area imports another.

@@ -2,13 +2,12 @@ package api
 
 import (
 	"context"
-	"io"
-	"maps"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/roll"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -75,23 +74,11 @@ func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasio
 	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: key}, err
 }
 
-// maxReported is how many people of a kind a report lists.
-const maxReported = 500
+var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
 
 // readElectorate reads a file. What the community has answered before about the same headings need not be answered again.
 func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.FormFile, answered string) (electorate.Report, error) {
-	defer file.Close()
-	given := map[string]string{}
-	if answered != "" {
-		if err := rest.ReadJSON(answered, &given); err != nil {
-			return electorate.Report{}, err
-		}
-	}
-	name, err := rest.FileName(file.Filename)
-	if err != nil {
-		return electorate.Report{}, err
-	}
-	content, err := io.ReadAll(io.LimitReader(file, electorate.MaxBytes+1))
+	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
 	if err != nil {
 		return electorate.Report{}, err
 	}
@@ -99,11 +86,10 @@ func (s *Service) readElectorate(ctx context.Context, f franchise, file huma.For
 	if err != nil {
 		return electorate.Report{}, err
 	}
-	if o.Answers, err = s.TableAnswers.TableAnswers(ctx, f.at.Community); err != nil {
+	if o.Answers, err = roll.Answers(ctx, s.TableAnswers, f.at.Community, upload.Answers); err != nil {
 		return electorate.Report{}, err
 	}
-	maps.Copy(o.Answers, given)
-	return electorate.Read(name, content, o)
+	return electorate.Read(upload.Name, upload.Content, o)
 }
 
 func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
@@ -117,7 +103,7 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 		return nil, err
 	}
 	v := ElectorateReport{Report: r, Good: len(r.Voters), Groups: []electorate.ResidentGroup{}, Fingerprint: electorate.Fingerprint(r.Voters)}
-	v.Left, v.Questions = r.Left[:min(len(r.Left), maxReported)], append([]table.Question{}, r.Questions[:min(len(r.Questions), maxReported)]...)
+	v.Left, v.Questions = roll.Reported(r.Left), append([]table.Question{}, roll.Reported(r.Questions)...)
 	for _, voter := range r.Voters {
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Name != voter.Group {
 			v.Groups = append(v.Groups, electorate.ResidentGroup{Name: voter.Group})
@@ -128,7 +114,7 @@ func (s *Service) checkElectorate(ctx context.Context, in *electorateCheckInput)
 	if err != nil {
 		return nil, err
 	}
-	v.Twice, err = s.twice(ctx, twice[:min(len(twice), maxReported)])
+	v.Twice, err = s.twice(ctx, roll.Reported(twice))
 	return rest.Answer(v), err
 }
 
@@ -139,30 +125,26 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 		return nil, err
 	}
 	form := in.RawBody.Data()
-	if !form.Accept {
-		return nil, rest.Invalid("electorate.accept", "请先核对导入报告，确认后再导入。")
+	if err := rollImport.CheckAccepted(form.Accept); err != nil {
+		return nil, err
 	}
-	roll, err := s.Electorates.Electorate(ctx, in.Number)
+	current, err := s.Electorates.Electorate(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	why := form.Why
-	switch err := rest.OneLine("why", why); {
-	case err != nil:
+	if err := rest.OneLine("why", form.Why); err != nil {
 		return nil, err
-	case why == "" && roll.Version > 0:
-		return nil, rest.Invalid("electorate.why", "选民名单已有第 %d 版。再次导入是更正，请写明更正了什么。", roll.Version)
-	case why == "":
-		why = "导入"
+	}
+	why, err := rollImport.Reason(form.Why, current.Version)
+	if err != nil {
+		return nil, err
 	}
 	r, err := s.readElectorate(ctx, f, form.File, form.Answers)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case table.Open(r.Questions) > 0:
-		return nil, rest.Invalid("electorate.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
-	case r.BadRows > 0 && !form.SkipBad:
-		return nil, rest.Invalid("electorate.bad_rows", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", r.BadRows)
+	}
+	if err := rollImport.CheckReport(r.Questions, r.BadRows, form.SkipBad); err != nil {
+		return nil, err
 	}
 	if err := s.TableAnswers.KeepTableAnswers(ctx, f.at.Community, table.Kept(r.Questions), f.by.Title(), s.Clock.Now()); err != nil {
 		return nil, err

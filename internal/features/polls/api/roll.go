@@ -2,8 +2,6 @@ package api
 
 import (
 	"context"
-	"io"
-	"maps"
 	"net/http"
 	"path"
 	"slices"
@@ -14,16 +12,16 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/internal/roll"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
-// The bounds of a roll's file and of the report on it.
-const (
-	maxRoll     = 10 << 20
-	maxReported = 500
-)
+// maxRoll is the size limit of a roll's file.
+const maxRoll = 10 << 20
+
+var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}
 
 var (
 	errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MiB。请只保留模板里的栏目，或另存为 CSV。")
@@ -46,33 +44,19 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 // readRoll reads the file of a roll, within its bounds. What the unit has answered before about the same headings need not be answered
 // again.
 func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, p ballot.Poll) (ballot.Report, error) {
-	defer file.Close()
-	given := map[string]string{}
-	if answered != "" {
-		if err := rest.ReadJSON(answered, &given); err != nil {
-			return ballot.Report{}, err
-		}
-	}
-	answers, err := h.Store.TableAnswers(ctx, p.Unit)
+	upload, err := rest.TableUpload(file, answered, maxRoll)
 	if err != nil {
 		return ballot.Report{}, err
 	}
-	maps.Copy(answers, given)
-	name, err := rest.FileName(file.Filename)
-	if err != nil {
-		return ballot.Report{}, err
-	}
-	if !slices.Contains([]string{".xlsx", ".csv", ".txt"}, strings.ToLower(path.Ext(name))) { // .txt: «Unicode text» of Excel
+	if !slices.Contains([]string{".xlsx", ".csv", ".txt"}, strings.ToLower(path.Ext(upload.Name))) { // .txt: «Unicode text» of Excel
 		return ballot.Report{}, errRollType
 	}
-	content, err := io.ReadAll(io.LimitReader(file, maxRoll+1))
-	switch {
-	case err != nil:
+	if err := upload.CheckSize(maxRoll, errRollTooLarge); err != nil {
 		return ballot.Report{}, err
-	case len(content) > maxRoll:
-		return ballot.Report{}, errRollTooLarge
-	case len(content) == 0:
-		return ballot.Report{}, rest.Invalid("file.empty", "文件「%s」是空的。", name)
+	}
+	answers, err := roll.Answers(ctx, h.Store, p.Unit, upload.Answers)
+	if err != nil {
+		return ballot.Report{}, err
 	}
 	before, err := ballot.Remember(ctx, h.Store, p.Number)
 	if err != nil {
@@ -82,7 +66,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if err != nil {
 		return ballot.Report{}, err
 	}
-	return ballot.ReadRoll(name, content, ballot.Occasion{
+	return ballot.ReadRoll(upload.Name, upload.Content, ballot.Occasion{
 		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.Clock.Now()), Before: before,
 	}, ballot.DefaultLimits())
 }
@@ -98,8 +82,8 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	r := RollReport{Rows: file.Rows, Good: len(file.Lines), Bad: file.Bad[:min(len(file.Bad), maxReported)], BadRows: file.BadRows, Unused: file.Unused, Notes: file.Notes,
-		Questions: file.Questions[:min(len(file.Questions), maxReported)]}
+	r := RollReport{Rows: file.Rows, Good: len(file.Lines), Bad: roll.Reported(file.Bad), BadRows: file.BadRows, Unused: file.Unused, Notes: file.Notes,
+		Questions: roll.Reported(file.Questions)}
 	if len(file.Lines) > 0 {
 		secret, err := h.Secret.Of(ctx, in.Number)
 		if err != nil {
@@ -110,7 +94,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 			return nil, err
 		}
 		r.Voters, r.Total, r.Fingerprint = len(voters), total, ballot.Fingerprint(file.Lines)
-		r.Excluded = excluded[:min(len(excluded), maxReported)]
+		r.Excluded = roll.Reported(excluded)
 	}
 	return rest.Answer(r), nil
 }
@@ -122,8 +106,8 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	form := in.RawBody.Data()
-	if !form.Accept {
-		return nil, rest.Invalid("roll.accept", "请先核对导入报告，确认后再导入。")
+	if err := rollImport.CheckAccepted(form.Accept); err != nil {
+		return nil, err
 	}
 	if m.poll.Frozen || m.poll.State != ballot.Preparing {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。")
@@ -133,14 +117,13 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	file, err := h.readRoll(ctx, form.File, form.Answers, m.poll)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case table.Open(file.Questions) > 0:
-		return nil, rest.Invalid("roll.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(file.Questions))
-	case file.BadRows > 0 && !form.SkipBad:
-		return nil, rest.Invalid("roll.bad_lines", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", file.BadRows)
-	case len(file.Lines) == 0:
+	}
+	if err := rollImport.CheckReport(file.Questions, file.BadRows, form.SkipBad); err != nil {
+		return nil, err
+	}
+	if len(file.Lines) == 0 {
 		return nil, rest.Invalid("roll.empty", "文件里没有可用的行，没有导入。")
 	}
 	secret, err := h.Secret.Of(ctx, in.Number)
@@ -171,15 +154,14 @@ func (h *Handlers) whyRoll(ctx context.Context, number, why string) (string, err
 		return "", err
 	}
 	versions, err := h.Store.RollVersions(ctx, number)
-	switch {
-	case err != nil:
+	if err != nil {
 		return "", err
-	case why != "":
-		return why, nil
-	case len(versions) > 0:
-		return "", rest.Invalid("roll.why", "清册已有第 %d 版。再次导入是更正，请写明更正了什么。", versions[0].Version)
 	}
-	return "导入", nil
+	current := 0
+	if len(versions) > 0 {
+		current = versions[0].Version
+	}
+	return rollImport.Reason(why, current)
 }
 
 // Roll returns the versions of a vote's roll and the objections to it.

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"io"
 	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -196,21 +195,10 @@ func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, e
 // readSchedule reads the milestones of a contract that is to be registered. Nothing is stored.
 func (s *Service) readSchedule(_ context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
 	form := in.RawBody.Data()
-	file, answers := form.File, map[string]string{}
-	defer file.Close()
-	if form.Answers != "" {
-		if err := rest.ReadJSON(form.Answers, &answers); err != nil {
-			return nil, err
-		}
-	}
-	name, err := rest.FileName(file.Filename)
+	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)
 	if err != nil {
 		return nil, err
 	}
-	content, err := io.ReadAll(io.LimitReader(file, contracts.MaxBytes+1))
-	if err != nil {
-		return nil, err
-	}
-	schedule, err := contracts.ReadSchedule(name, content, answers)
+	schedule, err := contracts.ReadSchedule(upload.Name, upload.Content, upload.Answers)
 	return rest.Answer(schedule), err
 }

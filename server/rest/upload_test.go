@@ -1,0 +1,50 @@
+package rest
+
+import (
+	"bytes"
+	"errors"
+	"testing"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+type memoryFile struct {
+	*bytes.Reader
+	closed bool
+}
+
+func (f *memoryFile) Close() error { f.closed = true; return nil }
+
+func TestUploadLimits(t *testing.T) {
+	t.Parallel()
+	tooLarge := errors.New("too large")
+	read := func(content string) FormFile {
+		source := &memoryFile{Reader: bytes.NewReader([]byte(content))}
+		f, err := NamedUpload(huma.FormFile{File: source, Filename: `C:\桌面\名单.csv`}, 4)
+		require.NoError(t, err)
+		require.True(t, source.closed)
+		require.Equal(t, "名单.csv", f.Name)
+		return f
+	}
+	require.NoError(t, read("1234").CheckSize(4, tooLarge))
+	require.Equal(t, "12345", string(read("123456789").Content))
+	require.ErrorIs(t, read("12345").CheckSize(4, tooLarge), tooLarge)
+	require.Equal(t, "file.empty", procedure.AsError(read("").CheckSize(4, tooLarge)).Code)
+}
+
+func TestTableUpload(t *testing.T) {
+	t.Parallel()
+	read := func(name, answers string) (UploadedTable, error) {
+		return TableUpload(huma.FormFile{File: &memoryFile{Reader: bytes.NewReader([]byte("姓名"))}, Filename: name}, answers, 100)
+	}
+	got, err := read("名单.csv", `{"q":"a"}`)
+	require.NoError(t, err)
+	require.Equal(t, UploadedTable{FormFile{"名单.csv", []byte("姓名")}, map[string]string{"q": "a"}}, got)
+	_, err = read("名单.csv", `{"q":`)
+	require.Error(t, err)
+	_, err = read(".csv", "")
+	require.ErrorIs(t, err, errFileName)
+}

@@ -11,13 +11,14 @@ import (
 
 // column is one column of the table: its heading, other headings that offices use for it, and its part of an item.
 type column struct {
-	head  string
-	alike []string
-	need  bool
-	help  string
-	limit int
-	text  func(procedure.ListItem) string
-	set   func(*procedure.ListItem, string) (why string)
+	head    string
+	alike   []string
+	need    bool
+	help    string
+	choices []string // of the drop-down list in the template
+	limit   int
+	text    func(procedure.ListItem) string
+	set     func(*procedure.ListItem, string) (why string)
 }
 
 func plain(to func(*procedure.ListItem) *string) (func(procedure.ListItem) string, func(*procedure.ListItem, string) string) {
@@ -37,7 +38,8 @@ var columns = func() []column {
 		text("事项", 200, true, "必填，一行写一项", func(i *procedure.ListItem) *string { return &i.Title },
 			"事项名称", "工作事项", "项目", "项目名称", "名称", "清单事项", "具体事项", "社区工作事项"),
 		{head: "类别", alike: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"}, need: true, limit: 40,
-			help: "必填：职责、协助、负面三者之一", text: func(i procedure.ListItem) string { return kindTitles[i.Kind] }, set: setKind},
+			help: "必填：职责、协助、负面三者之一", choices: []string{"职责", "协助", "负面"},
+			text: func(i procedure.ListItem) string { return kindTitles[i.Kind] }, set: setKind},
 		text("牵头部门", 200, false, "", func(i *procedure.ListItem) *string { return &i.Department },
 			"责任部门", "主管部门", "牵头单位", "责任单位", "对应部门", "业务主管部门", "部门"),
 		text("社区做什么", 1000, false, "社区具体做到哪一步", func(i *procedure.ListItem) *string { return &i.Part },

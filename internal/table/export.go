@@ -1,106 +1,49 @@
 package table
 
-import (
-	"errors"
-	"fmt"
-	"strconv"
-	"strings"
+import "github.com/xuri/excelize/v2"
 
-	"github.com/xuri/excelize/v2"
-)
-
-// Yuan is an amount as a spreadsheet sums it. Below 10 trillion yuan it has two exact decimals.
+// Yuan converts fen to a numeric cell in yuan. Both decimals are exact below 10 trillion yuan.
 func Yuan(fen int64) any { return float64(fen) / 100 }
 
-// Sheet is one sheet: its headings and rows.
+// Sheet is one sheet of an exported workbook.
 type Sheet struct {
 	Name  string
 	Heads []any
 	Rows  [][]any
-	Texts []float64 // widths of the first columns, which hold names; figures are narrow
+	Texts []float64 // widths of the leading text columns; the others get numberWidth
 }
 
-const figureWidth = 9
+const numberWidth = 9
 
-// Workbook is what people open in Excel or WPS, and print.
-func Workbook(title string, sheets []Sheet) (content []byte, err error) {
-	book := excelize.NewFile()
-	defer func() {
-		if e := book.Close(); err == nil && e != nil {
-			err = fmt.Errorf("workbook: %w", e)
-		}
-	}()
-	for i, p := range sheets {
-		if err := addSheet(book, i, p, title); err != nil {
-			return nil, fmt.Errorf("workbook: sheet %s: %w", p.Name, err)
-		}
-	}
-	out, err := book.WriteToBuffer()
-	if err != nil {
-		return nil, fmt.Errorf("workbook: %w", err)
-	}
-	return out.Bytes(), nil
-}
-
-func addSheet(book *excelize.File, i int, p Sheet, title string) error {
-	if i == 0 {
-		if err := book.SetSheetName("Sheet1", p.Name); err != nil {
-			return err
-		}
-	} else if _, err := book.NewSheet(p.Name); err != nil {
-		return err
-	}
-	bold, err := book.NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"}})
-	if err != nil {
-		return err
-	}
-	for n, row := range append([][]any{p.Heads}, p.Rows...) {
-		for m, cell := range row {
-			if text, ok := cell.(string); ok {
-				row[m] = SafeCell(text)
+// Workbook writes a report as .xlsx, set up for printing under title. Text is safeCells with SafeCell.
+func Workbook(title string, sheets []Sheet) ([]byte, error) {
+	bold := &excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: wrapped()}
+	layouts := make([]sheetLayout, len(sheets))
+	for i, s := range sheets {
+		l := sheetLayout{name: s.Name, printed: true, title: title}
+		for n, head := range safeCells(s.Heads) {
+			c := columnLayout{head: head, width: numberWidth, headStyle: bold}
+			if n < len(s.Texts) {
+				c.width = s.Texts[n]
 			}
+			l.columns = append(l.columns, c)
 		}
-		if err := book.SetSheetRow(p.Name, "A"+strconv.Itoa(n+1), &row); err != nil {
-			return err
+		for _, row := range s.Rows {
+			l.rows = append(l.rows, safeCells(row))
 		}
+		layouts[i] = l
 	}
-	last, err := excelize.CoordinatesToCellName(len(p.Heads), 1)
-	if err != nil {
-		return err
-	}
-	if err := book.SetCellStyle(p.Name, "A1", last, bold); err != nil {
-		return err
-	}
-	for n := range p.Heads {
-		column, err := excelize.ColumnNumberToName(n + 1)
-		if err != nil {
-			return err
-		}
-		width := float64(figureWidth)
-		if n < len(p.Texts) {
-			width = p.Texts[n]
-		}
-		if err := book.SetColWidth(p.Name, column, column, width); err != nil {
-			return err
-		}
-	}
-	if err := onOnePage(book, p.Name, title); err != nil {
-		return err
-	}
-	return book.SetPanes(p.Name, &excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"})
+	return writeXLSX(layouts)
 }
 
-// onOnePage prints a sheet as wide as a page (A4, landscape), with its headings on every page.
-func onOnePage(book *excelize.File, name, title string) error {
-	yes := true
-	a4 := 9
-	landscape := "landscape"
-	wide := 1
-	high := 0
-	return errors.Join(
-		book.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &yes}),
-		book.SetPageLayout(name, &excelize.PageLayoutOptions{Size: &a4, Orientation: &landscape, FitToWidth: &wide, FitToHeight: &high}),
-		book.SetHeaderFooter(name, &excelize.HeaderFooterOptions{OddHeader: "&C" + strings.ReplaceAll(title, "&", "&&") + "　&A", OddFooter: "&C第 &P 页，共 &N 页"}),
-		book.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", RefersTo: "'" + name + "'!$1:$1", Scope: name}),
-	)
+// safeCells applies SafeCell to the strings of a row, in place.
+func safeCells(row []any) []any {
+	for i, cell := range row {
+		if text, ok := cell.(string); ok {
+			row[i] = SafeCell(text)
+		}
+	}
+	return row
 }
+
+func wrapped() *excelize.Alignment { return &excelize.Alignment{WrapText: true, Vertical: "top"} }

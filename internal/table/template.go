@@ -17,8 +17,8 @@ type Guide struct {
 	Example  string
 }
 
-// noteSheet is the second sheet of a template. The first one is read.
-const noteSheet = "填写说明"
+// helpSheet is the second sheet of a template. The first one is read.
+const helpSheet = "填写说明"
 
 // Template is an empty table to fill in and import, as "xlsx" or "csv". The .xlsx keeps what is typed as text, so that no fraction becomes
 // a date, offers the words of columns that allow only some, and explains every column on its second sheet.
@@ -49,124 +49,62 @@ func templateCSV(guides []Guide) ([]byte, error) {
 	return out.Bytes(), w.Error()
 }
 
-func templateXLSX(spec Spec, guides []Guide) (content []byte, err error) {
-	book := excelize.NewFile()
-	defer func() {
-		if e := book.Close(); err == nil && e != nil {
-			err = fmt.Errorf("template: %w", e)
-		}
-	}()
-	if err := firstPage(book, spec, guides); err != nil {
-		return nil, fmt.Errorf("template: %w", err)
-	}
-	if err := notePage(book, guides); err != nil {
-		return nil, fmt.Errorf("template: %w", err)
-	}
-	out, err := book.WriteToBuffer()
-	if err != nil {
-		return nil, fmt.Errorf("template: %w", err)
-	}
-	return out.Bytes(), nil
-}
-
-// asText is the number format «@», under which a spreadsheet keeps what is typed.
-const asText = 49
-
-func firstPage(book *excelize.File, spec Spec, guides []Guide) error {
-	sheet := spec.Name
-	if err := book.SetSheetName("Sheet1", sheet); err != nil {
-		return err
-	}
-	text, err := book.NewStyle(&excelize.Style{NumFmt: asText})
-	if err != nil {
-		return err
-	}
-	required, err := headStyle(book, "FFF2CC")
-	if err != nil {
-		return err
-	}
-	optional, err := headStyle(book, "EDEDED")
-	if err != nil {
-		return err
-	}
-	for i, g := range guides {
-		name, err := excelize.ColumnNumberToName(i + 1)
-		if err != nil {
-			return err
-		}
-		if err := book.SetColStyle(sheet, name, text); err != nil {
-			return err
-		}
-		style := optional
-		if g.Required {
-			style = required
-		}
-		if err := book.SetCellStr(sheet, name+"1", g.Head); err != nil {
-			return err
-		}
-		if err := book.SetCellStyle(sheet, name+"1", name+"1", style); err != nil {
-			return err
-		}
-		if err := offer(book, spec, name, g); err != nil {
-			return err
-		}
-	}
-	return finishPage(book, sheet, 14)
-}
-
-// offer lets a column be filled from a list.
-func offer(book *excelize.File, spec Spec, name string, g Guide) error {
-	if len(g.Choices) == 0 {
-		return nil
-	}
-	list := excelize.NewDataValidation(true)
-	list.SetSqref(fmt.Sprintf("%s2:%s%d", name, name, spec.Limits.Rows+1))
-	if err := list.SetDropList(g.Choices); err != nil {
-		return err
-	}
-	return book.AddDataValidation(spec.Name, list)
-}
-
-func notePage(book *excelize.File, guides []Guide) error {
-	if _, err := book.NewSheet(noteSheet); err != nil {
-		return err
-	}
-	head, err := headStyle(book, "EDEDED")
-	if err != nil {
-		return err
-	}
-	rows := [][]any{{"列", "必填", "例", "怎么填"}}
+func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
+	help := [][]any{{"列", "必填", "例", "怎么填"}}
 	for _, g := range guides {
-		must := ""
+		required := ""
 		if g.Required {
-			must = "必填"
+			required = "必填"
 		}
-		rows = append(rows, []any{g.Head, must, g.Example, g.Note})
+		help = append(help, []any{g.Head, required, g.Example, g.Note})
 	}
-	rows = append(rows, []any{}, []any{"列的次序可以变，表头的文字不能改；没有用到的列会被指出，不会导入。公式不能导入，请粘贴为数值。"})
-	for i, row := range rows {
-		if err := book.SetSheetRow(noteSheet, fmt.Sprintf("A%d", i+1), &row); err != nil {
-			return err
-		}
-	}
-	if err := book.SetCellStyle(noteSheet, "A1", "D1", head); err != nil {
-		return err
-	}
-	return finishPage(book, noteSheet, 20)
+	help = append(help, nil, []any{"列的次序可以变，表头的文字不能改；没有用到的列会被指出，不会导入。公式不能导入，请粘贴为数值。"})
+	return Form{Name: spec.Name, Columns: guides, MaxRows: spec.Limits.Rows, Width: 14, Help: help, HelpWidth: 20}.XLSX()
 }
 
-func headStyle(book *excelize.File, colour string) (int, error) {
-	return book.NewStyle(&excelize.Style{
-		NumFmt: asText,
-		Font:   &excelize.Font{Bold: true},
-		Fill:   excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{colour}},
-	})
+// Form is a workbook that people fill in and import: one sheet for the data, and a second one with instructions.
+type Form struct {
+	Name    string // of the first sheet
+	Columns []Guide
+	Rows    [][]any // data that is already there; written as it is, without SafeCell
+	MaxRows int     // how many rows get the drop-down lists
+	Width   float64 // of each column
+	Wrap    bool    // wrap long text
+
+	Help      [][]any // the second sheet; its first row holds the headings
+	HelpWidth float64
 }
 
-// finishPage keeps the headings in sight and makes every column width characters wide.
-func finishPage(book *excelize.File, sheet string, width uint8) error {
-	if err := book.SetSheetProps(sheet, &excelize.SheetPropsOptions{BaseColWidth: &width}); err != nil {
-		return err
+// textFormat is the number format "@", under which a spreadsheet keeps input as typed.
+const textFormat = 49
+
+// The fill colours of headings.
+const (
+	requiredFill = "FFF2CC"
+	plainFill    = "EDEDED"
+)
+
+// XLSX writes the form. Its columns are formatted as text, so that a fraction does not become a date.
+func (f Form) XLSX() ([]byte, error) {
+	text := &excelize.Style{NumFmt: textFormat}
+	if f.Wrap {
+		text.Alignment = wrapped()
 	}
-	return book.SetPanes(sheet, &excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"})
+	data := sheetLayout{name: f.Name, rows: f.Rows, maxRows: f.MaxRows}
+	for _, g := range f.Columns {
+		fill := plainFill
+		if g.Required {
+			fill = requiredFill
+		}
+		data.columns = append(data.columns, columnLayout{head: g.Head, width: f.Width, headStyle: headStyle(fill), cellStyle: text, choices: g.Choices})
+	}
+	help := sheetLayout{name: helpSheet, rows: f.Help[1:]}
+	for _, head := range f.Help[0] {
+		help.columns = append(help.columns, columnLayout{head: head, width: f.HelpWidth, headStyle: headStyle(plainFill)})
+	}
+	return writeXLSX([]sheetLayout{data, help})
+}
+
+func headStyle(fill string) *excelize.Style {
+	return &excelize.Style{NumFmt: textFormat, Font: &excelize.Font{Bold: true}, Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{fill}}}
 }

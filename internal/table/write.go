@@ -1,0 +1,109 @@
+package table
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// sheetLayout describes one sheet to write: a frozen heading row and the rows below it.
+type sheetLayout struct {
+	name    string
+	columns []columnLayout
+	rows    [][]any
+	// maxRows is how many rows below the headings get the drop-down lists.
+	maxRows int
+	// printed sets the sheet up for printing, with title in the page header.
+	printed bool
+	title   string
+}
+
+type columnLayout struct {
+	head      any
+	width     float64
+	headStyle *excelize.Style
+	cellStyle *excelize.Style // nil: the default
+	choices   []string        // of a drop-down list; empty: none
+}
+
+// writeXLSX is the one writer of .xlsx files. A string becomes a text cell, never a formula or a date.
+func writeXLSX(sheets []sheetLayout) (content []byte, err error) {
+	book := excelize.NewFile()
+	defer func() {
+		if e := book.Close(); err == nil && e != nil {
+			err = fmt.Errorf("workbook: %w", e)
+		}
+	}()
+	for i, s := range sheets {
+		if i == 0 {
+			err = book.SetSheetName("Sheet1", s.name)
+		} else {
+			_, err = book.NewSheet(s.name)
+		}
+		if err = errors.Join(err, s.write(book)); err != nil {
+			return nil, fmt.Errorf("workbook: sheet %s: %w", s.name, err)
+		}
+	}
+	out, err := book.WriteToBuffer()
+	if err != nil {
+		return nil, fmt.Errorf("workbook: %w", err)
+	}
+	return out.Bytes(), nil
+}
+
+func (s sheetLayout) write(book *excelize.File) error {
+	for i, c := range s.columns { // first: cells inherit the style of their column
+		if err := s.writeColumn(book, i+1, c); err != nil {
+			return err
+		}
+	}
+	for i, row := range s.rows {
+		if err := book.SetSheetRow(s.name, "A"+strconv.Itoa(i+2), &row); err != nil {
+			return err
+		}
+	}
+	if s.printed {
+		if err := s.setUpPrinting(book); err != nil {
+			return err
+		}
+	}
+	return book.SetPanes(s.name, &excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"})
+}
+
+// writeColumn writes the style, width, heading and drop-down list of column n, counted from 1.
+func (s sheetLayout) writeColumn(book *excelize.File, n int, c columnLayout) error {
+	name, err := excelize.ColumnNumberToName(n)
+	if err != nil {
+		return err
+	}
+	if c.cellStyle != nil {
+		style, err := book.NewStyle(c.cellStyle)
+		if err = errors.Join(err, book.SetColStyle(s.name, name, style)); err != nil {
+			return err
+		}
+	}
+	if len(c.choices) > 0 {
+		list := excelize.NewDataValidation(true)
+		list.SetSqref(fmt.Sprintf("%s2:%s%d", name, name, s.maxRows+1))
+		if err := errors.Join(list.SetDropList(c.choices), book.AddDataValidation(s.name, list)); err != nil {
+			return err
+		}
+	}
+	head := name + "1"
+	style, err := book.NewStyle(c.headStyle)
+	return errors.Join(err, book.SetColWidth(s.name, name, name, c.width), book.SetCellValue(s.name, head, c.head), book.SetCellStyle(s.name, head, head, style))
+}
+
+// setUpPrinting fits the sheet to the width of an A4 landscape page and repeats its headings on every page.
+func (s sheetLayout) setUpPrinting(book *excelize.File) error {
+	const a4 = 9
+	return errors.Join(
+		book.SetSheetProps(s.name, &excelize.SheetPropsOptions{FitToPage: new(true)}),
+		book.SetPageLayout(s.name, &excelize.PageLayoutOptions{Size: new(a4), Orientation: new("landscape"), FitToWidth: new(1), FitToHeight: new(0)}),
+		book.SetHeaderFooter(s.name, &excelize.HeaderFooterOptions{OddHeader: "&C" + strings.ReplaceAll(s.title, "&", "&&") + "　&A", OddFooter: "&C第 &P 页，共 &N 页"}),
+		book.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", RefersTo: "'" + s.name + "'!$1:$1", Scope: s.name}),
+	)
+}

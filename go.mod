@@ -6,6 +6,7 @@ require (
 	filippo.io/edwards25519 v1.2.0 // sealed ballots that can be added up
 	github.com/alexedwards/argon2id v1.0.0 // passwords
 	github.com/alexedwards/scs/v2 v2.9.0 // sessions that can be taken back, in our own store
+	github.com/boombuler/barcode v1.1.0 // the QR code on the public page of a poll
 	github.com/compose-spec/compose-go/v2 v2.16.2 // tests read the Compose files
 	github.com/coreos/go-oidc/v3 v3.22.0 // sign-in with the city's identity
 	github.com/danielgtaylor/huma/v2 v2.37.2 // checks input and writes OpenAPI from Go types
@@ -17,6 +18,7 @@ require (
 	github.com/google/uuid v1.6.0 // names an engine's file
 	github.com/jackc/pgx/v5 v5.12.0 // PostgreSQL
 	github.com/jmoiron/sqlx v1.4.0 // the embedded engine's pool is of this type
+	github.com/klauspost/compress v1.20.5 // gzip for pages and API responses
 	github.com/pressly/goose/v3 v3.27.1 // numbered migrations, each in a transaction
 	github.com/prometheus/client_golang v1.21.0 // metrics
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
@@ -79,7 +81,6 @@ require (
 	github.com/benbjohnson/clock v1.3.5 // indirect
 	github.com/beorn7/perks v1.0.1 // indirect
 	github.com/blang/semver/v4 v4.0.0 // indirect
-	github.com/boombuler/barcode v1.1.0
 	github.com/bytedance/gopkg v0.1.3 // indirect
 	github.com/bytedance/sonic v1.15.0 // indirect
 	github.com/bytedance/sonic/loader v0.5.0 // indirect
@@ -130,7 +131,6 @@ require (
 	github.com/jinzhu/now v1.1.5 // indirect
 	github.com/josharian/intern v1.0.0 // indirect
 	github.com/json-iterator/go v1.1.12 // indirect
-	github.com/klauspost/compress v1.20.5
 	github.com/klauspost/cpuid/v2 v2.3.0 // indirect
 	github.com/leodido/go-urn v1.4.0 // indirect
 	github.com/lib/pq v1.12.3 // indirect

@@ -38,12 +38,6 @@ func Handler() http.Handler {
 	return handler(files)
 }
 
-// Built reports whether the binary holds a built console and not only the placeholder.
-func Built() bool {
-	_, err := fs.Stat(dist, "dist/"+index)
-	return err == nil
-}
-
 func handler(files fs.FS) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {

@@ -84,12 +84,6 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	return r.answer
 }
 
-// DecideTo is Decide for a stage whose answers name somebody: it tells also to whom the matter goes (派单).
-func (c Case) DecideTo(stage procedure.Stage, opts ...Option) (answer procedure.Answer, to procedure.Holder) {
-	answer = c.Decide(stage, append(opts, Naming(&to))...)
-	return answer, to
-}
-
 // since tells whether a case does what the histories before a change do not have. A case that had come past it when it was running
 // on earlier code goes on as it began; ask before the first thing that is different.
 func (c Case) since(change string) bool {

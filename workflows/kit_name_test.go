@@ -37,7 +37,8 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 	c.say("2026-09-07 12:00", "sign", director("0102"), procedure.Agree, "")
 
 	o := c.trial(func(k Case) (procedure.Outcome, error) {
-		answer, to := k.DecideTo(dispatch)
+		var to procedure.Holder
+		answer := k.Decide(dispatch, Naming(&to))
 		k.Decide(sign, To(&to))
 		return k.Close(procedure.Completed, string(answer)+" "+to.Unit)
 	})
@@ -59,7 +60,8 @@ func TestNaming_APersonIsAskedByName(t *testing.T) {
 	c.on("2026-09-07 13:00", "sign", "", agreeing(she), "")
 
 	c.trial(func(k Case) (procedure.Outcome, error) {
-		answer, to := k.DecideTo(dispatch)
+		var to procedure.Holder
+		answer := k.Decide(dispatch, Naming(&to))
 		k.Decide(sign, To(&to))
 		return k.Close(procedure.Completed, string(answer))
 	})

@@ -12,14 +12,29 @@ import (
 	"gongzhi/procedure"
 )
 
-// PostByID returns the post with the given id, and whether there is one.
-func PostByID(posts []record.Post, id string) (record.Post, bool) {
-	i := slices.IndexFunc(posts, func(p record.Post) bool { return p.ID == id })
-	if i < 0 {
-		return record.Post{}, false
+// Principal returns a user as of today, in the first of the user's posts that match accepts. It returns nil if the account is disabled
+// or holds no such post, and the store's refusal if there is no such account.
+func (dir *Directory) Principal(ctx context.Context, user string, match func(record.Post) bool) (*Principal, error) {
+	a, err := dir.Account(ctx, user)
+	if err != nil {
+		return nil, err
 	}
-	return posts[i], true
+	i := slices.IndexFunc(a.Posts, match)
+	if i < 0 || a.User.Disabled {
+		return nil, nil
+	}
+	units, err := dir.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return newPrincipal(a, a.Posts[i], units), nil
 }
+
+// PostID matches the post with an ID.
+func PostID(id string) func(record.Post) bool { return func(p record.Post) bool { return p.ID == id } }
+
+// AnyPost matches every post, so that Principal takes the first.
+func AnyPost(record.Post) bool { return true }
 
 // Account is a user with posts and delegations, at most CacheAge old.
 type Account struct {

@@ -9,15 +9,16 @@ import (
 
 // Principal is the caller of a request: a user, the active post, and the delegations that the user holds.
 type Principal struct {
-	User       record.User
-	Posts      []record.Post // in force today
-	Active     record.Post
-	Represents []Delegated
-	Scope      record.Scope
-	District   string // unit code of the district of the active post
-	Area       string // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
-	First      string // what the person has to do before anything else: FirstPassword, FirstFactor
-	Disabled   bool   // the unit of the active post is out of use: nothing new is started there
+	User        record.User
+	Fingerprint string        // of the password hash: see Fingerprint
+	Posts       []record.Post // in force today
+	Active      record.Post
+	Represents  []Delegated
+	Scope       record.Scope
+	District    string // unit code of the district of the active post
+	Area        string // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
+	First       string // what the person has to do before anything else: FirstPassword, FirstFactor
+	Disabled    bool   // the unit of the active post is out of use: nothing new is started there
 }
 
 // Delegated is a delegation in force, with the delegator's posts.
@@ -65,11 +66,11 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	return procedure.Actor{}, false
 }
 
-// NewPrincipal returns the principal of an account in one of its posts. A delegation of all procedures widens the
+// newPrincipal returns the principal of an account in one of its posts. A delegation of all procedures widens the
 // scope as the user's own post does; a delegation of some procedures, or to a user who works in a community, becomes
 // a separate grant.
-func NewPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
-	p := &Principal{User: a.User, Posts: a.Posts, Active: active, Represents: a.represents, District: DistrictOf(active.Unit, units),
+func newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
+	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Active: active, Represents: a.represents, District: DistrictOf(active.Unit, units),
 		Area:     record.AreaOf(units[active.Unit]),
 		Disabled: units[active.Unit].Disabled}
 	own := record.Grant{Users: []string{a.User.ID}}

@@ -65,19 +65,11 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 // opener is whoever decided to open a case, in the post in which he did, as he is today. Whoever acted for somebody else starts nothing in
 // that person's name.
 func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
-	account, err := s.Access.Account(ctx, by.User)
-	if err != nil {
-		return nil, err
-	}
-	i := slices.IndexFunc(account.Posts, func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role })
-	if i < 0 || account.User.Disabled {
+	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role })
+	if who == nil && err == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return access.NewPrincipal(account, account.Posts[i], units), nil
+	return who, err
 }
 
 // childForm is what the parent's procedure knows, with the fields that are taken from the parent's own form as it is in force.

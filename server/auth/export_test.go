@@ -21,6 +21,8 @@ const (
 	MaxCodes     = maxCodes
 	RulesSetting = rulesSetting
 	SessionIdle  = sessionIdle
+	SessionLife  = sessionLife
+	SeenEvery    = lastUsedPrecision
 	Slowest      = slowest
 	VouchedFor   = vouchedFor
 )

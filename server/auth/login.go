@@ -148,18 +148,14 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 		return nil, err
 	}
 	s.Access.Forget()
-	a, err := s.Access.Account(ctx, user.ID)
+	who, err := s.Access.Principal(ctx, user.ID, access.AnyPost)
 	if err != nil {
 		return nil, err
 	}
-	if len(a.Posts) == 0 {
+	if who == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post", "您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if err := s.noteSignIn(ctx, access.NewPrincipal(a, a.Posts[0], units)); err != nil {
+	if err := s.noteSignIn(ctx, who); err != nil {
 		return nil, err
 	}
 	if shown := personal.Told(personal.Official, notice); shown.Version > 0 {
@@ -167,29 +163,33 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 			return nil, err
 		}
 	}
-	first, err := s.first(ctx, a, slices.Contains(kept, keySSOToken))
-	if err != nil {
+	if who.First, err = s.first(ctx, who.User, who.Posts, slices.Contains(kept, keySSOToken)); err != nil {
 		return nil, err
 	}
-	if err := s.open(ctx, a, a.Posts[0], first, kept...); err != nil {
+	if err := s.open(ctx, who, kept...); err != nil {
 		return nil, err
 	}
 	s.Logger.InfoContext(ctx, "login", "ok", true)
-	who := access.NewPrincipal(a, a.Posts[0], units)
-	who.First = first
 	return s.meOf(ctx, who)
 }
 
-// LoginKey names a counter without keeping a name, an address or the hash of a password.
-func LoginKey(login, addr, hash string) string {
+// attemptKey names a counter without keeping a name, an address or the hash of a password.
+func attemptKey(login, addr, hash string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s:%s:%s", len(login), login, addr, hash))
 	return hex.EncodeToString(sum[:])
+}
+
+// Throttle counts one attempt at an action from an address (empty: from anywhere). It returns false once limit attempts have been made
+// without a gap of pause between two of them.
+func (s *Service) Throttle(ctx context.Context, action, address string, pause time.Duration, limit int) (allowed bool, err error) {
+	n, _, err := s.Logins.LoginAttempt(ctx, attemptKey(action, address, ""), s.Clock.Engine(), pause, limit)
+	return n > 0, err
 }
 
 // IsPassword compares a password with the hash of an account. The attempt is counted first, and forgotten when the password is
 // right, or when it has not been looked at.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
-	account, pair := LoginKey(login, "", hash), LoginKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
+	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
 	if err := s.count(ctx, account, pair, math.MaxInt32); err != nil {
 		return false, err
 	}
@@ -252,7 +252,7 @@ func wait(ctx context.Context, d time.Duration) error {
 }
 
 func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) {
-	return &rest.Done{}, Manager(ctx).Destroy(ctx)
+	return &rest.Done{}, SignOut(ctx)
 }
 
 func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInput]) (*rest.Done, error) {
@@ -293,11 +293,11 @@ func (s *Service) setPassword(ctx context.Context, who *access.Principal, passwo
 		return nil, err
 	}
 	s.Access.Forget()
-	m := Manager(ctx)
+	m := manager(ctx)
 	if err := m.RenewToken(ctx); err != nil {
 		return nil, err
 	}
-	m.Put(ctx, KeyPrint, access.Fingerprint(hash))
+	m.Put(ctx, keyFingerprint, access.Fingerprint(hash))
 	return &rest.Done{}, s.settle(ctx)
 }
 

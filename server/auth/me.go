@@ -66,21 +66,15 @@ func (s *Service) menu(role procedure.Role, district string) []string {
 }
 
 func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*rest.Reply[Me], error) {
-	who := access.From(ctx)
-	post, ok := access.PostByID(who.Posts, in.Body.Post)
-	if !ok {
+	who, err := s.Access.Principal(ctx, access.From(ctx).User.ID, access.PostID(in.Body.Post))
+	if err != nil {
+		return nil, err
+	}
+	if who == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "您没有这个岗位，或任期已结束。")
 	}
-	Manager(ctx).Put(ctx, keyPost, post.ID)
-	a, err := s.Access.Account(ctx, who.User.ID)
-	if err != nil {
-		return nil, err
-	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return s.meOf(ctx, access.NewPrincipal(a, post, units))
+	manager(ctx).Put(ctx, keyPost, who.Active.ID)
+	return s.meOf(ctx, who)
 }
 
 func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
@@ -111,15 +105,11 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 
 // waitingFor counts the open tasks of somebody in one of the posts.
 func (s *Service) waitingFor(ctx context.Context, user string, post record.Post) (int, error) {
-	a, err := s.Access.Account(ctx, user)
-	if err != nil {
+	who, err := s.Access.Principal(ctx, user, access.PostID(post.ID))
+	if who == nil {
 		return 0, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return 0, err
-	}
-	counts, err := s.Cases.Counts(ctx, access.NewPrincipal(a, post, units))
+	counts, err := s.Cases.Counts(ctx, who)
 	return counts.Todo, err
 }
 

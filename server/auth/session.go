@@ -2,7 +2,6 @@ package auth
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -21,20 +19,20 @@ type baseKey struct{}
 
 // Cookies and life of sessions.
 const (
-	SecureCookie = "__Host-gongzhi"
-	PlainCookie  = "gongzhi" // HTTP without TLS: a demonstration on this machine
-	sessionIdle  = 30 * time.Minute
-	SessionLife  = 12 * time.Hour
-	SeenEvery    = time.Minute // how exactly the last use is kept: one write a minute, not one a request
+	SecureCookie      = "__Host-gongzhi"
+	PlainCookie       = "gongzhi" // HTTP without TLS: a demonstration on this machine
+	sessionIdle       = 30 * time.Minute
+	sessionLife       = 12 * time.Hour
+	lastUsedPrecision = time.Minute // how exactly the last use is kept: one write a minute, not one a request
 )
 
 // The values of a session.
 const (
-	keyUser  = "user"
-	keyPost  = "post"
-	KeyBorn  = "born"
-	KeySeen  = "seen"
-	KeyPrint = "print"
+	keyUser        = "user"
+	keyPost        = "post"
+	keyStarted     = "born"
+	keyLastUsed    = "seen"
+	keyFingerprint = "print"
 
 	keyID     = "id"     // by which its owner knows it
 	keyFrom   = "from"   // the address
@@ -53,7 +51,7 @@ const Unattended = "X-Gongzhi-Unattended"
 
 func (s *Service) newManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
-	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: SessionLife, HashTokenInStore: true}
+	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
 	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: "/"}
 	m.ErrorFunc = func(w http.ResponseWriter, r *http.Request, err error) {
 		rest.Explain(r.Context(), s.Logger, err).Write(w)
@@ -125,74 +123,46 @@ func (s *Service) MayHaveSession(r *http.Request) error {
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure", "当前连接未加密，不能登录。请改用 https:// 开头的地址。")
 }
 
-func Manager(ctx context.Context) *scs.SessionManager {
+func manager(ctx context.Context) *scs.SessionManager {
 	m, _ := ctx.Value(managerKey{}).(*scs.SessionManager)
 	return m
 }
 
-// Principal is the person of the request's session, or nil without one. A session that has expired, whose account is disabled,
+// Principal returns the official of the request's session, or nil without one. A session that has expired, whose account is disabled,
 // whose password was changed elsewhere, or whose post has ended is destroyed.
 func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
-	m := Manager(ctx)
+	m := manager(ctx)
 	if m == nil {
 		return nil, nil
 	}
-	user := m.GetString(ctx, keyUser)
-	if user == "" {
-		return nil, nil
-	}
-	now := s.Clock.Engine()
-	born, seen := time.Unix(m.GetInt64(ctx, KeyBorn), 0), time.Unix(m.GetInt64(ctx, KeySeen), 0)
-	if now.Sub(born) >= SessionLife || now.Sub(seen) >= sessionIdle {
-		return nil, m.Destroy(ctx)
-	}
-	a, err := s.Access.Account(ctx, user)
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
-		return nil, m.Destroy(ctx) // the account is gone
-	}
-	if err != nil {
-		return nil, err
-	}
-	active, ok := access.PostByID(a.Posts, m.GetString(ctx, keyPost))
-	if a.User.Disabled || a.Fingerprint != m.GetString(ctx, KeyPrint) || !ok {
-		return nil, m.Destroy(ctx)
-	}
-	if quiet, _ := ctx.Value(unattendedKey{}).(bool); !quiet && now.Sub(seen) >= SeenEvery {
-		m.Put(ctx, KeySeen, now.Unix())
-		if m.GetString(ctx, keyID) == "" { // it is older than these
-			m.Put(ctx, keyID, rest.NewID())
+	var who *access.Principal
+	valid, err := s.CheckSession(ctx, keyUser, sessionIdle, func(user string) (fingerprint string, err error) {
+		if who, err = s.Access.Principal(ctx, user, access.PostID(m.GetString(ctx, keyPost))); who == nil {
+			return "", err
 		}
-	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
+		return who.Fingerprint, nil
+	})
+	if !valid {
 		return nil, err
 	}
-	who := s.Access.WithHotlineScope(access.NewPrincipal(a, active, units))
+	if m.Status(ctx) == scs.Modified && m.GetString(ctx, keyID) == "" { // an earlier release started it; it is being saved anyway
+		m.Put(ctx, keyID, rest.NewID())
+	}
 	who.First = m.GetString(ctx, keyFirst)
-	return who, nil
+	return s.Access.WithHotlineScope(who), nil
 }
 
 // longestAgent is how much is kept of what a browser says it is.
 const longestAgent = 300
 
-// open starts a session with a new token.
-func (s *Service) open(ctx context.Context, a access.Account, post record.Post, first string, kept ...string) error {
-	m := Manager(ctx)
-	for _, key := range m.Keys(ctx) {
-		if !slices.Contains(kept, key) {
-			m.Remove(ctx, key)
-		}
-	}
-	if err := m.RenewToken(ctx); err != nil {
+// open starts the session of an official.
+func (s *Service) open(ctx context.Context, who *access.Principal, kept ...string) error {
+	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err
 	}
-	now := s.Clock.Engine().Unix()
-	m.Put(ctx, keyUser, a.User.ID)
-	m.Put(ctx, keyPost, post.ID)
-	m.Put(ctx, KeyPrint, a.Fingerprint)
-	m.Put(ctx, KeyBorn, now)
-	m.Put(ctx, KeySeen, now)
-	m.Put(ctx, keyFirst, first)
+	m := manager(ctx)
+	m.Put(ctx, keyPost, who.Active.ID)
+	m.Put(ctx, keyFirst, who.First)
 	r := rest.RequestOf(ctx)
 	m.Put(ctx, keyID, rest.NewID())
 	m.Put(ctx, keyFrom, s.Proxies.Client(r))
@@ -203,7 +173,7 @@ func (s *Service) open(ctx context.Context, a access.Account, post record.Post, 
 
 // Refresh reads the session anew: a stream outlives the request that opened it, but not the session.
 func (s *Service) Refresh(ctx context.Context) (*access.Principal, error) {
-	m := Manager(ctx)
+	m := manager(ctx)
 	base, ok := ctx.Value(baseKey{}).(context.Context)
 	if m == nil || !ok {
 		return nil, nil

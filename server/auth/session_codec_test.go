@@ -13,13 +13,13 @@ func TestSessionCodec(t *testing.T) {
 	var c sessionCodec
 	ends := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	for n := range int64(maxKnownSessions + 5) {
-		stored, err := c.Encode(ends, map[string]any{KeySeen: n})
+		stored, err := c.Encode(ends, map[string]any{keyLastUsed: n})
 		require.NoError(t, err)
 		for range 3 {
 			deadline, values, err := c.Decode(stored)
 			require.NoError(t, err)
 			require.Equal(t, ends, deadline)
-			require.Equal(t, map[string]any{KeySeen: n}, values)
+			require.Equal(t, map[string]any{keyLastUsed: n}, values)
 			values[keyProved] = n
 		}
 	}

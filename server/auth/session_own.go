@@ -63,12 +63,12 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		if h.text(KeyPrint) == a.Fingerprint && s.Clock.Engine().Sub(h.moment(KeySeen)) < sessionIdle {
+		if h.text(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.moment(keyLastUsed)) < sessionIdle {
 			all = append(all, h)
 		}
 	}
 	slices.SortFunc(all, func(a, b StoredSession) int {
-		return cmp.Or(b.moment(KeySeen).Compare(a.moment(KeySeen)), b.moment(KeyBorn).Compare(a.moment(KeyBorn)), strings.Compare(a.name, b.name))
+		return cmp.Or(b.moment(keyLastUsed).Compare(a.moment(keyLastUsed)), b.moment(keyStarted).Compare(a.moment(keyStarted)), strings.Compare(a.name, b.name))
 	})
 	return all, nil
 }
@@ -96,11 +96,11 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	if err != nil {
 		return nil, err
 	}
-	here := Manager(ctx).GetString(ctx, keyID)
+	here := manager(ctx).GetString(ctx, keyID)
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
 		clock := s.Clock.Mapping()
-		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.moment(KeyBorn)), Seen: clock.Case(h.moment(KeySeen)),
+		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.moment(keyStarted)), Seen: clock.Case(h.moment(keyLastUsed)),
 			From: h.text(keyFrom), Browser: browserOf(h.text(keyAgent))}
 	}
 	return rest.Answer(views), nil
@@ -120,7 +120,7 @@ func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, 
 }
 
 func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Done, error) {
-	here := Manager(ctx).GetString(ctx, keyID)
+	here := manager(ctx).GetString(ctx, keyID)
 	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.text(keyID) != here })
 }
 

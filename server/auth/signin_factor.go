@@ -46,7 +46,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 		return err
 	}
 	since := strconv.FormatInt(f.Since.UnixMicro(), 10) // a new factor begins without attempts
-	account, pair := LoginKey(user, "", since), LoginKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
+	account, pair := attemptKey(user, "", since), attemptKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
 	if err := s.count(ctx, account, pair, maxCodes); err != nil {
 		return err
 	}

@@ -18,8 +18,8 @@ const ProofLifetime = 10 * time.Minute
 // RequireProof refuses what cannot be undone to a session whose person has not shown lately who he is: everybody with a second factor, and where
 // the rules say so everybody else. The console then asks for it (prove) and repeats the request as it was, under the same key.
 func (s *Service) RequireProof(ctx context.Context) error {
-	m := Manager(ctx)
-	at := max(m.GetInt64(ctx, KeyBorn), m.GetInt64(ctx, keyProved))
+	m := manager(ctx)
+	at := max(m.GetInt64(ctx, keyStarted), m.GetInt64(ctx, keyProved))
 	if s.Clock.Engine().Sub(time.Unix(at, 0)) < ProofLifetime {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 			return nil, rest.Invalid("password.wrong", "密码不正确。")
 		}
 	}
-	Manager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
+	manager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
 	return &rest.Done{}, nil
 }
 

@@ -74,22 +74,22 @@ func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, e
 }
 
 // first is what somebody who signs in has to do before anything else; empty: nothing. Whoever is signed in already is not interrupted.
-func (s *Service) first(ctx context.Context, a access.Account, withoutPassword bool) (string, error) {
+func (s *Service) first(ctx context.Context, user record.User, posts []record.Post, withoutPassword bool) (string, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil {
 		return "", err
 	}
-	since := a.User.PasswordSince
+	since := user.PasswordSince
 	if since.IsZero() {
 		since = r.Since
 	}
-	if !withoutPassword && (a.User.PasswordGiven || r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour) {
+	if !withoutPassword && (user.PasswordGiven || r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour) {
 		return access.FirstPassword, nil
 	}
-	if needed, err := s.needsFactor(ctx, a.Posts); err != nil || !needed {
+	if needed, err := s.needsFactor(ctx, posts); err != nil || !needed {
 		return "", err
 	}
-	f, err := s.Logins.Factor(ctx, a.User.ID)
+	f, err := s.Logins.Factor(ctx, user.ID)
 	if err != nil || f.On() {
 		return "", err
 	}
@@ -98,7 +98,7 @@ func (s *Service) first(ctx context.Context, a access.Account, withoutPassword b
 
 // settle notes what is left to do first after somebody has done it.
 func (s *Service) settle(ctx context.Context) error {
-	if Manager(ctx).GetString(ctx, keyFirst) == "" {
+	if manager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil
 	}
 	s.Access.Forget()
@@ -106,9 +106,9 @@ func (s *Service) settle(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := s.first(ctx, a, bySSO(ctx))
+	first, err := s.first(ctx, a.User, a.Posts, bySSO(ctx))
 	if err == nil {
-		Manager(ctx).Put(ctx, keyFirst, first)
+		manager(ctx).Put(ctx, keyFirst, first)
 	}
 	return err
 }

@@ -59,7 +59,7 @@ var (
 )
 
 // bySSO tells whether the session was opened on the provider's word.
-func bySSO(ctx context.Context) bool { return Manager(ctx).Exists(ctx, keySSOToken) }
+func bySSO(ctx context.Context) bool { return manager(ctx).Exists(ctx, keySSOToken) }
 
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
 	return rest.Answer(SSOOffer{On: s.SSO != nil}), nil
@@ -111,8 +111,8 @@ func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest
 			return nil, err
 		}
 	}
-	m := Manager(ctx)
-	if !m.Exists(ctx, keyVouched) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, KeyBorn), 0)) > vouchedFor {
+	m := manager(ctx)
+	if !m.Exists(ctx, keyVouched) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, keyStarted), 0)) > vouchedFor {
 		return nil, errSSOFailed
 	}
 	user, _, err := s.Reader.UserByLogin(ctx, m.GetString(ctx, keyVouched))
@@ -139,10 +139,10 @@ func (s *Service) vouch(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return cmp.Or(s.noteFailedSSO(ctx), err)
 	}
-	m := Manager(ctx)
+	m := manager(ctx)
 	err = errors.Join(m.Clear(ctx), m.RenewToken(ctx))
 	m.Put(ctx, keyVouched, user)
-	m.Put(ctx, KeyBorn, s.Clock.Engine().Unix())
+	m.Put(ctx, keyStarted, s.Clock.Engine().Unix())
 	m.Put(ctx, keySSOToken, who.Token)
 	m.Put(ctx, keySSOSession, who.Session)
 	return err
@@ -182,8 +182,8 @@ func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, erro
 // leaveSSO ends the session whether or not the provider answers.
 func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	var way SSOWay
-	token := Manager(ctx).GetString(ctx, keySSOToken)
-	err := Manager(ctx).Destroy(ctx)
+	token := manager(ctx).GetString(ctx, keySSOToken)
+	err := manager(ctx).Destroy(ctx)
 	if err != nil || token == "" || s.SSO == nil {
 		return rest.Answer(way), err
 	}

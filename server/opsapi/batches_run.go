@@ -188,23 +188,14 @@ func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error
 // runnerContext returns the context for the next item, with the current rights of the user who runs the batch. why is
 // set if that user is no longer allowed to.
 func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
-	gone := "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。"
-	account, err := s.Access.Account(ctx, b.Runner)
-	if rest.Refusal(err) != "" {
-		return ctx, gone, nil
-	}
-	if err != nil {
+	who, err := s.Access.Principal(ctx, b.Runner, access.PostID(b.Post))
+	if err != nil && rest.Refusal(err) == "" {
 		return ctx, "", err
 	}
-	post, ok := access.PostByID(account.Posts, b.Post)
-	if !ok || account.User.Disabled || !slices.Contains(access.Operators, post.Role) {
-		return ctx, gone, nil
+	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
+		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return ctx, "", err
-	}
-	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), access.NewPrincipal(account, post, units)), "", nil
+	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who), "", nil
 }
 
 // itemKey returns the idempotency key of a batch item.

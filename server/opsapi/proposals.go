@@ -160,19 +160,11 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 // proposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
 // open: it can be declined and made again.
 func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
-	account, err := s.Access.Account(ctx, p.By)
-	if err != nil {
-		return nil, err
-	}
-	post, ok := access.PostByID(account.Posts, p.Post)
-	if !ok || account.User.Disabled {
+	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
+	if who == nil && err == nil {
 		return nil, rest.Conflict("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return access.NewPrincipal(account, post, units), nil
+	return who, err
 }
 
 func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest.Done, error) {

@@ -17,7 +17,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
@@ -175,8 +174,8 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 // paced refuses an address that has done something too often without a pause.
 func (s *Service) paced(ctx context.Context, what string, most int) error {
 	from, _ := record.AuditActorOf(ctx)
-	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("resident "+what, from.Address, ""), s.Clock.Engine(), residentPause, most)
-	if err == nil && n == 0 {
+	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, most)
+	if err == nil && !allowed {
 		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
 	}
 	return err

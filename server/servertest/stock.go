@@ -199,11 +199,10 @@ func MultipartFile(t *testing.T, name string, content []byte) (body []byte, cont
 func AsPrincipal(t *testing.T, w *World, login string) context.Context {
 	t.Helper()
 	w.App.Access.Forget()
-	a, err := w.App.Access.Account(t.Context(), login)
+	who, err := w.App.Access.Principal(t.Context(), login, access.AnyPost)
 	require.NoError(t, err)
-	units, err := w.App.Access.Units(t.Context())
-	require.NoError(t, err)
-	return access.NewContext(t.Context(), access.NewPrincipal(a, a.Posts[0], units))
+	require.NotNil(t, who)
+	return access.NewContext(t.Context(), who)
 }
 
 const (

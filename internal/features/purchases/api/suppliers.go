@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	_ "embed"
-	"errors"
 	"html/template"
 	"net/http"
 	"net/url"
@@ -19,7 +18,6 @@ import (
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
@@ -173,39 +171,19 @@ func (s *Service) showSupplier(ctx context.Context, g *gin.Context, page supplie
 
 // supplier is who has signed in; nil: nobody.
 func (s *Service) supplier(ctx context.Context) (*bidding.Supplier, error) {
-	m := auth.Manager(ctx)
-	id := m.GetString(ctx, keySupplier)
-	if id == "" {
-		return nil, nil
+	var who bidding.Supplier
+	valid, err := s.Auth.CheckSession(ctx, keySupplier, supplierIdle, func(id string) (_ string, err error) {
+		var hash string
+		who, hash, err = s.Bidding.Store.SupplierByID(ctx, id)
+		return access.Fingerprint(hash), err
+	})
+	if !valid {
+		return nil, err
 	}
-	now := s.Clock.Engine()
-	born, seen := time.Unix(m.GetInt64(ctx, auth.KeyBorn), 0), time.Unix(m.GetInt64(ctx, auth.KeySeen), 0)
-	if now.Sub(born) >= auth.SessionLife || now.Sub(seen) >= supplierIdle {
-		return nil, m.Destroy(ctx)
-	}
-	who, hash, err := s.Bidding.Store.SupplierByID(ctx, id)
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) || err == nil && access.Fingerprint(hash) != m.GetString(ctx, auth.KeyPrint) {
-		return nil, m.Destroy(ctx) // the account is gone, or has another password
-	}
-	if now.Sub(seen) >= auth.SeenEvery {
-		m.Put(ctx, auth.KeySeen, now.Unix())
-	}
-	return &who, err
+	return &who, nil
 }
 
-// enterSupplier begins a session with a new token.
+// enterSupplier signs a supplier in.
 func (s *Service) enterSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
-	m := auth.Manager(ctx)
-	if err := m.Clear(ctx); err != nil {
-		return err
-	}
-	if err := m.RenewToken(ctx); err != nil {
-		return err
-	}
-	now := s.Clock.Engine().Unix()
-	m.Put(ctx, keySupplier, who.ID)
-	m.Put(ctx, auth.KeyPrint, access.Fingerprint(passwordHash))
-	m.Put(ctx, auth.KeyBorn, now)
-	m.Put(ctx, auth.KeySeen, now)
-	return nil
+	return s.Auth.StartSession(ctx, keySupplier, who.ID, access.Fingerprint(passwordHash))
 }

@@ -77,11 +77,11 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err != nil {
 		return page, err
 	}
-	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("register "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor, maxRegistered)
 	if err != nil {
 		return page, err
 	}
-	if n == 0 {
+	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里注册的供应商太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	hash, err := s.Auth.Hash(ctx, password)
@@ -120,5 +120,5 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 }
 
 func (s *Service) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
-	return supplierPage{next: suppliersPath}, auth.Manager(ctx).Destroy(ctx)
+	return supplierPage{next: suppliersPath}, auth.SignOut(ctx)
 }

@@ -75,11 +75,11 @@ func (s *Service) sendResetCode(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
-	n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("forgotten "+suppliersPath, s.Proxies.Client(v.Request), ""), s.Clock.Engine(), auth.LockFor, maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "forgotten "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor, maxRegistered)
 	if err != nil {
 		return page, err
 	}
-	if n == 0 {
+	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	ways := s.sendsCodes()
@@ -119,7 +119,7 @@ func (s *Service) reachSupplier(ctx context.Context, code string) error {
 	default:
 		return nil
 	}
-	if n, _, err := s.Auth.Logins.LoginAttempt(ctx, auth.LoginKey("code "+suppliersPath+" "+who.ID, "", ""), s.Clock.Engine(), auth.LockFor, maxSent); err != nil || n == 0 {
+	if allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSent); err != nil || !allowed {
 		return err
 	}
 	secret, err := s.newReset(ctx, who.ID, "", sentFor)

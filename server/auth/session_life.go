@@ -1,0 +1,61 @@
+package auth
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/server/rest"
+)
+
+// StartSession signs an account in under a new token. key is the session value that holds the ID for this kind of account (officials,
+// suppliers), and fingerprint is access.Fingerprint of its password hash. Of the previous session only the values named in kept remain.
+func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string, kept ...string) error {
+	m := manager(ctx)
+	for _, name := range m.Keys(ctx) {
+		if !slices.Contains(kept, name) {
+			m.Remove(ctx, name)
+		}
+	}
+	if err := m.RenewToken(ctx); err != nil {
+		return err
+	}
+	now := s.Clock.Engine().Unix()
+	m.Put(ctx, key, id)
+	m.Put(ctx, keyFingerprint, fingerprint)
+	m.Put(ctx, keyStarted, now)
+	m.Put(ctx, keyLastUsed, now)
+	return nil
+}
+
+// CheckSession reports whether the request has a valid session that StartSession started with key, and records its use. It destroys a
+// session that is too old, was unused for idle, or was started with another password.
+//
+// lookUp returns the current password fingerprint of an account. An empty one, or a refusal, means that the account may no longer be
+// signed in.
+func (s *Service) CheckSession(ctx context.Context, key string, idle time.Duration, lookUp func(id string) (fingerprint string, err error)) (bool, error) {
+	m := manager(ctx)
+	id := m.GetString(ctx, key)
+	if id == "" {
+		return false, nil
+	}
+	now := s.Clock.Engine()
+	started, used := time.Unix(m.GetInt64(ctx, keyStarted), 0), time.Unix(m.GetInt64(ctx, keyLastUsed), 0)
+	if now.Sub(started) >= sessionLife || now.Sub(used) >= idle {
+		return false, m.Destroy(ctx)
+	}
+	fingerprint, err := lookUp(id)
+	if err != nil && rest.Refusal(err) == "" {
+		return false, err
+	}
+	if err != nil || fingerprint == "" || fingerprint != m.GetString(ctx, keyFingerprint) {
+		return false, m.Destroy(ctx)
+	}
+	if unattended, _ := ctx.Value(unattendedKey{}).(bool); !unattended && now.Sub(used) >= lastUsedPrecision {
+		m.Put(ctx, keyLastUsed, now.Unix())
+	}
+	return true, nil
+}
+
+// SignOut destroys the request's session.
+func SignOut(ctx context.Context) error { return manager(ctx).Destroy(ctx) }

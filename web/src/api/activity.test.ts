@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { unattendedHeader, trackUserActivity } from "./activity";
+import { trackUserActivity, unattendedHeader } from "./activity";
 import { api } from "./client";
 
 const sent: (string | null)[] = [];

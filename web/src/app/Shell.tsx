@@ -2,8 +2,8 @@ import { type ReactNode, Suspense } from "react";
 import { NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from "react-router";
 import { ForbiddenPage, Starting } from "./Fallbacks";
 import type { MenuEntry } from "./feature";
-import { bottomOf, isForbidden, menuOf } from "./menu";
 import { More } from "./More";
+import { bottomOf, isForbidden, menuOf } from "./menu";
 import { useMe } from "./session";
 import { TopBar } from "./TopBar";
 

@@ -4,7 +4,7 @@ import { createContext, useContext, useEffect, useState } from "react";
 import { api, data, once } from "../api/client";
 import { keys } from "../api/keys";
 import type { Me } from "../api/types";
-import { onOtherTab, notifyOtherTabs } from "./tabs";
+import { notifyOtherTabs, onOtherTab } from "./tabs";
 
 /** The navigation state that tells the login page that the session has just expired. */
 export const expired = "expired";

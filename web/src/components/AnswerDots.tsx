@@ -1,6 +1,6 @@
 import type { Task } from "../api/types";
+import { type Mark, markOf, marks, type StageAnswers, tally } from "../lib/answers";
 import { useUnits } from "./useUnits";
-import { type StageAnswers, type Mark, markOf, marks, tally } from "../lib/answers";
 import "./pictures.css";
 
 /** Up to this many bodies have their names beside their dots. */

@@ -3,16 +3,16 @@ import sums from "../../../rules/testdata/money.json";
 import {
   addDays,
   clockTime,
-  daysBetween,
   dayOf,
+  daysBetween,
   endMoment,
   lastDay,
   longDay,
   moment,
   plainMoment,
+  setCurrentYear,
   shortDay,
   spansOf,
-  setCurrentYear,
   withYears,
 } from "./dates";
 import { fileProblem, formatBytes } from "./files";

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import {
-  formatBuilding,
   codeProblem,
+  formatBuilding,
+  formatProject,
+  formatSpeaker,
   groupedCode,
   parseArea,
   percentFloor,
   plainCode,
-  formatProject,
-  formatSpeaker,
   squareMetres,
   unreachable,
   voterNumber,

@@ -1,10 +1,10 @@
 import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
-import { FileList } from "../../components/Uploads";
-import { hourOf, shortDay } from "../../lib/dates";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
-import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
+import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
+import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
+import { hourOf, shortDay } from "../../lib/dates";
 
 /** What is asked of the decider, until when, and on which basis. */
 export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }) {

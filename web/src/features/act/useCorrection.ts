@@ -2,8 +2,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
 import type { CaseDetail, FormData } from "../../api/types";
-import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
 import { currentFindings, useSuggestions } from "../../lib/findings";
+import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
 import { useDebounced } from "../../lib/useDebounced";
 
 /**

@@ -7,8 +7,8 @@ import type { CalendarChanges, YearTable } from "../../api/types";
 import { spansOf } from "../../lib/dates";
 import { recomputeDeadlines } from "./calendarApi";
 import { type Choice, DeadlineChanges } from "./DeadlineChanges";
-import { sumOf } from "./yearTable";
 import { YearPicture } from "./YearPicture";
+import { sumOf } from "./yearTable";
 
 interface Props {
   start: YearTable;

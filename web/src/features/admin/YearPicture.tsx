@@ -1,6 +1,6 @@
 import type { YearTable } from "../../api/types";
 import { shortDay, weekdayOf } from "../../lib/dates";
-import { type DayKind, daysOf, kindOf, kindLabels, toggle } from "./yearTable";
+import { type DayKind, daysOf, kindLabels, kindOf, toggle } from "./yearTable";
 
 interface Props {
   table: YearTable;

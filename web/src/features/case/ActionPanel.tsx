@@ -5,7 +5,7 @@ import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useFilters } from "../../components/useFilters";
 import { ActionButton } from "../act/ActionButton";
-import { groupActions, isQuick, type ActionGroup, openTaskOf } from "../act/actions";
+import { type ActionGroup, groupActions, isQuick, openTaskOf } from "../act/actions";
 import { useAct } from "../act/useAct";
 
 interface Props {

@@ -1,6 +1,6 @@
 import { Alert } from "antd";
-import { Loaded } from "../../components/Loaded";
 import { DayLine } from "../../components/DayLine";
+import { Loaded } from "../../components/Loaded";
 import { useDays } from "./api";
 
 /** Every day of the case, from the first to the last, with what the law has against it. */

@@ -1,5 +1,5 @@
-import { useToday } from "../../app/now";
 import type { CalendarDeadline } from "../../api/types";
+import { useToday } from "../../app/now";
 import { ledgerLabels, weeksOf } from "../../lib/ledger";
 
 const weekdays = ["周一", "周二", "周三", "周四", "周五", "周六", "周日"];

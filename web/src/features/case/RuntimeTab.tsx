@@ -1,13 +1,13 @@
 import { App, Button } from "antd";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
-import type { CaseDetail, Delivery, CaseRuntime } from "../../api/types";
+import type { CaseDetail, CaseRuntime, Delivery } from "../../api/types";
 import { useMe } from "../../app/session";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { longMoment, moment } from "../../lib/dates";
+import { useCaseRuntime, useDeliveries, useResend } from "./api";
 import { deliveryStates, runStates, unfinishedStates } from "./runtime";
-import { useDeliveries, useCaseRuntime, useResend } from "./api";
 
 /** For those who keep it running: what the case waits for, what the engine is doing with it, and who was told. */
 export function RuntimeTab({ detail }: { detail: CaseDetail }) {

@@ -1,6 +1,6 @@
 import { CheckOutlined, MinusOutlined } from "@ant-design/icons";
 import type { CaseDetail } from "../../api/types";
-import { shortDay, dayOf } from "../../lib/dates";
+import { dayOf, shortDay } from "../../lib/dates";
 import { type Segment, segmentsOf } from "../../lib/stages";
 
 const words: Record<Segment["state"], string> = {

@@ -3,11 +3,11 @@ import { useMemo, useState } from "react";
 import type { EventView } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { FileList } from "../../components/Uploads";
+import { useEvents } from "../../components/useCase";
 import { clockTime, dayOf, longDay } from "../../lib/dates";
 import { actorTitle, isSystem } from "../../lib/names";
-import { useEvents } from "../../components/useCase";
-import { type Line, linesOf, numbersOf } from "./lines";
 import { type EventGroup, eventIcon, groups } from "./eventKinds";
+import { type Line, linesOf, numbersOf } from "./lines";
 
 /** The record of the case as a diary: who did what and when, with opinions, pauses, reminders and reads. */
 export function Timeline({ number }: { number: string }) {

@@ -1,11 +1,11 @@
 import { Button } from "antd";
 import { useState } from "react";
 import type { CaseDetail } from "../../api/types";
+import { AnswerDots } from "../../components/AnswerDots";
 import { DueTag, HolderTag } from "../../components/Tags";
+import { answersByStage, isMany, isOpen } from "../../lib/answers";
 import { lastDay, moment } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
-import { AnswerDots } from "../../components/AnswerDots";
-import { answersByStage, isMany, isOpen } from "../../lib/answers";
 
 /** Of more tasks than this only the most pressing are listed at first. */
 const listed = 7;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Deadline, Task } from "../../api/types";
-import { answersByStage, tally, notableAnswers } from "../../lib/answers";
+import { answersByStage, notableAnswers, tally } from "../../lib/answers";
 import { barsOf } from "./bars";
 
 describe("who has answered", () => {

@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { TimeLeftCell, HolderCell } from "./cells";
+import { HolderCell, TimeLeftCell } from "./cells";
 
 /** The same list for a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {

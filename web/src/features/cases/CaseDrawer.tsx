@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
-import { TimeLeftCell, HolderCell } from "./cells";
+import { HolderCell, TimeLeftCell } from "./cells";
 
 /** What does not fit into a row of the list. */
 export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void }) {

@@ -5,7 +5,7 @@ import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { CaseDrawer } from "./CaseDrawer";
-import { TimeLeftCell, HolderCell } from "./cells";
+import { HolderCell, TimeLeftCell } from "./cells";
 
 /** Seven columns at most; the rest is in the drawer of the row. */
 export function CaseTable({ rows }: { rows: Case[] }) {

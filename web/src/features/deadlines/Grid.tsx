@@ -1,5 +1,5 @@
 import type { DueBoard, DueUnit } from "../../api/types";
-import { type Column, cellOf, formatCell, columnsOf, formatColumn } from "./board";
+import { type Column, cellOf, columnsOf, formatCell, formatColumn } from "./board";
 
 interface Props {
   board: DueBoard;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { DueBoard } from "../../api/types";
-import { formatBoard, cellOf, formatCell, columnsOf, formatColumn } from "./board";
+import { cellOf, columnsOf, formatBoard, formatCell, formatColumn } from "./board";
 
 const board = (cells: DueBoard["total"]["cells"]): DueBoard => ({
   now: "2026-09-24T01:00:00Z",

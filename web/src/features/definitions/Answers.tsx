@@ -3,14 +3,14 @@ import { useState } from "react";
 import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, TextField } from "./controls";
-import { uniqueName, newAnswer, refusal, withRefusal } from "./create";
+import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
+import { newAnswer, refusal, uniqueName, withRefusal } from "./create";
+import { lineOptions, namedOptions, optionsOf } from "./labels";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
 import { withTarget } from "./references";
 import type { Answer, Editing, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
-import { lineOptions, namedOptions, optionsOf } from "./labels";
 
 const maxAnswers = 10;
 

@@ -1,13 +1,13 @@
 import { ConfigProvider } from "antd";
 import { Conditions, subjectsOf } from "./Conditions";
 import { idOf, useEditor } from "./context";
-import { Add, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, TextField } from "./controls";
+import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
 import { openedToResidents } from "./create";
+import { fieldOptions } from "./labels";
 import { replaced, without } from "./order";
 import { TextInput } from "./TextInput";
 import type { Definition } from "./types";
 import { postOptions, WhoInput } from "./WhoInput";
-import { fieldOptions } from "./labels";
 
 /** What a procedure is called, who files it, and who is told. */
 export function Basics() {

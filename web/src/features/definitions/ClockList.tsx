@@ -1,7 +1,7 @@
 import { Button } from "antd";
 import { units } from "../../lib/names";
 import { useEditor } from "./context";
-import { FormRow, CheckField, TextField } from "./controls";
+import { CheckField, FormRow, TextField } from "./controls";
 import { addClock } from "./create";
 import { Item } from "./Item";
 import { moved, replaced } from "./order";

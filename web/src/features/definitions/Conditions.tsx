@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useEditor } from "./context";
-import { Add, NumberField, Part, SelectField, MultiSelectField, Tool } from "./controls";
+import { Add, MultiSelectField, NumberField, Part, SelectField, Tool } from "./controls";
 import { newTest } from "./create";
+import { conditionOptions, fieldOptions, optionsOf } from "./labels";
 import { fieldOf, placesOf, replaced, without } from "./order";
 import type { Definition, Editing, Option, Test } from "./types";
-import { fieldOptions, optionsOf, conditionOptions } from "./labels";
 
 /** What a condition can look at. */
 export function subjectsOf(d: Definition): Option[] {

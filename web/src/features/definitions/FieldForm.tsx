@@ -2,13 +2,13 @@ import { App } from "antd";
 import { MoneyInput } from "../../components/MoneyInput";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, NumberField, Fixed, More, Part, SelectField, MultiSelectField, FormRow, CheckField, Tool, BlurTextField, TextField } from "./controls";
-import { days, withType, unused } from "./create";
+import { Add, BlurTextField, CheckField, Fixed, FormRow, More, MultiSelectField, NumberField, Part, SelectField, TextField, Tool } from "./controls";
+import { days, unused, withType } from "./create";
+import { fieldOptions, fieldTypes, optionsOf, stageOptions } from "./labels";
 import { moved, without } from "./order";
 import { PeriodInput } from "./Periods";
 import { fixedTests, putChoice } from "./references";
 import type { Choice, Field } from "./types";
-import { fieldOptions, fieldTypes, optionsOf, stageOptions } from "./labels";
 
 const counted: Partial<Record<Field["type"], string>> = {
   text: "字",

@@ -1,13 +1,13 @@
 import { Button, Segmented } from "antd";
 import { lazy, Suspense, useState } from "react";
 import { useEditor } from "./context";
-import { FieldForm } from "./FieldForm";
 import { newField } from "./create";
+import { FieldForm } from "./FieldForm";
 import { Item } from "./Item";
+import { fieldTypes, optionsOf } from "./labels";
 import { moved, placeOf } from "./order";
 import { fixedTests } from "./references";
 import type { Definition, Field } from "./types";
-import { fieldTypes, optionsOf } from "./labels";
 
 // The components of forms are as large as the whole editor.
 const FormPreview = lazy(() => import("./FormPreview"));

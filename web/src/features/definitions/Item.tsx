@@ -2,7 +2,7 @@ import { DownOutlined, ExclamationCircleOutlined, UpOutlined } from "@ant-design
 import { App, Button, ConfigProvider } from "antd";
 import type { ReactNode } from "react";
 import { idOf, nameOf, useEditor } from "./context";
-import { softDisabled, Fixed } from "./controls";
+import { Fixed, softDisabled } from "./controls";
 import { quickFixOf } from "./quickFix";
 import type { Definition, Flaw } from "./types";
 

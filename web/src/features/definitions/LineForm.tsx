@@ -1,7 +1,8 @@
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { NumberField, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
+import { CheckField, FormRow, MultiSelectField, NumberField, SelectField, TextField } from "./controls";
 import { days, ownBasis } from "./create";
+import { endings, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { OpenForm } from "./OpenForm";
 import { type Placed, putLine, reachOf } from "./order";
 import { ActInput, BasisInput, PeriodInput } from "./Periods";
@@ -10,7 +11,6 @@ import { StageForm } from "./StageForm";
 import { TextInput } from "./TextInput";
 import type { Editing, Line } from "./types";
 import { WhoInput } from "./WhoInput";
-import { endings, fieldOptions, lineOptions, optionsOf } from "./labels";
 
 type Of<Verb extends keyof Line> = Editing<NonNullable<Line[Verb]>> & { at: Placed };
 

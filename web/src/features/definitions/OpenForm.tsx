@@ -3,9 +3,9 @@ import { Loaded } from "../../components/Loaded";
 import { MoneyInput } from "../../components/MoneyInput";
 import { useProcedure, useProcedures } from "../launch/api";
 import { useEditor } from "./context";
-import { NumberField, Part, SelectField, FormRow, CheckField, TextField } from "./controls";
-import type { Editing, Open } from "./types";
+import { CheckField, FormRow, NumberField, Part, SelectField, TextField } from "./controls";
 import { fieldOptions } from "./labels";
+import type { Editing, Open } from "./types";
 
 /** A linked case: which procedure, and which of its fields are filled in from ours or with a constant. */
 export function OpenForm({ value, onChange }: Editing<Open>) {

@@ -5,9 +5,9 @@ import { Add, SelectField, Tool } from "./controls";
 import { type Addition, additions, addLine } from "./create";
 import { Item } from "./Item";
 import { LineForm } from "./LineForm";
+import { titleOf } from "./labels";
 import { type ListAt, laneName, listsOf, moveLine, type Placed, placesOf, putLine, type Spot, without } from "./order";
 import { holdsFixed, isFixed, removeLine } from "./references";
-import { titleOf } from "./labels";
 
 /** The order as a numbered list in words. */
 export function OrderList() {

@@ -2,11 +2,11 @@
 import { tags } from "../../lib/names";
 import { Conditions, subjectsOf } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, NumberField, Fixed, Part, SelectField, FormRow, Tool, TextField } from "./controls";
+import { Add, Fixed, FormRow, NumberField, Part, SelectField, TextField, Tool } from "./controls";
 import { newTest, workdays } from "./create";
+import { actLabels, clockOptions, optionsOf } from "./labels";
 import { moved, replaced, without } from "./order";
 import type { Act, Basis, Editing, Period } from "./types";
-import { actLabels, clockOptions, optionsOf } from "./labels";
 
 const units = optionsOf<Period["unit"]>({ hour: "小时", workday: "个工作日", day: "日", month: "个月", year: "年" });
 

@@ -1,12 +1,12 @@
 import { Answers } from "./Answers";
 import { useEditor } from "./context";
-import { More, SelectField, MultiSelectField, FormRow, CheckField, TextField } from "./controls";
+import { CheckField, FormRow, More, MultiSelectField, SelectField, TextField } from "./controls";
 import { withSignMode, workdays } from "./create";
+import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
-import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 
 const signs = optionsOf({
   "": "一家答复就算",

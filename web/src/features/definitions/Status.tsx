@@ -5,8 +5,8 @@ import { useState } from "react";
 import { Qr } from "../../components/Qr";
 import { saveText } from "../../lib/files";
 import { drawQr } from "../../lib/qr";
-import type { Row } from "./types";
 import { statesOf } from "./labels";
+import type { Row } from "./types";
 
 export function States({ row }: { row: Row }) {
   return statesOf(row).map(({ text, tone }) => (

@@ -1,8 +1,8 @@
 import { useEditor } from "./context";
 import { SelectField } from "./controls";
+import { namedOptions, optionsOf } from "./labels";
 import { fieldOf, type Placed } from "./order";
 import type { Editing, Option, Post, Who } from "./types";
-import { namedOptions, optionsOf } from "./labels";
 
 export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ value: p.role, label: p.name }));
 

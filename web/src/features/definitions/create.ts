@@ -1,8 +1,9 @@
 // New things of a definition. Each is complete as it comes, so that the rehearsal goes on while it is being filled in.
+
+import { conditionOptions, fieldTypes } from "./labels";
 import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
-import { withTarget, recode } from "./references";
+import { recode, withTarget } from "./references";
 import type { Answer, Basis, Clock, Definition, Field, Line, Period, Stage, Test } from "./types";
-import { fieldTypes, conditionOptions } from "./labels";
 
 /**
  * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions

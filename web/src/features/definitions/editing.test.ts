@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { type Addition, additions, addLine, openedToResidents, withSignMode, withType, withRefusal } from "./create";
-import { quickFixOf } from "./quickFix";
+import { type Addition, additions, addLine, openedToResidents, withRefusal, withSignMode, withType } from "./create";
 import { moveLine, placeOf, placesOf, putLine, reachOf } from "./order";
-import { holdsFixed, mapAnswers, namesOf, putChoice, removeClock, removeLine, pruneReferences } from "./references";
+import { quickFixOf } from "./quickFix";
+import { holdsFixed, mapAnswers, namesOf, pruneReferences, putChoice, removeClock, removeLine } from "./references";
 import { lineOf, sample } from "./sample";
 import type { Definition } from "./types";
 

@@ -1,8 +1,9 @@
 // What refers to what. When something goes, whatever means nothing without it goes too. What would change its meaning unseen (a way, a
 // condition, who may read a secret) stays as it is, and the checker points at it.
+
+import { conditionOptions, namedOptions } from "./labels";
 import { fieldOf, mapLines, placeOf, placesOf, replaced, withoutLine } from "./order";
 import type { Answer, Choice, Definition, Line, Period, Stage, Test } from "./types";
-import { namedOptions, conditionOptions } from "./labels";
 
 function mapStages(d: Definition, change: (stage: Stage, line: Line) => Stage): Definition {
   return mapLines(d, (l) => (l.ask ? { ...l, ask: change(l.ask, l) } : l));

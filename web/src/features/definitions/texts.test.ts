@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { printable, textOf } from "./decode";
-import { newHistory, changed, redone, undone } from "./history";
+import { changed, newHistory, redone, undone } from "./history";
 import { layoutOf } from "./layout";
 import { placeOf } from "./order";
 import { sample } from "./sample";

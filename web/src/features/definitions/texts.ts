@@ -1,8 +1,8 @@
 // A text as people read it: 【申请事项】 for {matter}.
 import { unused } from "./create";
+import { namedOptions } from "./labels";
 import { type Placed, placesOf } from "./order";
 import type { Definition } from "./types";
-import { namedOptions } from "./labels";
 
 export interface Variable {
   name: string;

@@ -4,7 +4,7 @@ import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { fetchDefinition, save } from "./api";
-import { newHistory, changed, type History, redone, undone } from "./history";
+import { changed, type History, newHistory, redone, undone } from "./history";
 import { pruneReferences } from "./references";
 import type { Definition, View } from "./types";
 

@@ -3,10 +3,10 @@ import { App, Button, Drawer } from "antd";
 import { useState } from "react";
 import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { useCase } from "../../components/useCase";
 import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
 import { answersOf } from "../act/actions";
 import { useMarkRead } from "../act/useMarkRead";
-import { useCase } from "../../components/useCase";
 import { adjacentTasks } from "./tasks";
 
 interface Props {

@@ -7,8 +7,8 @@ import { AnswerMany } from "./AnswerMany";
 import { type TaskFilter, useTasks } from "./api";
 import { Decide } from "./Decide";
 import { TaskItem } from "./TaskItem";
+import { alike, bulkAnswersOf, canAnswer } from "./tasks";
 import { useRowKeys } from "./useRowKeys";
-import { alike, canAnswer, bulkAnswersOf } from "./tasks";
 
 export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Counts }) {
   const pages = useTasks(filter);

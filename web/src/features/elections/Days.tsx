@@ -2,10 +2,10 @@ import { Alert, Button, DatePicker } from "antd";
 import dayjs from "dayjs";
 import { useState } from "react";
 import type { ElectionBoard, ElectionTrial } from "../../api/types";
+import { DayLine } from "../../components/DayLine";
 import { Loaded } from "../../components/Loaded";
 import { dayFormats, shortDay } from "../../lib/dates";
 import { useTrial } from "./api";
-import { DayLine } from "../../components/DayLine";
 
 /** The schedule of an election, with a preview for another election day. */
 export function Days({ board }: { board: ElectionBoard }) {

@@ -7,8 +7,8 @@ import { unitTitle, useUnits } from "../../components/useUnits";
 import { compact } from "../../lib/filters";
 import { tags } from "../../lib/names";
 import { type Scored, type Scores, useScores } from "./api";
-import { SourceDrawer } from "./SourceDrawer";
 import { fraction, noDataReason, periods, points, summary, target, targetAsSet } from "./format";
+import { SourceDrawer } from "./SourceDrawer";
 import "./indicators.css";
 
 /** How does a unit stand, and on what? */

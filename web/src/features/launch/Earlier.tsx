@@ -4,11 +4,11 @@ import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { FormData, Procedure } from "../../api/types";
+import { useCase } from "../../components/useCase";
 import { useUnitName } from "../../components/useUnitName";
 import { dayOf, shortDay } from "../../lib/dates";
 import { copyForm, isAsked, isEmpty, linesOf, subjectOf } from "../../lib/form";
 import { useDebounced } from "../../lib/useDebounced";
-import { useCase } from "../../components/useCase";
 
 interface Props {
   procedure: Procedure;

@@ -7,7 +7,7 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { DemoAccount } from "../../api/types";
 import { expired } from "../../app/session";
-import { onOtherTab, notifyOtherTabs } from "../../app/tabs";
+import { notifyOtherTabs, onOtherTab } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
 import { hasOpinionDraft } from "../act/opinionDraft";
 import { DemoAccountList } from "./DemoAccountList";

@@ -9,7 +9,7 @@ import type { HealthVerdict, NotifyHealth, Run } from "../../api/types";
 import { useNow } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { useSystemHealth, useRuns } from "./api";
+import { useRuns, useSystemHealth } from "./api";
 import { HealthPanels } from "./HealthPanels";
 import { formatDuration } from "./incidents";
 import "./ops.css";

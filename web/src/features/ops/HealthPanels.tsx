@@ -5,8 +5,8 @@ import type { DatabaseFigures, EngineFigures, Lane, SystemHealth, Trouble } from
 import { EmptyState, Failure, Loaded } from "../../components/Loaded";
 import { formatBytes } from "../../lib/files";
 import type { useSystemHealth } from "./api";
+import { formatRate, type Program, programsOf } from "./health";
 import { formatDuration } from "./incidents";
-import { type Program, programsOf, formatRate } from "./health";
 
 type Asked = ReturnType<typeof useSystemHealth>;
 

@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import type { Incident } from "../../api/types";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
-import { incidentStates, formatState } from "./incidents";
+import { formatState, incidentStates } from "./incidents";
 
 export function IncidentTag({ of }: { of: Incident }) {
   return <span className={`tag tag-${incidentStates[of.state][1]}`}>{formatState(of)}</span>;

@@ -3,7 +3,7 @@ import { api, data, once } from "../../api/client";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
-import type { Incident, RemedyOrder, Remedy } from "../../api/types";
+import type { Incident, Remedy, RemedyOrder } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { useMe } from "../../app/session";
 import { usePages } from "../../components/usePages";

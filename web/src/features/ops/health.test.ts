@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Lane, TaskQueue } from "../../api/types";
-import { programsOf, formatRate } from "./health";
+import { formatRate, programsOf } from "./health";
 
 const lane = (kind: Lane["kind"], more: Partial<Lane> = {}): Lane => ({
   kind,

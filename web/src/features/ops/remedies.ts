@@ -1,4 +1,4 @@
-import type { Incident, RemedyOrder, Remedy, RemedyResult } from "../../api/types";
+import type { Incident, Remedy, RemedyOrder, RemedyResult } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { missingIn } from "../act/missing";
 

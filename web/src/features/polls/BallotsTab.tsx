@@ -5,7 +5,7 @@ import { endMoment, moment } from "../../lib/dates";
 import { DoorForm } from "./DoorForm";
 import type { EntryFormHandle } from "./EntryForm";
 import { PaperForm } from "./PaperForm";
-import { SheetLists, AwaitingSecondEntry } from "./SheetLists";
+import { AwaitingSecondEntry, SheetLists } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
 
 /** The tab for paper and door-to-door ballots, and for the ballot history of one voter. */

@@ -1,11 +1,11 @@
+import { Skeleton } from "antd";
 import { lazy, Suspense } from "react";
 import { Link } from "react-router";
-import { Skeleton } from "antd";
 import type { Board } from "../../api/types";
-import { EmptyState } from "../../components/Loaded";
 import { AccessLog } from "../../components/AccessLog";
+import { EmptyState } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { amount, pollKindLabels, formatBuilding, grouped, percentFloor, squareMetres } from "../../lib/votes";
+import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";
 import { Certified } from "./Certified";
 import { LetterRuns } from "./LetterRuns";

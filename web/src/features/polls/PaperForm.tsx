@@ -2,7 +2,7 @@ import type { Ref } from "react";
 import type { Poll, SheetResult } from "../../api/types";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
-import { type Entry, EntryForm, type EntryFeedback, type EntryFormHandle } from "./EntryForm";
+import { type Entry, type EntryFeedback, EntryForm, type EntryFormHandle } from "./EntryForm";
 
 /** The form for paper ballots, which two people enter independently. */
 export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<EntryFormHandle> }) {

@@ -8,7 +8,7 @@ import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { dayOf, lastDay, shortDay } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
-import { chanceLabels, grouped, pollStates, formatProject } from "../../lib/votes";
+import { chanceLabels, formatProject, grouped, pollStates } from "../../lib/votes";
 import { usePolls } from "./api";
 import "./polls.css";
 

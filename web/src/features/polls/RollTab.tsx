@@ -1,3 +1,4 @@
+import { Button } from "antd";
 import { useState } from "react";
 import type { Board, RollVersion } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -8,7 +9,6 @@ import { grouped, squareMetres } from "../../lib/votes";
 import { useRoll, useRollLines } from "./api";
 import { Objections } from "./Objections";
 import { RollImport } from "./RollImport";
-import { Button } from "antd";
 
 /** The tab for the roll: its versions with their hashes, its rows, and objections. */
 export function RollTab({ board }: { board: Board }) {

@@ -3,8 +3,8 @@ import { GridComponent, LegendComponent, TooltipComponent } from "echarts/compon
 import { init, use } from "echarts/core";
 import { SVGRenderer } from "echarts/renderers";
 import { useEffect, useRef } from "react";
-import { colors, fonts } from "../../app/theme";
 import type { Cell } from "../../api/types";
+import { colors, fonts } from "../../app/theme";
 import { formatBuilding, percentFloor } from "../../lib/votes";
 
 use([BarChart, GridComponent, LegendComponent, TooltipComponent, SVGRenderer]);

@@ -7,7 +7,7 @@ import { LoadMore } from "../../components/LoadMore";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import { channelLabels, choiceLabels, grouped, headUnit, formatSpeaker, squareMetres } from "../../lib/votes";
+import { channelLabels, choiceLabels, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */

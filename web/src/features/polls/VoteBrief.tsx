@@ -2,9 +2,9 @@ import type { Board } from "../../api/types";
 import type { SlotProps } from "../../app/feature";
 import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
-import { amount, choiceLabels, grouped, outcomeLabels, formatRatio, squareMetres } from "../../lib/votes";
-import { NoticeText } from "./NoticeText";
+import { amount, choiceLabels, formatRatio, grouped, outcomeLabels, squareMetres } from "../../lib/votes";
 import { useBoard } from "./api";
+import { NoticeText } from "./NoticeText";
 import "../../components/notice.css";
 import "./poll.css";
 

@@ -1,6 +1,6 @@
 import type { CaseDetail } from "../../api/types";
-import { dayOf, longDay } from "../../lib/dates";
 import { useEvents } from "../../components/useCase";
+import { dayOf, longDay } from "../../lib/dates";
 
 /** A refusal on paper (拒绝回执): what was issued, by whom, with room for the seal. Nobody approves it, so it is no approval form. */
 export function ReceiptSheet({ detail }: { detail: CaseDetail }) {

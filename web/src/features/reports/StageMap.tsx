@@ -1,5 +1,5 @@
 import type { KindFigures, StageFigures } from "../../api/types";
-import { bySegment, type Heat, heatOf, heatLabels } from "./figures";
+import { bySegment, type Heat, heatLabels, heatOf } from "./figures";
 
 const shown: Heat[] = ["cool", "warm", "hot", "over", "unlimited", "none"];
 

@@ -4,9 +4,9 @@ import { moment } from "../../lib/dates";
 import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
-import { forget, isKept, keep } from "./savedReports";
 import type { Navigate } from "./place";
 import { SaveOptions, Slip } from "./Slip";
+import { forget, isKept, keep } from "./savedReports";
 
 /** Where a report stands, by when it is answered, and what has been done. */
 export function FollowScreen({ code, go }: { code: string; go: Navigate }) {

@@ -3,14 +3,14 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { newKey } from "../../lib/ids";
 import { Problem, Screen } from "../Screen";
 import { file, type PublicForm, type Receipt } from "./api";
-import { findReceipt, type Draft, drafts, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
+import { ConfirmButton } from "./ConfirmButton";
+import { type Draft, drafts, findReceipt, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
 import { FieldBox, showField } from "./FieldBox";
 import { check, fill, type Problems, titleOf } from "./form";
-import { keep } from "./savedReports";
 import { PictureBox, picturesName } from "./PictureBox";
 import { blobOf } from "./pictures";
 import type { Navigate } from "./place";
-import { ConfirmButton } from "./ConfirmButton";
+import { keep } from "./savedReports";
 
 interface Props {
   form: PublicForm;

@@ -2,8 +2,8 @@ import { Problem, Screen } from "../Screen";
 import type { PublicForm } from "./api";
 import { Danger } from "./Danger";
 import { drafts } from "./draft";
-import { savedReports } from "./savedReports";
 import type { Navigate } from "./place";
+import { savedReports } from "./savedReports";
 
 interface Props {
   /** None while they are on their way. */

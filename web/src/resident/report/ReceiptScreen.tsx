@@ -1,8 +1,8 @@
 import { Problem, Screen } from "../Screen";
 import type { Receipt } from "./api";
-import { isKept } from "./savedReports";
 import type { Navigate } from "./place";
 import { SaveOptions, Slip } from "./Slip";
+import { isKept } from "./savedReports";
 
 interface Props {
   receipt: Receipt;

@@ -1,8 +1,8 @@
 import { useState } from "react";
-import { grouped, linkOf } from "./code";
-import { forget, isKept, keep, type SavedReport } from "./savedReports";
-import type { Navigate } from "./place";
 import { ConfirmButton } from "./ConfirmButton";
+import { grouped, linkOf } from "./code";
+import type { Navigate } from "./place";
+import { forget, isKept, keep, type SavedReport } from "./savedReports";
 
 /** Number and code, as they would stand on a slip from the counter. */
 export function Slip({ report }: { report: SavedReport }) {

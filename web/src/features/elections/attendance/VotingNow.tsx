@@ -1,8 +1,8 @@
 import { Link } from "react-router";
 import { grouped } from "../../../lib/votes";
 import { share } from "../days";
-import { useVoting } from "./api";
 import { Bar } from "./Attendance";
+import { useVoting } from "./api";
 import "./attendance.css";
 
 /** Shows the turnout of the communities that are voting now. Hidden on other days. */

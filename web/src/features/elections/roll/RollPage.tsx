@@ -1,17 +1,17 @@
 import { Alert, Button } from "antd";
 import { Link, useParams } from "react-router";
 import { errorMessage } from "../../../api/errors";
-import type { Electorate, ElectionBoard } from "../../../api/types";
+import type { ElectionBoard, Electorate } from "../../../api/types";
+import { AccessLog } from "../../../components/AccessLog";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ObjectionList } from "../../../components/ObjectionList";
-import { AccessLog } from "../../../components/AccessLog";
 import { Retention } from "../../../components/Retention";
 import { moment, shortDay } from "../../../lib/dates";
 import { grouped } from "../../../lib/votes";
 import { useElection } from "../api";
 import { answerRollObjection, objectToRoll, takeOverRoll, useElectorate, useRollWrite } from "./api";
-import { Enrol } from "./Enrol";
 import { ElectorateImport } from "./ElectorateImport";
+import { Enrol } from "./Enrol";
 import { Voters } from "./Voters";
 import "./roll.css";
 

@@ -1,7 +1,7 @@
 import { App, Button, Input, Modal, Select } from "antd";
 import { useState } from "react";
-import type { Elector, Electorate } from "../../../api/types";
 import { errorMessage } from "../../../api/errors";
+import type { Elector, Electorate } from "../../../api/types";
 import { Field } from "../../../components/Field";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { LoadMore } from "../../../components/LoadMore";

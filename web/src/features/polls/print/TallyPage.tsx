@@ -1,16 +1,16 @@
 import { useParams } from "react-router";
-import { useNow } from "../../../app/now";
 import type { Board } from "../../../api/types";
+import { useNow } from "../../../app/now";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { endMoment, longMoment } from "../../../lib/dates";
 import {
-  pollKindLabels,
   choiceLabels,
+  formatProject,
   grouped,
   headUnit,
   outcomeLabels,
-  formatProject,
   percentFloor,
+  pollKindLabels,
   squareMetres,
 } from "../../../lib/votes";
 import { useBoard } from "../api";

@@ -1,11 +1,11 @@
 import { Fragment } from "react";
+import { useSearchParams } from "react-router";
+import type { Voter } from "../../../api/types";
 import { useNow } from "../../../app/now";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { endMoment, longMoment } from "../../../lib/dates";
-import { useSearchParams } from "react-router";
 import { formatBuilding, formatSpeaker } from "../../../lib/votes";
 import { useBoard, usePrintedVoters } from "../api";
-import type { Voter } from "../../../api/types";
 import { MorePrintouts } from "./MorePrintouts";
 import { PollPrint } from "./PollPrint";
 import { usePrintFilter } from "./usePrintouts";

@@ -8,9 +8,9 @@ import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
 import { ContractEntries } from "./ContractEntries";
-import { type EntryTarget, EntryForm } from "./EntryForm";
-import { Stages } from "./Stages";
+import { EntryForm, type EntryTarget } from "./EntryForm";
 import { grounds, surplusOf } from "./labels";
+import { Stages } from "./Stages";
 import "./contracts.css";
 
 /** The page of one contract: what is due, accepted and paid, and all its entries. */

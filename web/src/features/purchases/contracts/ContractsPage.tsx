@@ -9,7 +9,7 @@ import { useFilters } from "../../../components/useFilters";
 import { shortDay } from "../../../lib/dates";
 import { compact } from "../../../lib/filters";
 import { formatYuan } from "../../../lib/money";
-import { registerLink, useUnregisteredContracts, useContracts } from "./api";
+import { registerLink, useContracts, useUnregisteredContracts } from "./api";
 import "./contracts.css";
 
 /** Lists a street's service contracts with price, amount paid and the next due date. */

@@ -3,7 +3,7 @@ import type { Contract, ContractStage } from "../../../api/types";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { EntryTarget } from "./EntryForm";
-import { isOpen, formatVerdict } from "./labels";
+import { formatVerdict, isOpen } from "./labels";
 
 interface Props {
   of: Contract;

@@ -94,7 +94,7 @@ func (k *checker) filing() {
 		k.block("form.required", "communities", "请选择服务哪些社区")
 	}
 	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
-		k.block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道：请只选择本街道的社区，其他社区由它所在的街道购买", i+1)
+		k.add(procedure.Warn, "purchase.community", "communities", "所选的第 %d 个社区不属于本街道，请核对。几个街道联合采购的，可以提交", i+1)
 	}
 	k.text("need", "需求", k.form.Need, 5000)
 	k.term()

@@ -124,7 +124,7 @@ fmt: ## format the Go code
 
 .PHONY: unit
 unit: $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system
-	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store') ./test/api
+	$(GO_TEST) $$($(LIST) | grep -v -e '^gongzhi/test/' -e '^gongzhi/store' -e '^gongzhi/internal/features/[^/]*/store$$') ./test/api
 
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
@@ -133,7 +133,7 @@ replay: ## replay the recorded histories on today's workflows
 
 .PHONY: store
 store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a temporary folder
-	$(PGSTART) -- $(GO_TEST) ./store/...
+	$(PGSTART) -- $(GO_TEST) ./store/... ./internal/features/*/store ./test/stores
 
 .PHONY: system
 system: need-postgres web $(PGSTART) ## the real programs, driven through the API
@@ -180,7 +180,7 @@ fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./internal/features/*/api) ./test/api
 
 .PHONY: guards
-guards: need-go ## take each check away in turn and name those that no test misses; GUARDS="./store ./store/polls" chooses others
+guards: need-go ## take each check away in turn and name those that no test misses; GUARDS="./store ./internal/features/polls/store" chooses others
 	cd tools && go build -o ../$(TOOLS)/ ./guards
 	$(TOOLS)/guards $(GUARDS)
 

@@ -15,10 +15,10 @@ type Housekeeping struct {
 	Engine    Engine
 	Leftovers Leftovers
 	Opinions  Opinions
-	Terms     Terms
-	Contracts Contracts
-	Now       func() time.Time // engine time
-	Clock     func() procedure.Clock
+	// TermReminders and ContractReminders come from the modules of elections and purchases; nil: the program lacks the module.
+	TermReminders, ContractReminders func(context.Context) error
+	Now                              func() time.Time // engine time
+	Clock                            func() procedure.Clock
 }
 
 // Leftovers deletes expired data, such as sessions that have ended.
@@ -108,4 +108,20 @@ func (r *Housekeeping) refused(ctx context.Context, c record.Command, refusal *p
 	end.Kept = record.OpinionKept
 	end.Reason += end.Kept
 	return end, nil
+}
+
+// RemindTerms reminds streets of committees whose terms end soon.
+func (r *Housekeeping) RemindTerms(ctx context.Context) error {
+	if r.TermReminders == nil {
+		return nil
+	}
+	return r.TermReminders(ctx)
+}
+
+// RemindContracts reminds streets of what is soon due under their contracts.
+func (r *Housekeeping) RemindContracts(ctx context.Context) error {
+	if r.ContractReminders == nil {
+		return nil
+	}
+	return r.ContractReminders(ctx)
 }

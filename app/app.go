@@ -129,27 +129,17 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
-	v, err := a.votes(ctx, cfg, s, k)
-	if err != nil {
-		return err
-	}
-	if err := s.WipeFormer(ctx); err != nil { // the disk may be full: the next start tries again
-		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)
-	}
 	sweeps, err := a.dial(cfg, SweepsNamespace(cfg.TemporalNamespace))
 	if err != nil {
 		return err
 	}
-	m := repairer{machine, s, eng.Tell}
+	m := repairer{Machine: machine, store: s, tell: eng.Tell}
 	if p.Demo == nil { // its cases have a time of their own
 		if err := m.passOverLost(ctx); err != nil {
 			a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 		}
 	}
-	if err := m.voidAbandonedPolls(ctx); err != nil {
-		a.log.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
-	}
-	c, err := a.services(cfg, p.Demo, eng, sweeps, v, m)
+	c, err := a.services(cfg, p.Demo, eng, sweeps, k, m)
 	if err != nil {
 		return err
 	}
@@ -163,12 +153,14 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 			return err
 		}
 		c.vitals = vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}
-		fallback = a.fallbackSweep(s, k, m, sweeps)
+		fallback = a.fallbackSweep(c, sweeps)
 		c.sweeper = fallback
 	}
-	c.assemble()
+	if err := a.startModules(ctx, c, features); err != nil {
+		return err
+	}
 	if p.Worker {
-		if err := a.work(ctx, c, clients{cases, sweeps}, hands, eng, m); err != nil {
+		if err := a.work(ctx, c, clients{cases, sweeps}, hands, eng); err != nil {
 			return err
 		}
 	}
@@ -176,11 +168,12 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	fallback.start()
-	a.sign(v)
-	if err := a.witness(cfg, v); err != nil {
-		return err
+	a.background("retention", c.eraseExpired)
+	for _, m := range c.modules {
+		if m.Run != nil {
+			a.background(m.Name, m.Run)
+		}
 	}
-	a.clear(c.safe, v)
 	api, err := a.api(c)
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
@@ -17,12 +17,13 @@ import (
 // closing collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
 // workflow would have called.
 type closing struct {
-	ctx    context.Context
-	store  *store.Store
-	kase   record.Case
-	at     time.Time
-	events []procedure.Event
-	err    error
+	ctx      context.Context
+	store    *store.Store
+	features []module.Module
+	kase     record.Case
+	at       time.Time
+	events   []procedure.Event
+	err      error
 }
 
 func (c *closing) nextSeq() int64 { return c.kase.Seq + int64(len(c.events)) + 1 }
@@ -34,8 +35,10 @@ func (c *closing) add(kind procedure.EventType, actor procedure.Actor, payload a
 }
 
 func (c *closing) VoidPoll() {
-	if c.err == nil {
-		c.err = (&ballot.Activities{Store: c.store}).VoidPoll(c.ctx, c.kase.Number)
+	for _, m := range c.features {
+		if c.err == nil && m.Abandon != nil {
+			c.err = m.Abandon(c.ctx, c.kase.Number)
+		}
 	}
 }
 
@@ -97,22 +100,4 @@ func cleanupOf(ctx context.Context, s *store.Store, kase record.Case) (u procedu
 	}
 	u.Poll, u.List = true, listed // the record does not tell of a poll; voiding none does nothing
 	return u, nil
-}
-
-// voidAbandonedPolls voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
-func (m repairer) voidAbandonedPolls(ctx context.Context) error {
-	numbers, err := m.store.OpenPolls(ctx)
-	if err != nil {
-		return err
-	}
-	for _, number := range numbers {
-		state, err := m.store.Standing(ctx, number)
-		if err == nil && state != "" && !state.Open() {
-			err = (&ballot.Activities{Store: m.store}).VoidPoll(ctx, number)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -124,3 +124,11 @@ func tellAll(ctx context.Context, cases openCases, tell teller, signal string, p
 		}
 	}
 }
+
+// fromDatabase converts the database's time to case time.
+func (k *clock) fromDatabase(t time.Time) time.Time {
+	if k.skipped != nil { // the database's clock does not skip
+		return k.Now()
+	}
+	return k.Mapping().Case(t)
+}

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -244,3 +245,15 @@ const (
 	stopLimit  = 10 * time.Second
 	sweepEvery = time.Minute
 )
+
+// checkpointDirs returns the folders for copies of checkpoints: beside the key file, if there is one, and GONGZHI_CHECKPOINT_DIR.
+func (c Config) checkpointDirs() []string {
+	var folders []string
+	if c.BallotKeyFile != "" {
+		folders = append(folders, filepath.Join(filepath.Dir(c.BallotKeyFile), "checkpoints"))
+	}
+	if c.CheckpointDir != "" {
+		folders = append(folders, c.CheckpointDir)
+	}
+	return folders
+}

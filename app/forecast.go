@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	pollstore "gongzhi/internal/features/polls/store"
 	"time"
 
 	"gongzhi/activities"
@@ -58,7 +59,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
 		return out, err
 	}
-	poll, err := f.store.Poll(ctx, filing.Case)
+	poll, err := pollstore.NewReader(f.store).Poll(ctx, filing.Case)
 	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {
 		return out, err
 	}

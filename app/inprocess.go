@@ -5,11 +5,13 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"slices"
 	"time"
 
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/ops"
 )
 
 // SkippedTime is a clock that its owner moves.
@@ -29,10 +31,12 @@ type InProcess struct {
 	Activities []any
 	// Reseat is what every sweep does first: open tasks follow the posts and parties of today.
 	Reseat func(context.Context) error
+	// Detectors are those that a sweep runs.
+	Detectors []ops.Detector
 }
 
-// NewInProcess joins the same packages as New does, on a Temporal client and a clock of the caller's.
-func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTime, log *slog.Logger) (_ *InProcess, err error) {
+// NewInProcess joins the same packages as New does, on a Temporal client and a clock of the caller's. It leaves out the features named in without.
+func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string) (_ *InProcess, err error) {
 	a := &App{log: log}
 	defer func() {
 		if err != nil {
@@ -45,12 +49,8 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	}
 	eng := engine.New(c, s)
 	k := &clock{store: s, tell: eng.Tell, skipped: t}
-	v, err := a.votes(ctx, cfg, s, k)
-	if err != nil {
-		return nil, err
-	}
-	m := repairer{engine.NewMachine(c, cfg.TemporalNamespace), s, eng.Tell}
-	built, err := a.services(cfg, nil, eng, c, v, m)
+	m := repairer{Machine: engine.NewMachine(c, cfg.TemporalNamespace), store: s, tell: eng.Tell}
+	built, err := a.services(cfg, nil, eng, c, k, m)
 	if err != nil {
 		return nil, err
 	}
@@ -58,12 +58,15 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 		return nil, err
 	}
 	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Machine, m.Machine}
-	built.assemble()
+	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
+	if err := a.startModules(ctx, built, list); err != nil {
+		return nil, err
+	}
 	api, err := a.api(built)
 	if err != nil {
 		return nil, err
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
-	acts := append(a.caseActivities(built), housekeeping(s, eng, k), built.batches())
-	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts}, nil
+	acts := append(a.caseActivities(built), built.housekeeping(eng), built.batches())
+	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors}, nil
 }

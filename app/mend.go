@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
@@ -15,8 +16,9 @@ import (
 // repairer sets going again what stands still in the machine.
 type repairer struct {
 	*engine.Machine
-	store *store.Store
-	tell  func(ctx context.Context, numbers []string, signal string, payload any) error
+	store    *store.Store
+	tell     func(ctx context.Context, numbers []string, signal string, payload any) error
+	features []module.Module // set by assemble
 }
 
 // Retry has the unfinished activities of a case tried again at once. The next sweep asks the engine whether they still fail.
@@ -104,7 +106,7 @@ func (m repairer) close(ctx context.Context, number string, by record.Hand) erro
 	if err != nil {
 		return err
 	}
-	c := &closing{ctx: ctx, store: m.store, kase: desk.Case, at: by.At}
+	c := &closing{ctx: ctx, store: m.store, features: m.features, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
 			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Why: why})

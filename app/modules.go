@@ -1,13 +1,16 @@
 package app
 
 import (
+	"context"
+
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	electionapi "gongzhi/internal/features/elections/api"
-	pollapi "gongzhi/internal/features/polls/api"
-	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/elections"
+	"gongzhi/internal/features/polls"
+	"gongzhi/internal/features/purchases"
+	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/module"
-	"gongzhi/internal/roll"
+	"gongzhi/procedure/catalog"
 	"gongzhi/server"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
@@ -17,35 +20,50 @@ import (
 	"gongzhi/server/opsapi"
 	"gongzhi/server/reporting"
 	"gongzhi/server/residents"
+	"gongzhi/store"
 )
 
 // features is the one list of the program's features. Server and worker both build it, so that a worker judges a request exactly as the
-// server does. A feature that is taken out of the list leaves the other procedures working.
-func (c *services) features() []module.Module {
-	s, v := c.store, c.votes
-	readings := roll.Readings{AuditLog: s}
-	polls := pollapi.New(pollapi.Deps{
-		Access: c.access, Cases: c.cases, Reader: c.reader, Messages: s, Readings: readings, Proxies: c.access.Proxies, Clock: c.clock, Logger: c.log,
-		Store: s, Box: v.box, Keeper: v.keeper, Secret: v.secret, Periods: v.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell,
-	})
-	elections := electionapi.New(electionapi.Deps{
-		Access: c.access, Cases: c.cases, Reader: c.reader, Counting: s, Electorates: s, Terms: s, TableAnswers: s, Readings: readings,
-		PeopleKey: v.peopleKey, Clock: c.clock, Logger: c.log,
-	})
-	purchases := purchaseapi.New(purchaseapi.Deps{
-		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Bidding: c.safe, Contracts: s,
-		Outbox: s, Channels: c.notifying.Channels, Post: c.notifying.Post, Proxies: c.access.Proxies, Clock: c.clock, Logger: c.log,
-	})
-	return []module.Module{polls.Module(), elections.Module(), purchases.Module()}
+// server does. Without an entry, the feature's procedures are not offered and all others keep working.
+var features = []feature{
+	{catalog.Polls, (*services).polls},
+	{catalog.Elections, (*services).elections},
+	{catalog.Purchases, (*services).purchases},
+}
+
+// feature builds a module from the services of the core.
+type feature struct {
+	name  string
+	build func(*services) (module.Module, error)
+}
+
+func (c *services) polls() (module.Module, error) {
+	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
+		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs()}
+	senders, allowed, err := c.cfg.senders()
+	if err == nil && c.blobs != nil { // only a server sends checkpoints
+		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
+	}
+	return polls.New(d), err
+}
+
+func (c *services) elections() (module.Module, error) {
+	return elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Clock: c.clock, Logger: c.log}), nil
+}
+
+func (c *services) purchases() (module.Module, error) {
+	keep, err := bidding.Keep()
+	return purchases.New(purchases.Deps{Store: c.store, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs, KeepFormer: keep,
+		Channels: c.notifying.Channels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), err
 }
 
 // assemble builds the services of the core and all modules. It calls none of the dependencies.
-func (c *services) assemble() {
+func (c *services) assemble(list []feature) error {
 	s := c.store
 	c.access = &access.Directory{Reader: c.reader, Catalog: c.catalog, Clock: c.clock, Proxies: c.proxies}
 	c.cases = &cases.Service{
-		Access: c.access, Reader: c.reader, Commands: c.writer, Drafts: s, Files: s, Blobs: c.safe.Blobs, Inbox: s, Engine: c.engine,
-		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.formReads, Clock: c.clock, Logger: c.log,
+		Access: c.access, Reader: c.reader, Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
+		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.judges, Clock: c.clock, Logger: c.log,
 	}
 	signIn := auth.Deps{
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
@@ -55,19 +73,20 @@ func (c *services) assemble() {
 		signIn.Demo, signIn.DemoPassword, signIn.DemoTries, signIn.DemoBusy = true, d.Password, d.Tries, d.Busy
 	}
 	c.auth = auth.New(signIn)
-	features := c.features()
-	c.cases.Extensions = module.Extensions(features)
+	if err := c.addFeatures(list); err != nil {
+		return err
+	}
 
 	messages := notifyapi.New(notifyapi.Deps{Access: c.access, Notifying: c.notifying, Clock: c.clock}).Module()
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
 		Sweeper: c.sweeper, Machine: c.machine, Starter: c.starter, Vitals: c.vitals, Console: c.temporalConsole, Version: Version(),
-		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
+		Checks: append(messages.Checks, module.Checks(c.features)...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{
-		c.auth.Module(features),
+		c.auth.Module(c.features),
 		caseapi.New(caseapi.Deps{
-			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Audit: s, Retention: s, Periods: c.votes.periods, ArchiveKeys: c.votes.archiveKeys,
+			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Audit: s, Retention: s, Periods: c.periods, ArchiveKeys: c.archiveKeys,
 			Lists: s, Forecaster: c.forecaster, PublicURL: c.cfg.PublicURL, Proxies: c.proxies, Clock: c.clock, Logger: c.log,
 		}).Module(),
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
@@ -78,12 +97,20 @@ func (c *services) assemble() {
 		}).Module(),
 		messages,
 		c.ops.Module(),
-	}, features...)
+	}, c.features...)
+	return nil
 }
 
 // Document returns the OpenAPI document of the API. It needs neither a database nor an engine.
 func Document() ([]byte, error) {
-	c := &services{votes: &votes{}}
-	c.assemble()
+	c := &services{store: store.Unopened(), judges: &applying{}}
+	if err := c.assemble(features); err != nil {
+		return nil, err
+	}
 	return server.Document(c.modules)
+}
+
+// archiveKeys returns the keys that sign the archives of a case.
+func (c *services) archiveKeys(ctx context.Context, number string) (caseapi.ArchiveKeys, error) {
+	return c.store.CaseSecret(ctx, number)
 }

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"go.temporal.io/sdk/client"
@@ -14,13 +15,17 @@ import (
 )
 
 // sweep joins the detectors of standstill with the store.
-func (a *App) sweep(s *store.Store, k *clock, m repairer) *ops.Sweep {
+func (a *App) sweep(c *services) *ops.Sweep {
+	s, k := c.store, c.caseClock
 	r := s.Reader()
 	var shown ops.Displays = r
 	if a.faults != nil {
 		shown = a.faults.Displays(r)
 	}
-	all := detectors(s, k, m, shown, a.kinds)
+	all := detectors(s, k, c.machine, shown, a.kinds)
+	for _, m := range c.modules {
+		all = append(all, m.Detectors...)
+	}
 	if a.faults != nil {
 		all = a.faults.Detectors(all)
 	}
@@ -30,14 +35,16 @@ func (a *App) sweep(s *store.Store, k *clock, m repairer) *ops.Sweep {
 }
 
 // fallbackSweep lets the server run the detectors where no worker does, once it is started.
-func (a *App) fallbackSweep(s *store.Store, k *clock, m repairer, sweeps client.Client) *fallbackSweep {
-	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), a.sweep(s, k, m).Run, s.Runs, a.log)
-	l.ping = m.Ping
+func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
+	sweep := sync.OnceValue(func() *ops.Sweep { return a.sweep(c) }) // the modules, which add detectors, are built later
+	run := func(ctx context.Context) error { return sweep().Run(ctx) }
+	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), run, c.store.Runs, a.log)
+	l.ping = c.machine.Ping
 	a.onClose("fallbackSweep", func(context.Context) error { l.close(); return nil })
 	return l
 }
 
-// detectors are all detectors there are, each with what it reads.
+// detectors are the detectors of the core, each with what it reads.
 func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kinds) []ops.Detector {
 	r := s.Reader()
 	queues := func(ctx context.Context) ([]record.Queue, error) {
@@ -53,7 +60,6 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 		ops.UnmannedDetector{Tasks: r},
 		ops.ChildDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},
-		ops.LostDetector{Votes: r},
 		ops.OverdueDetector{Tasks: r, Stages: own.stage},
 		ops.SilentDetector{Waits: r},
 		ops.CirclingDetector{Cases: r, Stages: own.stage},

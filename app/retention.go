@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/module"
 	"gongzhi/internal/personal"
 )
 
@@ -29,31 +29,12 @@ func (c Config) periods() (personal.Periods, error) {
 // clearEvery is how often the program looks for what has been kept long enough.
 const clearEvery = 10 * time.Minute
 
-// clear erases the files of former offers and the people on rolls when their time has come, until the program ends. It is done where the files are.
-func (a *App) clear(safe bidding.Safe, v *votes) {
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		tick := time.NewTicker(clearEvery)
-		defer tick.Stop()
-		for ctx.Err() == nil {
-			if _, err := safe.Clear(ctx); err != nil && ctx.Err() == nil {
-				a.log.Error("files of former offers are not deleted", "error", err)
-			}
-			err := errors.Join(v.store.EraseExpired(ctx, v.periods, v.clock.Now()), v.store.RemoveErasedFiles(ctx, safe.Blobs.Delete))
-			if err != nil && ctx.Err() == nil {
-				a.log.Error("people on rolls are not erased", "error", err)
-			}
-			select {
-			case <-ctx.Done():
-			case <-tick.C:
-			}
+// eraseExpired erases the personal data whose retention period is over, until the context ends. It runs in a server, which has the files.
+func (c *services) eraseExpired(ctx context.Context) error {
+	return module.Every(ctx, clearEvery, func(ctx context.Context) {
+		err := errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()), c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
+		if err != nil && ctx.Err() == nil {
+			c.log.Error("people on rolls are not erased", "error", err)
 		}
-	}()
-	a.onClose("retention", func(context.Context) error {
-		cancel()
-		<-done
-		return nil
 	})
 }

@@ -11,10 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/seal"
-	"gongzhi/store"
 )
 
 // ballotSetting keeps the public half of the votes' secret, by which another secret is noticed: with it every personal code that was
@@ -36,7 +33,7 @@ func ballotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 		if err != nil || len(key) != len(seal.Key{}) {
 			return nil, nil, errors.New("GONGZHI_BALLOT_KEY 须为 64 位十六进制数；有几个的，用逗号分隔")
 		}
-		public, err := ballot.Secret(key).Verifier("gongzhi")
+		public, err := seal.Key(key).Verifier("gongzhi")
 		if err != nil {
 			return nil, nil, err
 		}
@@ -85,22 +82,6 @@ func ballotSecret(ctx context.Context, cfg Config, s secrets) (ring seal.Ring, _
 	return seal.Ring{Keys: keys, First: keys[at]}, hasAllThatWrote(ctx, ballotSetting, publics, s, errOtherBallotKey)
 }
 
-// pollSecrets and offerKeys ask the store under which secret a case was filed.
-type (
-	pollSecrets struct{ *store.Store }
-	offerKeys   struct{ *store.Store }
-)
-
-func (s pollSecrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
-	secret, err := s.CaseSecret(ctx, number)
-	return ballot.Secret(secret), err
-}
-
-func (s offerKeys) Of(ctx context.Context, number string) (bidding.Key, error) {
-	secret, err := s.CaseSecret(ctx, number)
-	return bidding.NewKey(secret), err
-}
-
 // ballotFile reads the file of the secret, or creates it where nothing is sealed yet.
 func ballotFile(name string, sealed bool) (string, error) {
 	b, err := os.ReadFile(name)
@@ -112,7 +93,7 @@ func ballotFile(name string, sealed bool) (string, error) {
 	case sealed:
 		return "", fmt.Errorf("数据库里已有表决、选民名单或者响应文件，但是找不到表决密钥 %s。没有它，口令、假名和检查点都不能再用，名单上的人和响应文件打不开。请从备份恢复这个文件再启动（ballot.key_missing）", name)
 	}
-	key := make([]byte, len(ballot.Secret{}))
+	key := make([]byte, len(seal.Key{}))
 	_, _ = rand.Read(key) // never fails
 	text := hex.EncodeToString(key)
 	return text, keep(name, text)

@@ -13,10 +13,9 @@ import (
 	"gongzhi/internal/cases"
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/module"
+	"gongzhi/internal/personal"
 	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server"
 	"gongzhi/server/auth"
 	"gongzhi/server/notifyapi"
@@ -34,54 +33,61 @@ type services struct {
 	clock   platformclock.Clock
 	proxies rest.Proxies
 
-	store    *store.Store
-	reader   reads
-	writer   people
-	sessions auth.Sessions
-	votes    *votes
-	safe     bidding.Safe
-	engine   cases.Engine
-	tell     teller
+	store     *store.Store
+	reader    reads
+	writer    people
+	sessions  auth.Sessions
+	caseClock *clock
+	periods   personal.Periods
+	engine    cases.Engine
+	tell      teller
 
-	catalog    func() []procedure.Procedure
+	kinds      kinds
 	intakes    map[procedure.Kind]procedure.Intake
-	formReads  flow.Reads
+	judges     *applying
 	forecaster forecaster
 	notifying  notifyapi.Notifying
-	machine    opsapi.Machine
+	machine    repairer
 	starter    *engine.Batches
 
-	// Only a program that serves HTTP has these, and the files in safe.
+	// Only a program that serves HTTP has these.
+	blobs           blobStore
 	sso             auth.IdentityProvider
 	sweeper         opsapi.Sweeper
 	vitals          opsapi.Vitals
 	temporalConsole func(workflow, run string) string
 	unnamedProxy    rest.UnnamedProxy
 
-	access  *access.Directory
-	cases   *cases.Service
-	auth    *auth.Service
-	ops     *opsapi.Service
-	modules []module.Module
+	access   *access.Directory
+	cases    *cases.Service
+	auth     *auth.Service
+	ops      *opsapi.Service
+	features []module.Module
+	missing  map[procedure.Kind]bool // procedures whose feature is not among them
+	modules  []module.Module         // of the core and of the features
+}
+
+// blobStore holds the contents of files.
+type blobStore interface {
+	cases.Blobs
+	Delete(ctx context.Context, key string) error
 }
 
 // services gathers what server and worker both need. sweeps is the client of the housekeeping's namespace.
-func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client.Client, v *votes, m repairer) (_ *services, err error) {
-	s, k := v.store, v.clock
+func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repairer) (_ *services, err error) {
+	s := a.Store
 	c := &services{
 		cfg: cfg, demo: demo, log: rest.Logger(a.log), clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
-		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), votes: v, engine: eng, tell: eng.Tell,
-		catalog: a.kinds.all, forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
+		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, tell: eng.Tell,
+		kinds: a.kinds, judges: judging(cfg, s.Reader()), forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
 	}
 	if c.notifying, err = notifying(cfg, s); err != nil {
 		return nil, err
 	}
-	if c.safe, err = v.safe(); err != nil {
+	if c.periods, err = cfg.periods(); err != nil {
 		return nil, err
 	}
-	judges := judging(cfg, s.Reader())
-	judges.offers = &c.safe
-	c.intakes, c.formReads = a.kinds.intakes(judges), judges
+	c.intakes = a.kinds.intakes(c.judges)
 	return c, nil
 }
 
@@ -95,7 +101,7 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
-	c.safe.Blobs = blobs{bucket}
+	c.blobs = blobs{bucket}
 	if c.cfg.TrustedProxies != "" {
 		if c.proxies, err = rest.ReadProxies(strings.Split(c.cfg.TrustedProxies, ",")); err != nil {
 			return err
@@ -116,7 +122,7 @@ func (a *App) api(c *services) (*server.Server, error) {
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if c.demo != nil {
-		o.DemoClock, o.DemoFaults = c.votes.clock, a.faults
+		o.DemoClock, o.DemoFaults = c.caseClock, a.faults
 	}
 	return server.New(o)
 }

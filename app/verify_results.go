@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	purchasestore "gongzhi/internal/features/purchases/store"
 	"io"
 	"os"
 	"slices"
@@ -32,7 +33,7 @@ func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Confi
 	if err != nil {
 		return err
 	}
-	r := resultReader{store: s, procedures: map[procedure.Kind]procedure.Procedure{}}
+	r := resultReader{store: s, purchases: purchasestore.NewReader(s.Reader()), procedures: map[procedure.Kind]procedure.Procedure{}}
 	for _, p := range catalog.All() {
 		r.procedures[p.Kind] = p
 	}
@@ -86,6 +87,7 @@ func readBallotKeys(ctx context.Context, cfg Config, s *store.Store) (seal.Ring,
 // resultReader gathers what resultcheck needs of a case.
 type resultReader struct {
 	store      *store.Store
+	purchases  *purchasestore.Reader
 	procedures map[procedure.Kind]procedure.Procedure
 	unlocked   bool // offers and letters can be read
 	skipped    bool // a purchase was checked without them
@@ -138,7 +140,7 @@ func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Ro
 }
 
 func (r *resultReader) challenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
-	letters, err := r.store.Letters(ctx, number)
+	letters, err := r.purchases.Letters(ctx, number)
 	for _, l := range letters {
 		if l.About != procedure.AboutOutcome {
 			continue
@@ -157,7 +159,7 @@ func (r *resultReader) prices(ctx context.Context, round bidding.Round) (map[str
 	if err != nil {
 		return nil, err
 	}
-	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) { return r.store.RoundOffers(ctx, name) })
+	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) { return r.purchases.RoundOffers(ctx, name) })
 	prices := map[string][]int64{}
 	for _, o := range offers {
 		prices[o.Supplier.Name] = append(prices[o.Supplier.Name], o.Price)

@@ -21,8 +21,10 @@ import (
 	"gongzhi/internal/demo"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 	"gongzhi/rules"
 	"gongzhi/server/auth"
 	"gongzhi/store"
@@ -109,26 +111,37 @@ func (v voting) as(login string) voting {
 	return v
 }
 
+// votes is what a test uses of the module of polls.
+type votes struct {
+	core  *store.Store
+	store *pollstore.Store
+	acts  *ballot.Activities
+}
+
+// startVotes starts the modules on a store, without an engine.
+func startVotes(t *testing.T, s *store.Store, cfg Config) (*App, *services, *votes) {
+	t.Helper()
+	a := &App{Store: s, log: slog.New(slog.DiscardHandler)}
+	t.Cleanup(func() { require.NoError(t, a.Close()) })
+	cfg.BlobURL = "file://" + t.TempDir()
+	c, err := a.services(cfg, nil, nil, nil, &clock{mapping: procedure.RealClock(), store: s}, repairer{})
+	require.NoError(t, err)
+	require.NoError(t, a.forHTTP(t.Context(), c))
+	c.engine, c.tell = noEngine{}, nil
+	require.NoError(t, a.startModules(t.Context(), c, features))
+	return a, c, &votes{s, pollstore.New(s), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
+}
+
 func newVoting(t *testing.T) (voting, *votes) {
 	t.Helper()
 	ctx, database := t.Context(), filepath.Join(t.TempDir(), "gongzhi.db")
 	url := "sqlite:" + database
 	require.NoError(t, store.Migrate(ctx, url))
-	log := slog.New(slog.DiscardHandler)
 	s, err := store.Open(ctx, store.Options{URL: url, Now: time.Now, Kinds: map[procedure.Kind]string{"consent": "表决"}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
-	k := &clock{mapping: procedure.RealClock(), store: s, tell: func(context.Context, []string, string, any) error { return nil }}
-	a := &App{log: log}
-	v, err := a.votes(ctx, Config{BallotKey: strings.Repeat("0d", 32)}, s, k)
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, a.Close()) })
-	c, err := a.services(Config{BlobURL: "file://" + t.TempDir(), PublicURL: "https://vote.example"}, nil, nil, nil, v, repairer{})
-	require.NoError(t, err)
-	require.NoError(t, a.forHTTP(ctx, c))
-	c.engine, c.tell = noEngine{}, nil
-	c.assemble()
+	a, c, v := startVotes(t, s, Config{BallotKey: strings.Repeat("0d", 32), PublicURL: "https://vote.example"})
 	c.access.Reader, c.cases.Reader = oneCase{c.reader}, oneCase{c.reader}
 	api, err := a.api(c)
 	require.NoError(t, err)
@@ -140,7 +153,7 @@ func newVoting(t *testing.T) (voting, *votes) {
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
 	anybody, v := newVoting(t)
-	ctx, acts, number := t.Context(), v.acts(), votesCase
+	ctx, acts, number := t.Context(), v.acts, votesCase
 	api := "/api/v1/polls/" + number
 	var rule rules.ConsentRule
 	for _, r := range rules.ConsentRules() {
@@ -254,10 +267,7 @@ func TestOlderCopy(t *testing.T) {
 		s, err := store.Open(ctx, store.Options{URL: "sqlite:" + filepath.Join(folder, file), Now: time.Now})
 		require.NoError(t, err)
 		t.Cleanup(func() { require.NoError(t, s.Close()) })
-		a := &App{log: slog.New(slog.DiscardHandler)}
-		t.Cleanup(func() { require.NoError(t, a.Close()) })
-		v, err := a.votes(ctx, cfg, s, &clock{mapping: procedure.RealClock(), store: s})
-		require.NoError(t, err)
+		_, _, v := startVotes(t, s, cfg)
 		return v
 	}
 	require.NoError(t, store.Migrate(ctx, "sqlite:"+filepath.Join(folder, "now.db")))
@@ -265,27 +275,26 @@ func TestOlderCopy(t *testing.T) {
 	options := rules.RollOptions{Counting: rules.ByHousehold}
 	require.NoError(t, now.store.PreparePoll(ctx, ballot.Terms{Number: votesCase, Options: options, Sealed: true}))
 	lines := []ballot.Line{{Code: "1-1-101", Building: "1"}, {Code: "1-1-102", Building: "1"}, {Code: "1-1-103", Building: "1"}}
-	secret, err := now.secret.Of(ctx, "")
+	secret, err := now.acts.Secret.Of(ctx, "")
 	require.NoError(t, err)
 	_, total, _, err := ballot.BuildVoters(votesCase, lines, options, secret)
 	require.NoError(t, err)
 	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: total})
 	require.NoError(t, err)
-	frozen, err := now.acts().FreezeRoll(ctx, votesCase)
+	frozen, err := now.acts.FreezeRoll(ctx, votesCase)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.NoError(t, now.store.OpenPoll(ctx, votesCase, time.Now().Add(-time.Hour), time.Now().Add(time.Hour)))
 	cast := func(v *votes, no string) error {
-		_, err := v.box.Cast(ctx, ballot.Cast{Number: votesCase, Voter: no, Choice: ballot.Yes, Channel: ballot.Web, Request: no})
-		return err
+		return v.store.Cast(ctx, []ballot.Cast{{Number: votesCase, Voter: no, Choice: ballot.Yes, Channel: ballot.Web, Request: no}}, v.acts.Clock)[0].Err
 	}
 	require.NoError(t, cast(now, "0001"))
-	pools, err := now.store.Pools()
+	pools, err := now.core.Pools()
 	require.NoError(t, err)
 	_, err = pools["write"].ExecContext(ctx, "VACUUM INTO ?", filepath.Join(folder, "backup.db"))
 	require.NoError(t, err)
 	require.NoError(t, cast(now, "0002"))
-	require.NoError(t, now.acts().Checkpoint(ctx, votesCase))
+	require.NoError(t, now.acts.Checkpoint(ctx, votesCase))
 	require.NoError(t, cast(open("now.db"), "0002"), "control: the same data goes on, and gives the same receipt")
 
 	older := open("backup.db")
@@ -295,6 +304,6 @@ func TestOlderCopy(t *testing.T) {
 	require.Equal(t, "缺少表决记录第 2 条", gaps[0].Text())
 	require.NoError(t, older.store.ResumePoll(ctx, votesCase, "没有更新的备份", procedure.Actor{User: "admin"}, time.Now()))
 	require.NoError(t, cast(older, "0003"))
-	require.NoError(t, older.acts().Checkpoint(ctx, votesCase))
+	require.NoError(t, older.acts.Checkpoint(ctx, votesCase))
 	require.NoError(t, cast(open("backup.db"), "0002"), "it was decided, also for the next start")
 }

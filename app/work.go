@@ -14,7 +14,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 	"gongzhi/worker"
 	"gongzhi/workflows"
@@ -24,19 +24,19 @@ import (
 type clients struct{ cases, sweeps client.Client }
 
 // work starts the workers.
-func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine, m repairer) error {
-	cfg, s, v := built.cfg, built.store, built.votes
+func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
+	cfg, s, k := built.cfg, built.store, built.caseClock
 	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
-	chores := housekeeping(s, eng, v.clock)
-	watch := &activities.Watch{Sweeper: a.sweep(s, v.clock, m), Seater: built.cases}
+	chores := built.housekeeping(eng)
+	watch := &activities.Watch{Sweeper: a.sweep(built), Seater: built.cases}
 	batches, acts := built.batches(), a.caseActivities(built)
 	around := []interceptor.WorkerInterceptor{worker.Noting(s, time.Now, a.log)}
 	if a.faults != nil {
 		around = append(around, a.faults.Interceptor())
 	}
-	postman, err := a.postman(cfg, s, v.clock)
+	postman, err := a.postman(cfg, s, k)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) runner {
 			return &worker.Prompter{Client: c.sweeps, Name: name, Former: former, Rarely: rarely, Every: tellEvery, Due: due, Log: a.log}
 		}
-		return []runner{w, h, prompter(workflows.MessagesWorkflow, tellEvery, messagesDue), prompter(worker.Chores, sweepEvery, choresDue(s, v.clock))}, nil
+		return []runner{w, h, prompter(workflows.MessagesWorkflow, tellEvery, messagesDue), prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)
@@ -76,16 +76,17 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 // caseActivities are the values whose methods are the activities of cases: the core's, and those of the modules.
 func (a *App) caseActivities(c *services) []any {
 	s := c.store
-	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases}, &activities.Family{Opener: c.cases},
-		c.votes.acts(), a.counter(s, c.votes.clock), &electorate.Activities{Store: s}}
+	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases}, &activities.Family{Opener: c.cases}}
 	for _, m := range c.modules {
 		all = append(all, m.Activities...)
 	}
 	return all
 }
 
-func housekeeping(s *store.Store, eng *engine.Engine, k *clock) *activities.Housekeeping {
-	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Terms: s, Contracts: s, Now: k.engineNow, Clock: k.Mapping}
+func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
+	s, k := c.store, c.caseClock
+	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow, Clock: k.Mapping,
+		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind}
 }
 
 // Pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same

@@ -9,9 +9,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// Schema is the folder of migrations.
-var Schema = schema
-
 // Handled lists the kinds of event that are folded.
 func Handled() map[procedure.EventType]bool {
 	kinds := map[procedure.EventType]bool{}

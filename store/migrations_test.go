@@ -4,16 +4,13 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/store"
 	"gongzhi/store/db"
 	"gongzhi/store/storetest"
@@ -34,7 +31,7 @@ func TestMigrationsMakeWhatTheyMade(t *testing.T) {
 			t.Run(last+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				url := url(t)
-				require.NoError(t, db.Migrate(t.Context(), url, through(t, last)))
+				require.NoError(t, db.Migrate(t.Context(), url, storetest.Through(t, last)))
 				made := schemaOf(t, url)
 				sum := sha256.Sum256([]byte(made))
 				require.Equal(t, want[name], hex.EncodeToString(sum[:8]), "the schema is now:\n%s", made)
@@ -50,7 +47,7 @@ func TestMigrateFromARelease(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			old, fresh := url(t), url(t)
-			require.NoError(t, db.Migrate(t.Context(), old, through(t, "0011")))
+			require.NoError(t, db.Migrate(t.Context(), old, storetest.Through(t, "0011")))
 			_, err := store.Open(t.Context(), store.Options{URL: old})
 			refusal(t, err, db.CodeOlder)
 			storetest.OpenURL(t, old)
@@ -58,45 +55,6 @@ func TestMigrateFromARelease(t *testing.T) {
 			require.Equal(t, schemaOf(t, fresh), schemaOf(t, old))
 		})
 	}
-}
-
-// TestCodesOfARelease: the letters that were handed out before an update go on opening the vote.
-func TestCodesOfARelease(t *testing.T) {
-	t.Parallel()
-	for name, url := range map[string]func(testing.TB) string{"sqlite": storetest.SQLite, "postgres": pgtest.Schema} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			old := url(t)
-			require.NoError(t, db.Migrate(t.Context(), old, through(t, "0011")))
-			raw := storetest.Bundle{URL: old}.Raw(t)
-			digest := sha256.Sum256([]byte("gongzhi code 1\nABCD0123EFGH4567"))
-			for no, hash := range map[string]string{"0001": "", "0002": hex.EncodeToString(digest[:]), "0003": ""} {
-				_, err := raw.ExecContext(t.Context(),
-					fmt.Sprintf("INSERT INTO poll_voters VALUES ('XW-1', '%s', '', '', '', 1, 0, '%s', '', '', 0, -1, '', FALSE)", no, hash))
-				require.NoError(t, err)
-			}
-			number, no, err := storetest.OpenURL(t, old).VoterByCode(t.Context(), ballot.CodeHash("abcd-O123-ＥFGH-4567"))
-			require.NoError(t, err)
-			require.Equal(t, []string{"XW-1", "0002"}, []string{number, no})
-		})
-	}
-}
-
-// through are the migrations up to one.
-func through(t *testing.T, last string) fs.FS {
-	t.Helper()
-	some := fstest.MapFS{}
-	names, err := fs.Glob(store.Schema(), "*.sql")
-	require.NoError(t, err)
-	for _, name := range names {
-		if name[:4] <= last {
-			text, err := fs.ReadFile(store.Schema(), name)
-			require.NoError(t, err)
-			some[name] = &fstest.MapFile{Data: text}
-		}
-	}
-	require.Contains(t, strings.Join(names, " "), last+"_")
-	return some
 }
 
 // What a database says of its schema, a line for each thing in it.
@@ -147,7 +105,7 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	old, now := pgtest.Schema(t), pgtest.Schema(t)
 	oldest, _, err := storetest.OpenURL(t, now).Setting(t.Context(), "schema.oldest")
 	require.NoError(t, err)
-	require.NoError(t, db.Migrate(t.Context(), old, through(t, fmt.Sprintf("%04s", oldest))))
+	require.NoError(t, db.Migrate(t.Context(), old, storetest.Through(t, fmt.Sprintf("%04s", oldest))))
 	column := regexp.MustCompile(`(?m)^(column (\w+)\.(\w+): \w+) (true|false) \S* ?(.*)$`)
 	before, after := schemaOf(t, old), schemaOf(t, now)
 	var breaks []string

@@ -78,9 +78,5 @@ func (o *outbox) write(c *db.Script) error {
 
 // Tell puts messages into the outbox that no event causes. One whose source and holder are there already is passed over.
 func (s *Store) Tell(ctx context.Context, list []notify.Message) error {
-	rows, err := db.Convert(list, newOutboxRow)
-	if err != nil {
-		return err
-	}
-	return s.db.Script(ctx, func(c *db.Script) error { return (&outbox{rows: rows}).write(c) })
+	return s.db.Script(ctx, func(c *db.Script) error { return Enqueue(c, list) })
 }

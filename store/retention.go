@@ -41,13 +41,10 @@ type rollPart struct {
 }
 
 // withPart chooses the cases whose rolls have a part, as rollPart.
-func withPart(tx *gorm.DB, part personal.Part) *gorm.DB {
-	q := tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
-		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part)
-	if part == personal.Phones {
-		return q.Where("number IN (SELECT number FROM polls)")
-	}
-	return q.Where("number IN (SELECT number FROM polls UNION SELECT case_number FROM electorates)")
+func (r *Reader) withPart(tx *gorm.DB, part personal.Part) *gorm.DB {
+	return tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
+		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).
+		Where("number IN (?)", rollsOf(r.personal.withPart(part)))
 }
 
 // Erasures implements personal.Store.
@@ -55,7 +52,7 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 	var all []personal.Erasure
 	for _, part := range rollParts {
 		var rows []rollPart
-		if err := withPart(r.db.Read(ctx), part).Where("number = ?", number).Scan(&rows).Error; err != nil {
+		if err := r.withPart(r.db.Read(ctx), part).Where("number = ?", number).Scan(&rows).Error; err != nil {
 			return nil, nil, fmt.Errorf("read the periods of a roll: %w", err)
 		}
 		for _, row := range rows {
@@ -93,7 +90,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 			return err
 		}
 		var kept int64
-		if err := withPart(tx, personal.Names).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&kept).Error; err != nil {
+		if err := s.withPart(tx, personal.Names).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&kept).Error; err != nil {
 			return fmt.Errorf("look for the roll: %w", err)
 		}
 		if kept == 0 {

@@ -31,7 +31,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 			return fmt.Errorf("take announcements back: %w", err)
 		}
 		due := func(tx *gorm.DB) *gorm.DB {
-			return withPart(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
+			return s.withPart(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
 				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?", db.Micros(today.AddDays(-personal.Grace).Start()))
 		}
 		var rolls []rollPart
@@ -75,12 +75,10 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 }
 
 func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {
-	if part == personal.Phones {
-		return s.pollWriter.ErasePhones(tx, number)
+	if err := s.personal.erase(tx, number, part); err != nil || part == personal.Phones {
+		return err
 	}
 	return errors.Join(
-		s.pollWriter.EraseNames(tx, number),
-		s.rollWriter.EraseNames(tx, number),
 		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND ballot ON CONFLICT DO NOTHING", number).Error,
 		tx.Exec("DELETE FROM attachments WHERE case_number = ? AND ballot", number).Error,
 	)

@@ -7,8 +7,6 @@ import (
 	"errors"
 	"fmt"
 
-	"gorm.io/gorm"
-
 	"gongzhi/internal/notify"
 	"gongzhi/internal/seal"
 	"gongzhi/store/db"
@@ -124,9 +122,7 @@ func (s *Store) Unlock(ring seal.Ring) {
 func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 	s.Unlock(ring)
 	v := s.vault
-	err := rolls.SealFormer(ctx, s.db, func(tx *gorm.DB, number string) error {
-		return errors.Join(s.pollWriter.SealFormer(tx, number), s.rollWriter.SealFormer(tx, number), s.bidWriter.SealFormer(tx, number))
-	})
+	err := rolls.SealFormer(ctx, s.db, rollsOf(s.personal.hooks()), s.personal.sealFormer)
 	if err != nil {
 		return err
 	}
@@ -170,12 +166,12 @@ func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 // WipeFormer removes from the files of the database what SealWith has sealed in it. When it fails, the next start tries again.
 func (s *Store) WipeFormer(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }
 
-// HasSealed tells whether the database has what only the secret opens with which it was sealed: rolls, suppliers and their offers.
-func (r *Reader) HasSealed(ctx context.Context) (bool, error) {
-	for _, has := range []func(context.Context) (bool, error){r.HasPolls, r.HasElectorates, r.HasSuppliers} {
-		if some, err := has(ctx); some || err != nil {
-			return some, err
-		}
+// HasSealed reports whether the database holds rolls or suppliers, which only the installation's secret decrypts. It names the tables
+// itself, so that a program that lacks a feature cannot replace the secret of that feature's data.
+func (r *Reader) HasSealed(ctx context.Context) (has bool, _ error) {
+	err := r.db.Read(ctx).Raw("SELECT EXISTS (SELECT 1 FROM polls) OR EXISTS (SELECT 1 FROM electorates) OR EXISTS (SELECT 1 FROM suppliers)").Scan(&has).Error
+	if err != nil {
+		return false, fmt.Errorf("look for encrypted data: %w", err)
 	}
-	return false, nil
+	return has, nil
 }

@@ -9,19 +9,9 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
-	"gongzhi/internal/features/elections/count"
-	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/groupcommit"
 	"gongzhi/procedure"
-	bidrows "gongzhi/store/bidding"
-	contractrows "gongzhi/store/contracts"
-	"gongzhi/store/counts"
 	"gongzhi/store/db"
-	"gongzhi/store/electorates"
-	"gongzhi/store/polls"
 	"gongzhi/store/rolls"
 )
 
@@ -49,13 +39,7 @@ type Options struct {
 // Store reads and writes. Its read methods are those of Reader.
 type Store struct {
 	*reads
-	*pollWriter
-	*countWriter
-	*rollWriter
-	*contractWriter
-	*bidWriter
 	db        *db.DB
-	safe      *rolls.Safe
 	now       func() time.Time
 	keepAudit time.Duration
 	appends   *groupcommit.Writer[*addition]
@@ -63,54 +47,26 @@ type Store struct {
 
 // Reader reads. It has no method that writes, and on SQLite its connections cannot.
 type Reader struct {
-	*pollReader
-	*countReader
-	*rollReader
-	*contractReader
-	*bidReader
-	db    *db.Reader
-	kinds map[procedure.Kind]string
-	vault *vault // see SealWith
+	db       *db.Reader
+	safe     *rolls.Safe
+	personal registry
+	kinds    map[procedure.Kind]string
+	vault    *vault // see SealWith
 
 	intakes   map[procedure.Kind]procedure.Intake
 	published *published
 }
 
-// What is embedded has names of its own here, because Store has a method of the name Reader.
-type (
-	reads      = Reader
-	pollReader = polls.Reader
-	pollWriter = polls.Writer
-
-	countReader = counts.Reader
-	countWriter = counts.Writer
-
-	rollReader = electorates.Reader
-	rollWriter = electorates.Writer
-
-	contractReader = contractrows.Reader
-	contractWriter = contractrows.Writer
-
-	bidReader = bidrows.Reader
-	bidWriter = bidrows.Writer
-)
-
-var (
-	_ ballot.Store = (*Store)(nil)
-	_ count.Store  = (*Store)(nil)
-
-	_ electorate.Store = (*Store)(nil)
-	_ contracts.Store  = (*Store)(nil)
-	_ bidding.Store    = (*Store)(nil)
-)
+// reads names the embedded Reader, because Store has a method called Reader.
+type reads = Reader
 
 // Number 0009 is missing, and stays so: goose refuses a number that turns up below one that a database has been through.
 //
 //go:embed migrations
 var migrations embed.FS
 
-// schema is the folder of migrations: one text for both databases.
-func schema() fs.FS {
+// Schema returns the migrations. The same text serves both databases.
+func Schema() fs.FS {
 	files, err := fs.Sub(migrations, "migrations")
 	if err != nil {
 		panic(err) // the name is right
@@ -119,12 +75,12 @@ func schema() fs.FS {
 }
 
 // Migrate brings the database at url to the schema of this program. It is safe to repeat, and to run from several processes at once.
-func Migrate(ctx context.Context, url string) error { return db.Migrate(ctx, url, schema()) }
+func Migrate(ctx context.Context, url string) error { return db.Migrate(ctx, url, Schema()) }
 
 // Open opens a migrated database. It refuses an unmigrated, older or newer schema, and a PostgreSQL whose settings may
 // lose what it confirmed.
 func Open(ctx context.Context, o Options) (*Store, error) {
-	from := db.Options{URL: o.URL, Migrations: schema(), AllowUnsafe: o.AllowUnsafe}
+	from := db.Options{URL: o.URL, Migrations: Schema(), AllowUnsafe: o.AllowUnsafe}
 	if o.Traces != nil {
 		from.Tracer = o.Traces.Tracer("gongzhi/store")
 	}
@@ -135,18 +91,19 @@ func Open(ctx context.Context, o Options) (*Store, error) {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	safe := &rolls.Safe{}
+	return newStore(opened, o), nil
+}
+
+// Unopened returns a store without a database. Modules can be built on it to describe the API; no query may be run.
+func Unopened() *Store { return newStore(&db.DB{}, Options{}) }
+
+func newStore(d *db.DB, o Options) *Store {
 	s := &Store{
-		reads: &Reader{pollReader: polls.NewReader(opened.Reader, safe), countReader: counts.NewReader(opened.Reader),
-			rollReader: electorates.NewReader(opened.Reader, safe), contractReader: contractrows.NewReader(opened.Reader),
-			bidReader: bidrows.NewReader(opened.Reader, safe), db: opened.Reader, kinds: o.Kinds, intakes: o.Intakes,
-			published: newPublished(o.Catalog)},
-		pollWriter: polls.NewWriter(opened, safe, o.Now, attach, audit), countWriter: counts.NewWriter(opened), rollWriter: electorates.NewWriter(opened, safe),
-		contractWriter: contractrows.NewWriter(opened), bidWriter: bidrows.NewWriter(opened, safe, audit),
-		db: opened, safe: safe, now: o.Now, keepAudit: o.KeepAudit,
+		reads: &Reader{db: d.Reader, safe: &rolls.Safe{}, kinds: o.Kinds, intakes: o.Intakes, published: newPublished(o.Catalog)},
+		db:    d, now: o.Now, keepAudit: o.KeepAudit,
 	}
 	s.appends = newAppends(s.additions)
-	return s, nil
+	return s
 }
 
 // Reader returns the part of the store that cannot write.

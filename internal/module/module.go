@@ -4,8 +4,10 @@ package module
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -24,8 +26,43 @@ type Module struct {
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
+	// Reads are what intakes may read of the module's tables.
+	Reads Reads
+	// Detectors find incidents in the module's data, in every sweep.
+	Detectors []ops.Detector
+	// Remind queues the reminders that are due. It must be idempotent; an activity of the housekeeping calls it.
+	Remind func(context.Context) error
+	// Abandon cleans up after a case that is closed without its workflow. It is called for cases of every kind.
+	Abandon func(ctx context.Context, number string) error
+
+	// Start runs once in every process, after the database is unlocked and before any request or activity. An error stops the program.
+	Start func(context.Context) error
 	// Run does background work in a server until its context ends.
 	Run func(context.Context) error
+	// Close waits for pending writes, after the last request and before the database is closed.
+	Close func()
+}
+
+// Reads are the parts of procedure.Reads that features provide. A module sets its own.
+type Reads struct {
+	procedure.Votes
+	procedure.Electorates
+	procedure.Books
+	procedure.Offers
+}
+
+// Every calls work at once and then at an interval, until the context ends.
+func Every(ctx context.Context, interval time.Duration, work func(context.Context)) error {
+	tick := time.NewTicker(interval)
+	defer tick.Stop()
+	for ctx.Err() == nil {
+		work(ctx)
+		select {
+		case <-ctx.Done():
+		case <-tick.C:
+		}
+	}
+	return ctx.Err()
 }
 
 // Entry returns a menu with the named entry if shown is true, else nil.

@@ -21,31 +21,39 @@ import (
 	"gongzhi/procedure/revision"
 )
 
+// The names of the features (internal/features).
+const (
+	Polls     = "polls"
+	Elections = "elections"
+	Purchases = "purchases"
+)
+
 // entry is a procedure with the judge of its applications.
 type entry struct {
 	procedure func() procedure.Procedure
 	intake    func(procedure.Reads) procedure.Intake
+	feature   string // the module that its cases need; empty: none
 }
 
 // entries are in the order of the catalogue.
 var entries = []entry{
-	{admission.Procedure, admission.Intake},
-	{refusal.Procedure, refusal.Intake},
-	{revision.Procedure, revision.Intake},
-	{consent.Procedure, consent.Intake},
-	{convention.Procedure, convention.Intake},
-	{programme.Procedure, programme.Intake},
-	{party.Procedure, party.Intake},
-	{election.Procedure, election.Intake},
-	{recall.Procedure, recall.Intake},
-	{departure.Procedure, departure.Intake},
-	{byelection.Procedure, byelection.Intake},
-	{purchase.Procedure, purchase.Intake},
-	{remedy.Inquiries, remedy.InquiryIntake},
-	{remedy.Challenges, remedy.ChallengeIntake},
-	{remedy.Complaints, remedy.ComplaintIntake},
-	{grant.Procedure, grant.Intake},
-	{project.Procedure, project.Intake},
+	{admission.Procedure, admission.Intake, ""},
+	{refusal.Procedure, refusal.Intake, ""},
+	{revision.Procedure, revision.Intake, ""},
+	{consent.Procedure, consent.Intake, Polls},
+	{convention.Procedure, convention.Intake, ""},
+	{programme.Procedure, programme.Intake, Elections},
+	{party.Procedure, party.Intake, ""},
+	{election.Procedure, election.Intake, Elections},
+	{recall.Procedure, recall.Intake, Elections},
+	{departure.Procedure, departure.Intake, Elections},
+	{byelection.Procedure, byelection.Intake, Elections},
+	{purchase.Procedure, purchase.Intake, Purchases},
+	{remedy.Inquiries, remedy.InquiryIntake, Purchases},
+	{remedy.Challenges, remedy.ChallengeIntake, Purchases},
+	{remedy.Complaints, remedy.ComplaintIntake, Purchases},
+	{grant.Procedure, grant.Intake, Purchases},
+	{project.Procedure, project.Intake, Purchases},
 }
 
 // All returns the procedures in the order of the catalogue.
@@ -74,4 +82,15 @@ func Find(kind procedure.Kind) (procedure.Procedure, bool) {
 		}
 	}
 	return procedure.Procedure{}, false
+}
+
+// Features returns, by kind, the feature without which a procedure cannot run. Procedures that need none are left out.
+func Features() map[procedure.Kind]string {
+	all := map[procedure.Kind]string{}
+	for _, e := range entries {
+		if e.feature != "" {
+			all[e.procedure().Kind] = e.feature
+		}
+	}
+	return all
 }

@@ -17,12 +17,12 @@ type formerRow struct {
 
 func (formerRow) TableName() string { return "unsealed_rolls" }
 
-// SealFormer seals the rolls from before there was a key for them, each in a transaction of its own: whatever ends the program, the next one
-// goes on with those that are left. Several programs may do it at once.
-func SealFormer(ctx context.Context, d *db.DB, seal func(tx *gorm.DB, number string) error) error {
+// SealFormer encrypts the rolls that an early release stored in plain text, as far as the query among selects them. Each has its own
+// transaction, so an interrupted run continues at the next start. Several programs may run it at once.
+func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error) error {
 	for {
 		var left []formerRow
-		if err := d.Read(ctx).Where("roll <> ''").Order("roll").Limit(1).Find(&left).Error; err != nil {
+		if err := d.Read(ctx).Where("roll <> '' AND roll IN (?)", among).Order("roll").Limit(1).Find(&left).Error; err != nil {
 			return fmt.Errorf("look for rolls that are not sealed: %w", err)
 		}
 		if len(left) == 0 {
@@ -44,11 +44,11 @@ func SealFormer(ctx context.Context, d *db.DB, seal func(tx *gorm.DB, number str
 	}
 }
 
-// Wipe writes the tables anew from which SealFormer has taken what was not sealed: until then it stands in parts of the files that are no longer
-// used. It needs as much room again on the disk; when it fails, the next start tries again.
+// Wipe rewrites the tables once all rolls are encrypted, to remove plain text from unused pages. It needs as much free disk space as they
+// take; if it fails, the next start tries again.
 func Wipe(ctx context.Context, d *db.DB) error {
 	var due []formerRow
-	if err := d.Read(ctx).Where("roll = ''").Find(&due).Error; err != nil || len(due) == 0 {
+	if err := d.Read(ctx).Limit(2).Find(&due).Error; err != nil || len(due) != 1 || due[0].Roll != "" {
 		return err
 	}
 	var err error

@@ -215,7 +215,7 @@ func testAppendJoin(t *testing.T, b Bundle) {
 
 // testAppendTitle: the title of a case is a text of the filing; the workflow does not know it.
 func testAppendTitle(t *testing.T, b Bundle) {
-	c, _, err := b.StartCase(t.Context(), filing("cmd-1"))
+	c, _, err := b.StartCase(t.Context(), Filing("cmd-1"))
 	require.NoError(t, err)
 	s := NewScript(c.Case)
 	s.Events[0] = procedure.NewEvent(procedure.CaseStarted, Now, Initiator, c.ID, procedure.Started{Filing: *c.Filing})
@@ -263,7 +263,7 @@ func testTampering(t *testing.T, b Bundle) {
 		require.NoError(t, err)
 		require.False(t, v.Whole(), how)
 	}
-	c, _, err := b.StartCase(t.Context(), filing("cmd-1"))
+	c, _, err := b.StartCase(t.Context(), Filing("cmd-1"))
 	require.NoError(t, err)
 	s := NewScript(c.Case)
 	AppendAll(t, b, s)

@@ -20,8 +20,8 @@ import (
 	"gongzhi/store"
 )
 
-// administers makes what is done in a context the deeds of an administrator of the district XW.
-func administers(t *testing.T, at time.Time) context.Context {
+// Administers makes what is done in a context the deeds of an administrator of the district XW.
+func Administers(t *testing.T, at time.Time) context.Context {
 	t.Helper()
 	return record.WithAuditActor(t.Context(), record.AuditActor{
 		By:   procedure.Actor{User: "admin", Name: "示例-管", Unit: "XW-BG", Role: procedure.Admin},
@@ -29,8 +29,8 @@ func administers(t *testing.T, at time.Time) context.Context {
 	})
 }
 
-// told is the record of deeds in words, the oldest first.
-func told(t *testing.T, b Bundle, f record.AuditFilter) (lines []string) {
+// AuditLines is the record of deeds in words, the oldest first.
+func AuditLines(t *testing.T, b Bundle, f record.AuditFilter) (lines []string) {
 	t.Helper()
 	page, err := b.AuditEntries(t.Context(), f)
 	require.NoError(t, err)
@@ -47,8 +47,8 @@ func told(t *testing.T, b Bundle, f record.AuditFilter) (lines []string) {
 // testAuditLog: whatever an administrator does leaves a line with what was before, in the same transaction, and what is refused leaves none.
 func testAuditLog(t *testing.T, b Bundle) {
 	SaveTree(t, b)
-	saveUsers(t, b, "li") // by the program itself
-	ctx := administers(t, Now)
+	SaveUsers(t, b, "li") // by the program itself
+	ctx := Administers(t, Now)
 	require.NoError(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "孙某"}, "secret hash"))
 	Refused(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "别人"}, "secret hash"), "user.exists")
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "p", User: "sun", Unit: "XW-01", Role: procedure.StreetOffice, From: "2026-01-01"}))
@@ -61,8 +61,8 @@ func testAuditLog(t *testing.T, b Bundle) {
 	require.NoError(t, b.RevokeDelegation(ctx, "d", Now))
 	own := notify.Default(notify.Kinds()[0])
 	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Template{Kind: own.Kind, Subject: "新标题", Text: own.Text}, "admin", Now))
-	require.NoError(t, b.EnterTerms(ctx, map[string]procedure.TermEntry{"0101": {Ends: calendar.Date{Year: 2027, Month: 3, Day: 1}, On: calendar.DateOf(Now)}}))
-	lines := told(t, b, record.AuditFilter{})
+	require.NoError(t, b.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出档案", Thing: "XW-ZR-2026-001"}))
+	lines := AuditLines(t, b, record.AuditFilter{})
 	require.Equal(t, []string{
 		"新建账号 sun 姓名:→孙某",
 		"任职 sun 岗位:→梧桐里街道办事处·街道社区办 任职起:→2026-01-01",
@@ -73,7 +73,7 @@ func testAuditLog(t *testing.T, b Bundle) {
 		"委托代办 sun 期限:→2026-09-01 至 2026-09-30",
 		"收回委托 sun 期限:2026-09-01 至 2026-09-30→",
 		"修改通知模板 " + string(own.Kind) + " 标题:" + own.Subject + "→新标题",
-		"填写届满日期 XW-01 新名社区:→2027-03-01",
+		"导出档案 XW-ZR-2026-001",
 	}, lines)
 	require.NotContains(t, strings.Join(Dump(t, b, "deeds"), "\n"), "secret")
 
@@ -84,15 +84,15 @@ func testAuditLog(t *testing.T, b Bundle) {
 	require.Equal(t, "admin 示例-管 示例区准入办·系统管理 192.0.2.7 "+Now.UTC().String(),
 		strings.Join([]string{last.By.User, last.By.Name, last.Post, last.Address, last.At.String()}, " "))
 	require.Equal(t, "8", page.Next)
-	require.Len(t, told(t, b, record.AuditFilter{Before: 8}), 7)
+	require.Len(t, AuditLines(t, b, record.AuditFilter{Before: 8}), 7)
 
 	for want, f := range map[int]record.AuditFilter{
 		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.AuditPost}, 1: {Area: "/T/LH/"}, // the words of messages are everybody's
 	} {
-		require.Len(t, told(t, b, f), want, "%+v", f)
+		require.Len(t, AuditLines(t, b, f), want, "%+v", f)
 	}
-	require.Empty(t, told(t, b, record.AuditFilter{Until: Now}))
-	require.Len(t, told(t, b, record.AuditFilter{From: Now, Until: Now.Add(time.Second), Of: "0101"}), 1)
+	require.Empty(t, AuditLines(t, b, record.AuditFilter{Until: Now}))
+	require.Len(t, AuditLines(t, b, record.AuditFilter{From: Now, Until: Now.Add(time.Second), Of: "0101"}), 1)
 
 	seen := record.AuditEntry{Kind: record.AuditRoll, What: "查看名单", Thing: "V-1"}
 	var g errgroup.Group
@@ -101,9 +101,9 @@ func testAuditLog(t *testing.T, b Bundle) {
 	}
 	require.NoError(t, g.Wait())
 	require.NoError(t, b.WriteDailyAudit(t.Context(), seen), "the program itself reads too")
-	require.Len(t, told(t, b, record.AuditFilter{Of: "V-1"}), 1)
-	require.NoError(t, b.WriteDailyAudit(administers(t, Now.AddDate(0, 0, 1)), seen))
-	require.Len(t, told(t, b, record.AuditFilter{Of: "V-1"}), 2, "another day")
+	require.Len(t, AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 1)
+	require.NoError(t, b.WriteDailyAudit(Administers(t, Now.AddDate(0, 0, 1)), seen))
+	require.Len(t, AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 2, "another day")
 }
 
 // testAuditChain: the record verifies, also while many write at once and after its oldest months have gone, and every change of it is seen.
@@ -119,7 +119,7 @@ func testAuditChain(t *testing.T, b Bundle) {
 	require.Zero(t, whole())
 	var g errgroup.Group
 	for i := range 20 {
-		ctx := administers(t, Now.AddDate(0, 0, i*10))
+		ctx := Administers(t, Now.AddDate(0, 0, i*10))
 		g.Go(func() error { return b.CreateUser(ctx, record.User{ID: fmt.Sprint("u", i), Name: "某"}, "hash") })
 	}
 	require.NoError(t, g.Wait())
@@ -153,7 +153,7 @@ func testOldAuditEntries(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	for month := range 12 {
-		ctx := administers(t, time.Date(2026, time.January+time.Month(month), 20, 9, 0, 0, 0, calendar.Zone))
+		ctx := Administers(t, time.Date(2026, time.January+time.Month(month), 20, 9, 0, 0, 0, calendar.Zone))
 		require.NoError(t, s.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: "admin"}))
 	}
 	require.NoError(t, s.ClearLeftovers(t.Context()))
@@ -177,8 +177,8 @@ func testOldAuditEntries(t *testing.T, b Bundle) {
 // password stays with the proposal.
 func testWatched(t *testing.T, b Bundle) {
 	SaveTree(t, b)
-	saveUsers(t, b, "li")
-	ctx := administers(t, Now)
+	SaveUsers(t, b, "li")
+	ctx := Administers(t, Now)
 	propose := func(w record.Watched) string {
 		t.Helper()
 		order, err := json.Marshal(w)
@@ -223,7 +223,7 @@ func testWatched(t *testing.T, b Bundle) {
 // testLastAdmin: of two administrators who end each other's posts, or shut each other's accounts, in the same moment one stays.
 func testLastAdmin(t *testing.T, b Bundle) {
 	SaveTree(t, b)
-	saveUsers(t, b, "a", "b", "c")
+	SaveUsers(t, b, "a", "b", "c")
 	for _, user := range []string{"a", "b"} {
 		require.NoError(t, b.SavePost(t.Context(), record.Post{ID: user, User: user, Unit: "XW-BG", Role: procedure.Admin, From: "2026-01-01"}))
 	}

@@ -27,7 +27,7 @@ func command(id string) record.Command {
 	return c
 }
 
-func filing(id string) record.StartCase {
+func Filing(id string) record.StartCase {
 	c := record.Command{Request: "digest of " + id}
 	c.ID = id
 	c.Action = procedure.ActStart
@@ -179,13 +179,13 @@ func testStartNumbers(t *testing.T, b Bundle) {
 	for i := range numbers {
 		g.Go(func() error {
 			if i%4 == 3 { // a filing that fails must give its number back
-				bad := filing(fmt.Sprint("bad", i))
+				bad := Filing(fmt.Sprint("bad", i))
 				bad.Files = []string{"missing"}
 				if _, _, err := b.StartCase(t.Context(), bad); err == nil {
 					return fmt.Errorf("a filing with a missing file was taken in")
 				}
 			}
-			c, fresh, err := b.StartCase(t.Context(), filing(fmt.Sprint("c", i)))
+			c, fresh, err := b.StartCase(t.Context(), Filing(fmt.Sprint("c", i)))
 			if err == nil && !fresh {
 				err = fmt.Errorf("not fresh")
 			}
@@ -205,7 +205,7 @@ func testStartIdempotent(t *testing.T, b Bundle) {
 	var g errgroup.Group
 	for range 10 {
 		g.Go(func() error {
-			c, _, err := b.StartCase(ctx, filing("c1"))
+			c, _, err := b.StartCase(ctx, Filing("c1"))
 			if err == nil && c.Case != "XW-ZR-2026-001" {
 				err = fmt.Errorf("number %s", c.Case)
 			}
@@ -213,7 +213,7 @@ func testStartIdempotent(t *testing.T, b Bundle) {
 		})
 	}
 	require.NoError(t, g.Wait())
-	c, fresh, err := b.StartCase(ctx, filing("c1"))
+	c, fresh, err := b.StartCase(ctx, Filing("c1"))
 	require.NoError(t, err)
 	require.False(t, fresh)
 	require.Equal(t, "XW-ZR-2026-001", c.Filing.Case)
@@ -228,7 +228,7 @@ func testStartIdempotent(t *testing.T, b Bundle) {
 	_, err = b.CaseFiling(ctx, "XW-ZR-2026-002")
 	Refused(t, err, store.CodeCase)
 
-	other := filing("c1")
+	other := Filing("c1")
 	other.Command.Request = "another"
 	_, _, err = b.StartCase(ctx, other)
 	Refused(t, err, store.CodeIdempotent)
@@ -238,7 +238,7 @@ func testStartIdempotent(t *testing.T, b Bundle) {
 		func(in *record.StartCase) { in.Prefix = "" },
 		func(in *record.StartCase) { in.Form = json.RawMessage(`{`) },
 	} {
-		in := filing("c2")
+		in := Filing("c2")
 		bad(&in)
 		_, _, err = b.StartCase(ctx, in)
 		Refused(t, err, store.CodeEvent)
@@ -249,14 +249,14 @@ func testStartIdempotent(t *testing.T, b Bundle) {
 func testStartReapply(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	again := func(id, number string, most int64) record.StartCase {
-		in := filing(id)
+		in := Filing(id)
 		follows := *in.Command.Filing
 		follows.Follows, follows.Most = number, most
 		in.Command.Filing = &follows
 		return in
 	}
 	for _, id := range []string{"c1", "c2", "c3"} {
-		_, _, err := b.StartCase(ctx, filing(id))
+		_, _, err := b.StartCase(ctx, Filing(id))
 		require.NoError(t, err)
 	}
 	for number, most := range map[string]int64{"XW-ZR-2026-001": 1, "XW-ZR-2026-002": 2, "XW-ZR-2026-003": 0} {
@@ -302,13 +302,13 @@ func testStartReapply(t *testing.T, b Bundle) {
 func testStartCounter(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	require.NoError(t, b.SetCounter(ctx, "XW", "ZR", 2026, 13))
-	c, _, err := b.StartCase(ctx, filing("c1"))
+	c, _, err := b.StartCase(ctx, Filing("c1"))
 	require.NoError(t, err)
 	require.Equal(t, "XW-ZR-2026-014", c.Case)
 	Refused(t, b.SetCounter(ctx, "XW", "ZR", 2026, 13), store.CodeCounter)
 
 	// The year is the civil year in China, not that of UTC.
-	in := filing("c2")
+	in := Filing("c2")
 	in.Command.At = time.Date(2026, 12, 31, 16, 0, 0, 0, time.UTC)
 	c, _, err = b.StartCase(ctx, in)
 	require.NoError(t, err)

@@ -15,7 +15,7 @@ import (
 func testFoldCorrected(t *testing.T, b Bundle) {
 	SaveTree(t, b)
 	ctx := t.Context()
-	filed, _, err := b.StartCase(ctx, filing("start"))
+	filed, _, err := b.StartCase(ctx, Filing("start"))
 	require.NoError(t, err)
 	say := func(id, opinion, fields string) {
 		c := record.Command{Request: id, Opinion: opinion, Fields: json.RawMessage(fields)}

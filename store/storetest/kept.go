@@ -91,7 +91,7 @@ func testAttachments(t *testing.T, b Bundle) {
 	theft.Files = []string{"f9"}
 	_, _, err = b.SubmitCommand(ctx, theft)
 	Refused(t, err, record.CodeAttachment)
-	in := filing("c4")
+	in := Filing("c4")
 	in.Files = []string{"f2"}
 	started, _, err := b.StartCase(ctx, in)
 	require.NoError(t, err)

@@ -50,7 +50,7 @@ func testListsBrought(t *testing.T, b Bundle) {
 func testListsAdmitted(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Path: "/0101/"}))
-	start := filing("start")
+	start := Filing("start")
 	start.Form = json.RawMessage(`{"title":"摸底","content":"引导调查员入户","start":"2026-10-26","end":"2026-12-20","communities":["0101"]}`)
 	c, _, err := b.StartCase(ctx, start)
 	require.NoError(t, err)

@@ -22,7 +22,7 @@ func tick() notify.Tick { return notify.Tick{Engine: Now, Case: Now, Channels: n
 func staff(t *testing.T, b Bundle) {
 	t.Helper()
 	SaveTree(t, b)
-	saveUsers(t, b, "li", "wang", "zhou", "sun", "zhao", "past", "off")
+	SaveUsers(t, b, "li", "wang", "zhou", "sun", "zhao", "past", "off")
 	for i, p := range []record.Post{
 		{User: "li", Unit: "XW-BG", Role: "admission.office"}, {User: "wang", Unit: "XW-BG", Role: "admission.office"},
 		{User: "zhou", Unit: "XW-01", Role: "street.office"}, {User: "sun", Unit: "XW-CZ", Role: "department.officer"},
@@ -35,8 +35,8 @@ func staff(t *testing.T, b Bundle) {
 	require.NoError(t, b.ChangeUser(t.Context(), "off", record.UserChange{Disabled: new(true)}))
 }
 
-// outboxOf lists what waits: kind and holder.
-func outboxOf(t *testing.T, b Bundle) []string {
+// OutboxOf lists what waits: kind and holder.
+func OutboxOf(t *testing.T, b Bundle) []string {
 	t.Helper()
 	var list []string
 	rows, err := b.Raw(t).QueryContext(t.Context(), "SELECT source, unit, role, user_id, body FROM outbox ORDER BY at, source")
@@ -61,12 +61,12 @@ func testOutbox(t *testing.T, b Bundle) {
 		"moved XW-BG admission.office zhao", "moved XW-BG admission.office", "reopened XW-BG admission.office",
 		"opened XW-01 street.office", "opened XW-02 street.office", "copied XW-GV district.leader", "closed XW-CZ  sun",
 	}
-	require.Equal(t, want, outboxOf(t, b))
+	require.Equal(t, want, OutboxOf(t, b))
 	for _, e := range s.Events { // what was recorded is not told again
 		_, err := b.Append(t.Context(), s.Number, []procedure.Event{e})
 		require.NoError(t, err)
 	}
-	require.Equal(t, want, outboxOf(t, b))
+	require.Equal(t, want, OutboxOf(t, b))
 
 	// One by one is as all at once: a message says what is true after its event.
 	one := Full("XW-ZR-2026-002")
@@ -77,7 +77,7 @@ func testOutbox(t *testing.T, b Bundle) {
 		_, err := b.Append(t.Context(), one.Number, []procedure.Event{e})
 		require.NoError(t, err)
 	}
-	require.Len(t, outboxOf(t, b), 2*len(want))
+	require.Len(t, OutboxOf(t, b), 2*len(want))
 	bodies := func(number string) (list []string) {
 		for _, row := range Dump(t, b, "outbox") {
 			if strings.Contains(row, "case_number="+number) {
@@ -96,11 +96,11 @@ func testOutboxRebuild(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	_, err = b.Rebuild(t.Context())
 	require.NoError(t, err)
-	require.Empty(t, outboxOf(t, b))
+	require.Empty(t, OutboxOf(t, b))
 	next := NewScript("XW-ZR-2026-002")
 	next.Task(Office, 3)
 	AppendAll(t, b, next)
-	require.Len(t, outboxOf(t, b), 1, "the control: an append does")
+	require.Len(t, OutboxOf(t, b), 1, "the control: an append does")
 }
 
 // messagesOf lists what a user can read: kind and state, newest first.

@@ -51,7 +51,7 @@ func testTemplates(t *testing.T, b Bundle) {
 }
 
 func testChoices(t *testing.T, b Bundle) {
-	saveUsers(t, b, "li")
+	SaveUsers(t, b, "li")
 	ctx := t.Context()
 	c, err := b.NotifyChoice(ctx, "li")
 	require.NoError(t, err)

@@ -73,7 +73,7 @@ func testSealed(t *testing.T, b Bundle) {
 
 // testSealedLater: rows from before there was a key are read, and sealed when the program starts.
 func testSealedLater(t *testing.T, b Bundle) {
-	saveUsers(t, b, "li", "wang")
+	SaveUsers(t, b, "li", "wang")
 	ctx := t.Context()
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", robot()))
 	require.NoError(t, b.SaveNotifyChoice(ctx, "wang", mailing()))
@@ -87,7 +87,7 @@ func testSealedLater(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, robot(), kept, "a row in plain text is read")
 	for range 2 {
-		require.NoError(t, b.SealWith(ctx, sealKey))
+		require.NoError(t, b.SealWith(ctx, SealKey))
 		require.NotContains(t, choiceColumn(t, b, "li"), "SIGNINGKEY")
 		require.NotContains(t, choiceColumn(t, b, "li"), "ROBOTKEY")
 		kept, err = b.NotifyChoice(ctx, "li")
@@ -99,7 +99,7 @@ func testSealedLater(t *testing.T, b Bundle) {
 
 // testSealedMoved: who writes to the database cannot have somebody else's robot told what is for him.
 func testSealedMoved(t *testing.T, b Bundle) {
-	saveUsers(t, b, "li", "wang")
+	SaveUsers(t, b, "li", "wang")
 	ctx := t.Context()
 	for _, user := range []string{"li", "wang"} {
 		require.NoError(t, b.SaveNotifyChoice(ctx, user, robot()))

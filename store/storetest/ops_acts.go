@@ -19,7 +19,7 @@ func everythingOf(code string) record.Scope {
 }
 
 func testOpsActs(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	ctx := t.Context()
 	seen := fixed{kind: ops.Overdue, found: []ops.Finding{finding("a", "XW-BG", Now, caseOwn)}}
 	Sweep(t, b, Now, seen)

@@ -76,7 +76,7 @@ func finding(cause, unit string, since time.Time, cases ...string) ops.Finding {
 }
 
 func testOpsFold(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	ctx := t.Context()
 	at := func(minute int) time.Time { return Now.Add(time.Duration(minute) * time.Minute) }
 	late := finding("a", "XW-BG", Now.Add(-time.Hour), caseOwn, caseOther)
@@ -181,7 +181,7 @@ func testOpsConcurrent(t *testing.T, b Bundle) {
 // testOpsStanding: a cause that somebody closed while it stood is followed until it has gone. A case whose row is lost has nothing to
 // show.
 func testOpsStanding(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	ctx := t.Context()
 	standing := func() []string {
 		causes, err := b.StandingCauses(ctx, ops.Disagree)
@@ -209,7 +209,7 @@ func testOpsStanding(t *testing.T, b Bundle) {
 }
 
 func testOpsLists(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	ctx := t.Context()
 	day := 24 * time.Hour
 	Sweep(t, b, Now,

@@ -49,7 +49,7 @@ func testFaults(t *testing.T, b Bundle) {
 
 // testProposals: one second person, and never the one who proposed it.
 func testProposals(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	ctx := t.Context()
 	Sweep(t, b, Now, fixed{kind: ops.Code, found: []ops.Finding{finding("a", "XW-BG", Now, caseOwn)}})
 	p := ops.Proposal{

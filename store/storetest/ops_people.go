@@ -81,7 +81,7 @@ func firstOf(t *testing.T, b Bundle, id string) []ops.Affected {
 // A post that nobody holds today is one line with all that waits for it; an appointment mends it at once, whatever the record says.
 func testOpsUnmanned(t *testing.T, b Bundle) {
 	SaveTree(t, b)
-	saveUsers(t, b, "li", "zhao")
+	SaveUsers(t, b, "li", "zhao")
 	ctx := t.Context()
 	detector := ops.UnmannedDetector{Tasks: b.Reader()}
 	post := record.Post{ID: "1", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-01-01"}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/store"
 )
 
-func saveUsers(t *testing.T, b Bundle, ids ...string) {
+func SaveUsers(t *testing.T, b Bundle, ids ...string) {
 	t.Helper()
 	for _, id := range ids {
 		require.NoError(t, b.CreateUser(t.Context(), record.User{ID: id, Name: "示例-" + id}, "hash of "+id))
@@ -20,7 +20,7 @@ func saveUsers(t *testing.T, b Bundle, ids ...string) {
 
 func testHolders(t *testing.T, b Bundle) {
 	SaveTree(t, b)
-	saveUsers(t, b, "li", "off", "past")
+	SaveUsers(t, b, "li", "off", "past")
 	ctx := t.Context()
 	for _, p := range []record.Post{
 		{ID: "1", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办经办"},
@@ -118,7 +118,7 @@ func testHolders(t *testing.T, b Bundle) {
 func testAccounts(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	SaveTree(t, b)
-	saveUsers(t, b, "li", "sun")
+	SaveUsers(t, b, "li", "sun")
 	Refused(t, b.CreateUser(ctx, record.User{ID: "li", Name: "别人"}, "other hash"), store.CodeUserExists)
 	err := b.SavePost(ctx, record.Post{User: "li", Unit: "XW-BG", Role: "admission.office", From: "2026-01-01"})
 	require.NoError(t, err)
@@ -178,7 +178,7 @@ func testManyAccounts(t *testing.T, b Bundle) {
 	for i := range logins {
 		logins[i] = fmt.Sprintf("clerk%03d", i)
 	}
-	saveUsers(t, b, logins...)
+	SaveUsers(t, b, logins...)
 	last := logins[len(logins)-1]
 	require.NoError(t, b.SavePost(ctx, record.Post{User: last, Unit: "XW-BG", Role: "admission.office", From: "2026-01-01"}))
 	for _, f := range []record.UserFilter{{Unit: "XW-BG"}, {Text: "示例区准入办"}, {Text: last}} {
@@ -211,7 +211,7 @@ func testManyAccounts(t *testing.T, b Bundle) {
 func testFoundPeople(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	SaveTree(t, b)
-	saveUsers(t, b, "li", "sun", "wang", "off", "past", "idle")
+	SaveUsers(t, b, "li", "sun", "wang", "off", "past", "idle")
 	for _, p := range []record.Post{
 		{User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办经办", From: "2026-01-01"},
 		{User: "li", Unit: "XW-01", Role: "street.head", RoleName: "街道主要负责人", From: "2026-01-01"},
@@ -269,7 +269,7 @@ func testFoundPeople(t *testing.T, b Bundle) {
 
 func testDelegations(t *testing.T, b Bundle) {
 	ctx := t.Context()
-	saveUsers(t, b, "li", "wang", "sun")
+	SaveUsers(t, b, "li", "wang", "sun")
 	d := record.Delegation{ID: "d1", From: "li", To: "wang", Kinds: []procedure.Kind{Kind}, Begin: "2026-09-01", End: "2026-09-30"}
 	require.NoError(t, b.SaveDelegation(ctx, d))
 	d.FromName, d.ToName = "示例-li", "示例-wang"

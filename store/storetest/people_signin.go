@@ -11,8 +11,8 @@ import (
 )
 
 func testFactors(t *testing.T, b Bundle) {
-	ctx := administers(t, Now)
-	saveUsers(t, b, "li", "sun")
+	ctx := Administers(t, Now)
+	SaveUsers(t, b, "li", "sun")
 	f, err := b.Factor(ctx, "li")
 	require.NoError(t, err)
 	require.False(t, f.On())
@@ -70,12 +70,12 @@ func testFactors(t *testing.T, b Bundle) {
 	f, err = b.Factor(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, record.Factor{}, f)
-	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"}, told(t, b, record.AuditFilter{Thing: "li"}))
+	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"}, AuditLines(t, b, record.AuditFilter{Thing: "li"}))
 }
 
 func testPasswords(t *testing.T, b Bundle) {
 	ctx := t.Context()
-	saveUsers(t, b, "li", "sun")
+	SaveUsers(t, b, "li", "sun")
 	u, _, err := b.UserByLogin(ctx, "li")
 	require.NoError(t, err)
 	require.True(t, u.PasswordSince.Equal(Now))

@@ -30,7 +30,7 @@ func partners(state string) procedure.Registered {
 func File(tb testing.TB, s *store.Store, kind procedure.Kind, district, unit string, at time.Time, form string) *Script {
 	tb.Helper()
 	by := procedure.Actor{User: "u-" + unit, Name: "示例-经办", Unit: unit, Role: procedure.CommunityDirector}
-	start := filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))
+	start := Filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))
 	start.Command.Actor, start.Title, start.Form = by, "结对共建", json.RawMessage(form)
 	start.Command.Filing = &procedure.Filing{Kind: kind, Version: 1, District: district, Initiator: by, Clock: procedure.RealClock()}
 	filed, _, err := s.StartCase(tb.Context(), start)

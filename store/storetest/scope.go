@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
@@ -48,7 +47,7 @@ var (
 	caseCity  = "U-ZR-2026-001"  // another city
 )
 
-func saveCases(t *testing.T, b Bundle) (own, other *Script) {
+func SaveCases(t *testing.T, b Bundle) (own, other *Script) {
 	t.Helper()
 	SaveTree(t, b)
 	own, other = NewScript(caseOwn), NewScript(caseOther)
@@ -67,17 +66,19 @@ func saveCases(t *testing.T, b Bundle) (own, other *Script) {
 	return own, other
 }
 
-func testScopeCases(t *testing.T, b Bundle) {
-	own, _ := saveCases(t, b)
-	all := []string{caseOwn, caseOther, caseLH, caseCity}
-	for _, number := range all {
-		require.NoError(t, b.PreparePoll(t.Context(), ballot.Terms{Number: number, District: "XW", Unit: "XW-01"}))
-	}
-	for name, c := range map[string]struct {
-		scope record.Scope
-		want  []string
-	}{
-		"everything":           {Everything, all},
+// ScopeCases are the numbers of the cases that SaveCases writes.
+var ScopeCases = []string{caseOwn, caseOther, caseLH, caseCity}
+
+// Visible is a scope with those of ScopeCases that it may see.
+type Visible struct {
+	Scope record.Scope
+	Want  []string
+}
+
+// Scopes returns the scopes against which every list of cases is tested, by name.
+func Scopes() map[string]Visible {
+	return map[string]Visible{
+		"everything":           {Everything, ScopeCases},
 		"nothing":              {record.Scope{}, nil},
 		"empty path":           {record.Scope{{Paths: []string{""}}}, nil},
 		"empty user":           {record.Scope{{Users: []string{""}}}, nil},
@@ -99,31 +100,30 @@ func testScopeCases(t *testing.T, b Bundle) {
 		"stranger":             {record.Scope{{Users: []string{"nobody"}}}, nil},
 		"wildcard is no path":  {record.Scope{{Paths: []string{"/%/"}}}, nil},
 		"underscore is no any": {record.Scope{{Paths: []string{"/_/"}}}, nil},
-	} {
-		page, err := b.Cases(t.Context(), c.scope, record.CaseFilter{})
+	}
+}
+
+func testScopeCases(t *testing.T, b Bundle) {
+	own, _ := SaveCases(t, b)
+	all := ScopeCases
+	for name, c := range Scopes() {
+		page, err := b.Cases(t.Context(), c.Scope, record.CaseFilter{})
 		require.NoError(t, err, name)
 		var got []string
 		for _, item := range page.Items {
 			got = append(got, item.Number)
 		}
-		require.ElementsMatch(t, c.want, got, name)
-		polls, err := b.PollPage(t.Context(), c.scope, ballot.PollFilter{})
-		require.NoError(t, err, name)
-		got = nil
-		for _, item := range polls.Items {
-			got = append(got, item.Number)
-		}
-		require.ElementsMatch(t, c.want, got, "the votes of %s", name)
+		require.ElementsMatch(t, c.Want, got, name)
 		for _, number := range all {
-			_, err := b.Case(t.Context(), c.scope, number)
-			if slices.Contains(c.want, number) {
+			_, err := b.Case(t.Context(), c.Scope, number)
+			if slices.Contains(c.Want, number) {
 				require.NoError(t, err, name)
 			} else {
 				Refused(t, err, store.CodeCase)
 			}
 		}
-		_, err = b.Task(t.Context(), c.scope, own.Number+"/2")
-		if slices.Contains(c.want, caseOwn) {
+		_, err = b.Task(t.Context(), c.Scope, own.Number+"/2")
+		if slices.Contains(c.Want, caseOwn) {
 			require.NoError(t, err, name)
 		} else {
 			Refused(t, err, store.CodeTask)
@@ -142,7 +142,7 @@ func testScopeCases(t *testing.T, b Bundle) {
 }
 
 func testScopeBoxes(t *testing.T, b Bundle) {
-	own, _ := saveCases(t, b)
+	own, _ := SaveCases(t, b)
 	ctx := t.Context()
 	office := record.Scope{{Holders: []procedure.Holder{{Unit: "XW-BG", Role: "admission.office"}}, Users: []string{"li"}}}
 	ids := func(s record.Scope, f record.TaskFilter) []string {
@@ -238,7 +238,7 @@ func testScopePrefix(t *testing.T, b Bundle) {
 
 // testScopeMove: when a unit moves in the tree, its cases move with it, and a rebuild finds the same places.
 func testScopeMove(t *testing.T, b Bundle) {
-	saveCases(t, b)
+	SaveCases(t, b)
 	sees := func(path string, want bool) {
 		t.Helper()
 		_, err := b.Case(t.Context(), record.Scope{{Paths: []string{path}}}, caseOwn)
@@ -322,7 +322,7 @@ func testPageWalk(t *testing.T, b Bundle) {
 
 func testPageCursor(t *testing.T, b Bundle) {
 	ctx := t.Context()
-	saveCases(t, b)
+	SaveCases(t, b)
 	page, err := b.Cases(ctx, Everything, record.CaseFilter{Limit: 1})
 	require.NoError(t, err)
 	require.NotEmpty(t, page.Next)
@@ -357,7 +357,7 @@ func testPageCursor(t *testing.T, b Bundle) {
 }
 
 func testPageFilter(t *testing.T, b Bundle) {
-	own, _ := saveCases(t, b)
+	own, _ := SaveCases(t, b)
 	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: caseOwn + "/3", Rung: procedure.RungRed})
 	own.Add(procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing})
 	AppendAll(t, b, own)

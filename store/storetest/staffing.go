@@ -11,7 +11,7 @@ import (
 
 // testStaffing: units, accounts and posts come together or not at all, and no post twice.
 func testStaffing(t *testing.T, b Bundle) {
-	ctx, tables := administers(t, Now), []string{"units", "users", "posts", "deeds"}
+	ctx, tables := Administers(t, Now), []string{"units", "users", "posts", "deeds"}
 	c := record.Staffing{
 		Units: []record.Unit{{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"}},
 		Users: []record.User{{ID: "lin", Name: "示例-林杏"}}, Hashes: map[string]string{"lin": "hash"},

@@ -54,7 +54,7 @@ var empty Template
 func Open(tb testing.TB) *store.Store {
 	tb.Helper()
 	s := empty.Copy(tb, options())
-	require.NoError(tb, s.SealWith(tb.Context(), sealKey))
+	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
 	return s
 }
 
@@ -71,12 +71,12 @@ func OpenURL(tb testing.TB, url string) *store.Store {
 	s, err := store.Open(tb.Context(), o)
 	require.NoError(tb, err)
 	tb.Cleanup(func() { require.NoError(tb, s.Close()) })
-	require.NoError(tb, s.SealWith(tb.Context(), sealKey))
+	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
 	return s
 }
 
-// sealKey is the key for what people entrust to the store.
-var sealKey = [32]byte{1, 2, 3}
+// SealKey is the key for what people entrust to the store.
+var SealKey = [32]byte{1, 2, 3}
 
 // Bundle is what one test of a suite works with.
 type Bundle struct {
@@ -101,7 +101,7 @@ func (b Bundle) Raw(tb testing.TB) *sql.DB {
 // Postgres tells whether the database is PostgreSQL.
 func (b Bundle) Postgres() bool { return !strings.HasPrefix(b.URL, "sqlite:") }
 
-// Run runs the suite of the store, without that of votes; url gives each test an empty database of its own.
+// Run runs the suite of the core store; url gives each test an empty database of its own.
 func Run(t *testing.T, url func(testing.TB) string) {
 	Suite(t, url, map[string]func(*testing.T, Bundle){
 		"Definitions":             testDefinitions,
@@ -123,28 +123,9 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Fold/Cards":              testFoldCards,
 		"Fold/Completion":         testFoldCompletion,
 		"Family":                  testFamily,
-		"Counts":                  testCounts,
-		"Electorate":              testElectorate,
-		"Electorate/Handouts":     testHandouts,
-		"Electorate/Former":       testFormerRoll,
-		"SecretBallot":            testSecretBallot,
-		"Rolls/SecretChanges":     testSecretChanges,
-		"Schema/Grows":            testSchemaGrows,
-		"Rolls/Sealed":            testRollsSealed,
-		"Rolls/Erased":            testErasure,
-		"Rolls/Held":              testErasureWaits,
 		"People/Staffing":         testStaffing,
 		"Page/Standings":          testStandings,
-		"Terms":                   testTerms,
-		"Contracts":               testContracts,
-		"Suppliers":               testSuppliers,
-		"Letters":                 testLetters,
-		"Offers/Sealed":           testSealedOffers,
-		"Offers/Late":             testLateOffers,
-		"Offers/Former":           testFormerOffers,
-		"Suppliers/Password":      testSupplierPassword,
-		"Suppliers/Mandate":       testMandate,
-		"Names":                   testNames,
+		"TableAnswers":            testTableAnswers,
 		"Feed":                    testFeed,
 		"Command/Idempotent":      testCommandIdempotent,
 		"Command/Concurrent":      testCommandConcurrent,
@@ -263,6 +244,15 @@ func Suite(t *testing.T, url func(testing.TB) string, tests map[string]func(*tes
 	}
 }
 
+// SuiteWith is Suite for tests that need more than a Bundle, such as the store of a feature.
+func SuiteWith[B any](t *testing.T, url func(testing.TB) string, wrap func(Bundle) B, tests map[string]func(*testing.T, B)) {
+	wrapped := map[string]func(*testing.T, Bundle){}
+	for name, test := range tests {
+		wrapped[name] = func(t *testing.T, b Bundle) { test(t, wrap(b)) }
+	}
+	Suite(t, url, wrapped)
+}
+
 // Refused asks for a refusal with a stable code.
 func Refused(tb testing.TB, err error, want string) {
 	tb.Helper()
@@ -275,11 +265,11 @@ func Refused(tb testing.TB, err error, want string) {
 func SameRows(t *testing.T, a, b string) {
 	t.Helper()
 	Same(t, a, b, everyTable, func(s Bundle) {
-		saveCases(t, s)
+		SaveCases(t, s)
 		AppendAll(t, s, Full("XW-ZR-2026-009"))
 		_, _, err := s.SubmitCommand(t.Context(), command("c1"))
 		require.NoError(t, err)
-		_, _, err = s.StartCase(t.Context(), filing("c2"))
+		_, _, err = s.StartCase(t.Context(), Filing("c2"))
 		require.NoError(t, err)
 		_, err = s.Rebuild(t.Context())
 		require.NoError(t, err)

@@ -5,9 +5,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 // stockContract puts the contract of the samples into the world.
@@ -15,7 +15,7 @@ func stockContract(w *servertest.World) {
 	w.T.Helper()
 	l, err := contracts.LoadLimits()
 	require.NoError(w.T, err)
-	terms := storetest.AContract("HT-1")
-	_, err = w.WriteContract(w.T.Context(), "c1", contracts.Entry{Key: "k1", By: procedure.Actor{User: "street", Name: "示例-周六"}, At: w.Now, Agreed: &terms}, l, calendar.DateOf(w.Now))
+	terms := purchasestest.AContract("HT-1")
+	_, err = purchasestest.Store(w).WriteContract(w.T.Context(), "c1", contracts.Entry{Key: "k1", By: procedure.Actor{User: "street", Name: "示例-周六"}, At: w.Now, Agreed: &terms}, l, calendar.DateOf(w.Now))
 	require.NoError(w.T, err)
 }

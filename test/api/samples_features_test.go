@@ -19,7 +19,6 @@ import (
 	"gongzhi/server/residents"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 func staffSamples() map[string]sample {
@@ -43,7 +42,7 @@ func forecastSamples() map[string]sample {
 
 func contractSamples() map[string]sample {
 	of := "/contracts/c1"
-	body, err := json.Marshal(storetest.AContract("HT-1"))
+	body, err := json.Marshal(purchasestest.AContract("HT-1"))
 	if err != nil {
 		panic(err) // texts and numbers
 	}
@@ -181,14 +180,14 @@ func pollSamples() map[string]sample {
 	code := `{"code":"` + pollstest.Secret().Code(servertest.PollNumber, "0003") + `"`
 	objected := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.Over(t)
-		_, err := v.Store.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{ID: "o1", About: "result", Who: "示例-业主甲", Text: "票数不对", At: servertest.Monday})
+		_, err := v.Polls.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{ID: "o1", About: "result", Who: "示例-业主甲", Text: "票数不对", At: servertest.Monday})
 		require.NoError(t, err)
 		return v
 	}
 	open := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t) }
 	held := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
-		_, err := v.Store.HoldPoll(t.Context(), servertest.PollNumber, ballot.Gap{Size: 9, Leaves: 2, Note: "n", Signed: servertest.Monday, Found: servertest.Monday})
+		_, err := v.Polls.HoldPoll(t.Context(), servertest.PollNumber, ballot.Gap{Size: 9, Leaves: 2, Note: "n", Signed: servertest.Monday, Found: servertest.Monday})
 		require.NoError(t, err)
 		return v
 	}

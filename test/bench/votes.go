@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	pollstore "gongzhi/internal/features/polls/store"
 	"strconv"
 	"time"
 
@@ -112,8 +113,8 @@ func (l *laps) lap(name string) {
 
 // acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
 func acts(s *store.Store, secret ballot.Secret, l *laps) *ballot.Activities {
-	keeper := &ballot.Keeper{Store: s, Secret: secret, Now: time.Now}
-	return &ballot.Activities{Store: s, Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
+	keeper := &ballot.Keeper{Store: pollstore.New(s), Secret: secret, Now: time.Now}
+	return &ballot.Activities{Store: pollstore.New(s), Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
 		l.lap("close")
 		_, err := keeper.Checkpoint(ctx, number)
 		l.lap("checkpoint")
@@ -157,7 +158,7 @@ func openPoll(ctx context.Context, s *store.Store, secret ballot.Secret, number 
 
 func addRoll(ctx context.Context, s *store.Store, number string, n int) error {
 	lines := estate(n)
-	_, err := s.AddRoll(ctx, number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
+	_, err := pollstore.New(s).AddRoll(ctx, number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
 		Total: rules.Weight{Heads: int64(n), Area: int64(n) * homeArea}, Why: "导入", By: "示例-度量", At: time.Now()})
 	return err
 }
@@ -185,7 +186,7 @@ func expected(n int, all int) rules.Totals {
 
 // counted makes sure that every ballot that was accepted is in the count, and no other.
 func counted(ctx context.Context, s *store.Store, number string, n, all int) error {
-	t, err := s.CountBallots(ctx, number)
+	t, err := pollstore.New(s).CountBallots(ctx, number)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	pollstore "gongzhi/internal/features/polls/store"
 	"io"
 	"net/http"
 	"net/url"
@@ -125,7 +126,7 @@ func castAll(ctx context.Context, s *store.Store, address, number string, n int)
 			batch[i] = ballot.Cast{Number: number, Voter: voterNo(voter, n), Choice: choice(voter), Channel: ballot.Web,
 				Request: "bench-" + strconv.Itoa(voter)}
 		}
-		for _, end := range s.Cast(ctx, batch, same) {
+		for _, end := range pollstore.New(s).Cast(ctx, batch, same) {
 			if end.Err != nil {
 				return end.Err
 			}

@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"fmt"
+	purchasestore "gongzhi/internal/features/purchases/store"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -59,7 +60,7 @@ func (w *World) online(s *supplier) *Client {
 	hash, err := passwordHash() // registering on the page would cost a real password hash
 	if err == nil {
 		account := bidding.Supplier{ID: s.code, Code: s.code, Name: s.name, Contact: "联系人", Phone: "02800000000", At: w.Now(), Notice: 1}
-		err = w.program.Store.AddSupplier(context.Background(), account, hash)
+		err = purchasestore.New(w.program.Store).AddSupplier(context.Background(), account, hash)
 	}
 	if err != nil {
 		w.Fatalf("sim.account", "", "%v", err)

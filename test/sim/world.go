@@ -30,6 +30,7 @@ type World struct {
 
 	models     []Model
 	model      Model
+	without    []string // features that the program lacks
 	program    *app.InProcess
 	engine     *memengine.Engine
 	engineNow  time.Time
@@ -72,7 +73,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	w.engineNow = time.Now()
 	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim"}
 	var err error
-	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w})); err != nil {
+	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w}), w.without...); err != nil {
 		return err
 	}
 	w.engine.Register(w.program.Activities...)

@@ -3,6 +3,7 @@ package system
 import (
 	"context"
 	crand "crypto/rand"
+	pollstore "gongzhi/internal/features/polls/store"
 	"net/url"
 	"sync"
 	"sync/atomic"
@@ -21,7 +22,8 @@ import (
 // box is a ballot box over a PostgreSQL that may be killed.
 type box struct {
 	ballot.Box
-	store  *store.Store
+	core   *store.Store
+	store  *pollstore.Store
 	server *pgtest.Instance
 	number string
 	voters []ballot.Voter
@@ -43,14 +45,15 @@ func openBox(t *testing.T, unsafe bool) *box {
 	ctx := t.Context()
 	require.NoError(t, store.Migrate(ctx, dsn))
 	var err error
-	b.store, err = store.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
+	b.core, err = store.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
 	require.NoError(t, err)
-	require.NoError(t, b.store.SealWith(ctx, ballot.Secret{1}))
+	b.store = pollstore.New(b.core)
+	require.NoError(t, b.core.SealWith(ctx, ballot.Secret{1}))
 	same := func(now time.Time) time.Time { return now }
 	b.Box = ballot.Box{Store: b.store, Clock: same}
 	t.Cleanup(func() {
 		b.Wait()
-		require.NoError(t, b.store.Close())
+		require.NoError(t, b.core.Close())
 	})
 
 	rule, err := rules.FindConsentRule("seed75.of_all")
@@ -168,7 +171,7 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 			}
 		}
 		require.NotEmpty(t, silent, "PostgreSQL did not die under load: the round proves nothing")
-		require.Error(t, b.store.Ping(t.Context()), "PostgreSQL did not die")
+		require.Error(t, b.core.Ping(t.Context()), "PostgreSQL did not die")
 		require.NoError(t, b.server.Start(t.Context()))
 		b.answers(t)
 		require.Empty(t, b.lost(t, all), "round %d", round)

@@ -27,6 +27,9 @@ var (
 		"gongzhi/server/reporting", "gongzhi/server/residents"}
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
+	// featureStores are what the store of a feature builds on, and modules what a feature is assembled from.
+	featureStores = join(pure, []string{"internal/notify", "internal/personal", "store"})
+	modules       = join(services, []string{"internal/notify", "internal/ops", "internal/personal", "internal/roll", "store"})
 	// effects reach outside of the process. Pure packages and workflows stay away from them.
 	effects = []string{"os", "net", "syscall", "database/sql", "log"}
 	// frameworks stay away from the pure packages.
@@ -50,7 +53,7 @@ var Table = []Rule{
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
-	{Folder: "activities", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/notify"}), Never: []string{gin, gorm, server}},
+	{Folder: "activities", Ours: join(pure, []string{"internal/notify"}), Never: []string{gin, gorm, server}},
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
 	// A forecast plays a workflow that it is handed, and knows what activities are asked; it can reach none of them.
 	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
@@ -61,7 +64,7 @@ var Table = []Rule{
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/features/elections/electorate", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
@@ -70,17 +73,10 @@ var Table = []Rule{
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Who is on a roll is sealed and found in one way, whatever the roll is for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
-	// Votes stand beside cases in the store as they do outside of it. What they need of files is handed in.
-	{Folder: "store/polls", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/groupcommit", "internal/ops", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	// What is counted on paper stands beside the votes whose ballots are cast here: it has no voters.
-	{Folder: "store/counts", Ours: join(pure, []string{"internal/features/elections/count", "store/db"}), Never: []string{temporal, gin}},
-	{Folder: "store/electorates", Ours: join(pure, []string{"internal/features/elections/electorate", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/contracts", Ours: join(pure, []string{"internal/features/purchases/contracts", "store/db"}), Never: []string{temporal, gin}},
-	{Folder: "store/bidding", Ours: join(pure, []string{"internal/features/purchases/bidding", "store/db", "store/rolls"}), Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/bidding", "internal/features/purchases/contracts", "internal/features/elections/count", "internal/features/elections/electorate", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// What people bring as a table is read in one place, which knows nothing of what the table is for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
-	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
 	// How a notice stands on paper: it is handed the text, and knows no case.
 	{Folder: "internal/noticedoc", Never: join(frameworks, effects)},
 	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
@@ -115,7 +111,7 @@ var Table = []Rule{
 	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
 	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/noticedoc", "server/rest"}), Never: frameworks},
-	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "server/rest"}), Never: frameworks},
+	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/ops", "server/rest"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
@@ -130,7 +126,13 @@ var Table = []Rule{
 	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
 
-	// A feature imports the core and itself, and no other feature. Its handlers reach neither the database nor the engine.
+	// A feature imports the core and itself, and no other feature. Only its store uses GORM; its handlers reach neither the database nor the engine.
+	{Folder: "internal/features/polls", Ours: modules, Never: join(frameworks, []string{database})},
+	{Folder: "internal/features/polls/store", Ours: join(featureStores, []string{"internal/features/polls/ballot", "internal/groupcommit", "internal/ops"}), Never: []string{temporal, gin}},
+	{Folder: "internal/features/elections", Ours: modules, Never: join(frameworks, []string{database})},
+	{Folder: "internal/features/elections/store", Ours: join(featureStores, []string{"internal/features/elections/count", "internal/features/elections/electorate"}), Never: []string{temporal, gin}},
+	{Folder: "internal/features/purchases", Ours: modules, Never: join(frameworks, []string{database})},
+	{Folder: "internal/features/purchases/store", Ours: join(featureStores, []string{"internal/features/purchases/bidding", "internal/features/purchases/contracts"}), Never: []string{temporal, gin}},
 	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/features/polls/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
 	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/features/polls/ballot"}), Never: frameworks},
 	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/noticedoc", "internal/roll"}), Never: []string{temporal, gorm}},

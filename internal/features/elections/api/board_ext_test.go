@@ -69,10 +69,10 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	require.Equal(t, 1, people())
 
 	vote := electionstest.Files(w, t, recall.Kind, "BM", recall.Form{Community: "0101"}, recall.Facts{Community: "0101"})
-	require.NoError(t, w.Store.OpenBallot(t.Context(), vote, count.Ballot{N: 1, Kind: count.Recall, Day: opening.Day}))
+	require.NoError(t, electionstest.Store(w).OpenBallot(t.Context(), vote, count.Ballot{N: 1, Kind: count.Recall, Day: opening.Day}))
 	require.Equal(t, 1, people())
 	recalled := rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}
-	require.NoError(t, w.Store.SettleBallot(t.Context(), vote, 1, &count.Result{Result: recalled, At: later}))
+	require.NoError(t, electionstest.Store(w).SettleBallot(t.Context(), vote, 1, &count.Result{Result: recalled, At: later}))
 	require.Zero(t, people())
 }
 

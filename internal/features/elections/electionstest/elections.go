@@ -5,14 +5,18 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/features/elections"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
@@ -22,7 +26,6 @@ import (
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
-	"gongzhi/store"
 )
 
 const (
@@ -34,7 +37,7 @@ const (
 func OnTheDay(t *testing.T) *servertest.Stored {
 	t.Helper()
 	w := Enrolled(t)
-	_, err := w.Store.SettleElectorate(t.Context(), ElectionNumber)
+	_, err := Store(w).SettleElectorate(t.Context(), ElectionNumber)
 	require.NoError(t, err)
 	return w
 }
@@ -120,10 +123,10 @@ func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Open
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
-	acts := &count.Activities{Store: v.Store, Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
+	acts := &count.Activities{Store: Store(v), Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
 	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) {
-		return struct{ procedure.Elector }{catalog.Intakes(storedRolls{store: v.Store})[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
+		return struct{ procedure.Elector }{catalog.Intakes(storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}})[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
 	}}
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
@@ -140,31 +143,31 @@ func CountSheet(returned int) string {
 // With adds elections to a world.
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a := w.App
-		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: w.Store, Electorates: w.Store, Terms: w.Store,
+		a, s := w.App, electionstore.New(w.Store)
+		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s,
 			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Clock: a.Clock, Logger: a.Logger,
 			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
 	})
 }
 
-// storedRolls lets an intake read the voters' rolls of the store, and nothing else.
+// Voters returns the lines of a roll, numbered from 1.
+func Voters(from, to int) []electorate.Elector {
+	var all []electorate.Elector
+	for i := from; i <= to; i++ {
+		all = append(all, electorate.Elector{Name: fmt.Sprintf("示例-选%d", i), ID: "990101********0015", Group: fmt.Sprintf("%d组", 1+(i-1)/10), Home: fmt.Sprintf("%d-101", i),
+			Kind: electorate.Local, Prints: electorate.Prints{Number: fmt.Sprintf("n%d", i), Shown: fmt.Sprintf("s%d", i)}})
+	}
+	electorate.Number(all)
+	return all
+}
+
+// Store returns the store of elections on a world's database.
+func Store(v *servertest.Stored) *electionstore.Store { return electionstore.New(v.Store) }
+
+// storedRolls lets an intake read the voters' rolls, and nothing else.
 type storedRolls struct {
-	procedure.Reads
-	store *store.Store
+	procedure.Electorates
+	otherReads
 }
 
-// VotersOn implements procedure.Electorates.
-func (r storedRolls) VotersOn(ctx context.Context, number string) (int64, error) {
-	roll, err := r.store.Electorate(ctx, number)
-	return int64(roll.Voters), err
-}
-
-// Namesakes implements procedure.Electorates.
-func (r storedRolls) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
-	return r.store.Namesakes(ctx, number, names)
-}
-
-// StruckOff implements procedure.Electorates.
-func (r storedRolls) StruckOff(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
-	return r.store.StruckOff(ctx, number, names)
-}
+type otherReads struct{ procedure.Reads }

@@ -61,7 +61,7 @@ func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 func TestHiddenResults(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Hidden = true })
-	receipts, err := w.Store.Ballots(t.Context(), servertest.PollNumber, "0001")
+	receipts, err := w.Polls.Ballots(t.Context(), servertest.PollNumber, "0001")
 	require.NoError(t, err)
 	n := "/polls/" + servertest.PollNumber
 	b := board(w, "director")
@@ -94,7 +94,7 @@ func TestHiddenResults(t *testing.T) {
 
 	// Whoever can end a vote before its close does not look into it by that.
 	void := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Hidden = true })
-	require.NoError(t, void.Store.VoidPoll(t.Context(), servertest.PollNumber))
+	require.NoError(t, void.Polls.VoidPoll(t.Context(), servertest.PollNumber))
 	w = void
 	require.Nil(t, board(w, "director").Totals)
 	for _, what := range telling {

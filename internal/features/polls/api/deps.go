@@ -20,14 +20,15 @@ import (
 
 // Deps are the dependencies of the Handlers. All are required unless they say otherwise.
 type Deps struct {
-	Access   *access.Directory
-	Cases    *cases.Service
-	Reader   Reader
-	Messages Messages
-	Readings roll.Readings
-	Proxies  rest.Proxies
-	Clock    clock.Clock
-	Logger   *slog.Logger
+	Access       *access.Directory
+	Cases        *cases.Service
+	Reader       Reader
+	Messages     Messages
+	Readings     roll.Readings
+	TableAnswers roll.TableAnswers
+	Proxies      rest.Proxies
+	Clock        clock.Clock
+	Logger       *slog.Logger
 
 	Store  Store
 	Box    *ballot.Box    // takes the ballots that come in on the web
@@ -45,7 +46,6 @@ type Deps struct {
 // Store is the part of the polls' store that the API reads and writes. The workflow's writes are in ballot.Store.
 type Store interface {
 	ballot.Reader
-	roll.TableAnswers
 
 	// PollPage lists the polls whose cases the scope sees, newest first.
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)

@@ -181,7 +181,7 @@ func TestRollImport(t *testing.T) {
 	servertest.RefusedWith(t, c.Roll(n, "清册.pdf", content, correct()), 422, "file.type")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", nil, correct()), 422, "file.empty")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", bytes.Repeat([]byte("a"), 10<<20+1), correct()), 413, "file.too_large")
-	versions, err := w.Store.RollVersions(t.Context(), servertest.PollNumber)
+	versions, err := w.Polls.RollVersions(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Len(t, versions, 1)
 
@@ -238,7 +238,7 @@ func TestObjectionsNameNobodyToOthers(t *testing.T) {
 		require.NotContains(t, r.Body.String(), "业主甲")
 	}
 	require.Equal(t, 204, w.As("director").Do(http.MethodPost, n+"/objections/"+o.ID+"/answer", `{"answer":"已核对","upheld":true}`).Code)
-	answered, err := w.Store.Objections(t.Context(), servertest.PollNumber, "roll")
+	answered, err := w.Polls.Objections(t.Context(), servertest.PollNumber, "roll")
 	require.NoError(t, err)
 	require.Equal(t, []string{"已核对", "示例-郑八"}, []string{answered[0].Answer, answered[0].By})
 }

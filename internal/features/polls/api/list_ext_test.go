@@ -120,7 +120,7 @@ func TestLettersAreKept(t *testing.T) {
 	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n+"/letters", `{"building":"9"}`).Code)
 	require.Len(t, board(w, "director").Letters, 1, "nobody lives there")
 
-	w.API.Store = forgetful{w.Store}
+	w.API.Store = forgetful{w.Polls}
 	r := w.As("director").Do(http.MethodPost, n+"/letters", `{}`)
 	servertest.RefusedWith(t, r, 500, "server.fault")
 	require.NotContains(t, r.Body.String(), codeOf(w, "0003"))

@@ -22,7 +22,7 @@ func TestNoticePage(t *testing.T) {
 	t.Parallel()
 	const question = `同意吗<script>alert(1)</script>`
 	w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Question = question })
-	roll, err := w.Store.RollVersions(t.Context(), servertest.PollNumber)
+	roll, err := w.Polls.RollVersions(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	r := w.Get("/gs/" + servertest.PollNumber)
 	page := r.Body.String()
@@ -76,7 +76,7 @@ func TestReceiptInWords(t *testing.T) {
 func TestListOfBallots(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t)
-	receipts, err := w.Store.Ballots(t.Context(), servertest.PollNumber, "0001")
+	receipts, err := w.Polls.Ballots(t.Context(), servertest.PollNumber, "0001")
 	require.NoError(t, err)
 	own := ballot.ListedAs(receipts[0].Leaf)
 	list, check := "/gs/"+servertest.PollNumber+"/ballots", "/gs/"+servertest.PollNumber+"?receipt="+receipts[0].Tracker
@@ -118,7 +118,7 @@ func TestNoticePageMissing(t *testing.T) {
 		require.Equal(t, http.StatusNotFound, r.Code, path)
 		require.Contains(t, r.Body.String(), "没有这个表决")
 	}
-	w.API.Store = broken{w.Store}
+	w.API.Store = broken{w.Polls}
 	r := w.Get("/gs/" + servertest.PollNumber)
 	require.Equal(t, 500, r.Code)
 	require.NotContains(t, r.Body.String(), errDisk.Error())

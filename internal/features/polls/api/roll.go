@@ -54,7 +54,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if err := upload.CheckSize(maxRoll, errRollTooLarge); err != nil {
 		return ballot.Report{}, err
 	}
-	answers, err := roll.Answers(ctx, h.Store, p.Unit, upload.Answers)
+	answers, err := roll.Answers(ctx, h.TableAnswers, p.Unit, upload.Answers)
 	if err != nil {
 		return ballot.Report{}, err
 	}
@@ -134,7 +134,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	if err := h.Store.KeepTableAnswers(ctx, m.poll.Unit, table.Kept(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
+	if err := h.TableAnswers.KeepTableAnswers(ctx, m.poll.Unit, table.Kept(file.Questions), m.actor.Title(), h.Clock.Now()); err != nil {
 		return nil, err
 	}
 	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{

@@ -131,11 +131,11 @@ func TestWrongCodes(t *testing.T) {
 func TestFailedLookupIsNoGuess(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
-	w.API.Store = broken{w.Store}
+	w.API.Store = broken{w.Polls}
 	for range 11 {
 		servertest.RefusedWith(t, w.Client().Do(http.MethodPost, "/vote/open", map[string]string{"code": "x"}), 500, "server.fault")
 	}
-	w.API.Store = w.Store
+	w.API.Store = w.Polls
 	open(w.Client(), codeOf(w, "0003"))
 }
 
@@ -151,7 +151,7 @@ func TestCodesAreInNoLog(t *testing.T) {
 	c.Do(http.MethodPost, "/vote/cast", `{"code":"`+code+`"`)
 	letters := w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`)
 	require.Contains(t, letters.Body.String(), code, "control: here it is shown")
-	w.API.Store = broken{w.Store}
+	w.API.Store = broken{w.Polls}
 	c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code})
 	require.Contains(t, w.Log.String(), `"route":"/vote/open"`)
 	stored := w.Log.String()
@@ -190,7 +190,7 @@ func TestPublicRoutesNeedNoSession(t *testing.T) {
 	require.Empty(t, p.Export)
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/export", nil), 409, ballot.CodeNotOpen)
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/ZZZ", nil), 404, ballot.CodeReceipt)
-	receipts, err := w.Store.Ballots(t.Context(), servertest.PollNumber, "0001")
+	receipts, err := w.Polls.Ballots(t.Context(), servertest.PollNumber, "0001")
 	require.NoError(t, err)
 	typed := strings.NewReplacer("0", "o", "1", "l").Replace(strings.ToLower(receipts[0].Tracker))
 	proof := servertest.Read[ballot.Proof](t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/"+typed, nil))
@@ -237,7 +237,7 @@ func TestExportsAreFew(t *testing.T) {
 	const most = 2 // at the same time
 	w := pollstest.Over(t)
 	path := "/public/polls/" + servertest.PollNumber + "/export"
-	reads := func(f func() ([]ballot.LeafRow, error)) { w.API.Store = leaves{w.Store, f} }
+	reads := func(f func() ([]ballot.LeafRow, error)) { w.API.Store = leaves{w.Polls, f} }
 	reads(func() ([]ballot.LeafRow, error) { return nil, errors.New("disk") })
 	servertest.RefusedWith(t, w.Client().Do(http.MethodGet, path, nil), 500, "server.fault")
 	for range most + 1 {

@@ -15,7 +15,7 @@ func codeOf(v *pollstest.Voting, no string) string {
 
 func voter(v *pollstest.Voting, no string) ballot.Voter {
 	v.T.Helper()
-	got, err := v.Store.Voter(v.T.Context(), servertest.PollNumber, no)
+	got, err := v.Polls.Voter(v.T.Context(), servertest.PollNumber, no)
 	require.NoError(v.T, err)
 	return got
 }

@@ -2,21 +2,15 @@ package ballot
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/hmac"
 	"crypto/sha256"
-	"encoding/base64"
-	"encoding/binary"
 	"encoding/hex"
-	"fmt"
-	"hash"
 	"iter"
-	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/internal/identity"
+	"gongzhi/internal/seal"
 )
 
 // Secret is an installation's master secret. Pseudonyms, personal codes and the checkpoint signing key are derived
@@ -44,16 +38,16 @@ func VerifierOf(ctx context.Context, all Secrets, number string) (string, error)
 // voter or across polls.
 func (s Secret) Pseudonym(number, voter string) string { return s.deriver().pseudonym(number, voter) }
 
-func (d *deriver) pseudonym(number, voter string) string {
-	return hex.EncodeToString(d.derive("pseudonym", number, voter)[:10])
+func (d deriver) pseudonym(number, voter string) string {
+	return hex.EncodeToString(d.Derive("pseudonym", number, voter)[:10])
 }
 
 // Code returns the personal code of a voter in one poll: 80 bits as 16 characters in groups of four, as it is
 // printed.
 func (s Secret) Code(number, voter string) string { return s.deriver().code(number, voter) }
 
-func (d *deriver) code(number, voter string) string {
-	c := crockford.EncodeToString(d.derive("code", number, voter)[:10])
+func (d deriver) code(number, voter string) string {
+	c := crockford.EncodeToString(d.Derive("code", number, voter)[:10])
 	return c[:4] + "-" + c[4:8] + "-" + c[8:12] + "-" + c[12:]
 }
 
@@ -106,58 +100,18 @@ func codeRune(r rune) rune {
 
 // People returns the key for the digests of the people on a poll's roll. Each poll has its own, so rolls cannot be
 // linked.
-func (s Secret) People(number string) identity.Key { return identity.Key(s.derive("people", number)) }
+func (s Secret) People(number string) identity.Key { return identity.Key(seal.Key(s).People(number)) }
 
 // Origin returns the first line of the checkpoints of a poll, and the name under which they are signed.
 func Origin(number string) string { return "gongzhi/" + number }
 
-// Signer returns the signer of checkpoints under the name origin. The installation has one key; the origin, which is
-// signed too, separates the polls.
-func (s Secret) Signer(origin string) (note.Signer, error) {
-	seed := s.derive("checkpoint key")
-	verifier, err := s.Verifier(origin)
-	if err != nil {
-		return nil, err
-	}
-	// A verifier key is NAME+HASH+KEY. Its hash also names the private key, which is written after the algorithm's number.
-	name := strings.Split(verifier, "+")[1]
-	key := base64.StdEncoding.EncodeToString(append([]byte{1}, seed...))
-	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + name + "+" + key)
-}
+// Signer returns the signer of checkpoints under the name origin.
+func (s Secret) Signer(origin string) (note.Signer, error) { return seal.Key(s).Signer(origin) }
 
-// Verifier returns the encoded public key that verifies the checkpoints of origin.
-func (s Secret) Verifier(origin string) (string, error) {
-	public, ok := ed25519.NewKeyFromSeed(s.derive("checkpoint key")).Public().(ed25519.PublicKey)
-	if !ok {
-		return "", fmt.Errorf("no ed25519 public key")
-	}
-	return note.NewEd25519VerifierKey(origin, public)
-}
+// Verifier returns the public key that verifies the checkpoints of origin.
+func (s Secret) Verifier(origin string) (string, error) { return seal.Key(s).Verifier(origin) }
 
-func (s Secret) derive(purpose string, parts ...string) []byte {
-	return s.deriver().derive(purpose, parts...)
-}
+// deriver derives pseudonyms and personal codes, for one goroutine.
+type deriver struct{ *seal.Deriver }
 
-// deriver derives from a secret, for one goroutine. Making it costs more than deriving once.
-type deriver struct {
-	mac  hash.Hash
-	text []byte
-}
-
-func (s Secret) deriver() *deriver {
-	return &deriver{mac: hmac.New(sha256.New, s[:]), text: make([]byte, 0, 128)}
-}
-
-// derive is the HMAC-SHA256 of parts for one purpose, good until the next call. The length before each part keeps "1", "23" from being
-// "12", "3".
-func (d *deriver) derive(purpose string, parts ...string) []byte {
-	d.text = d.text[:0]
-	for _, list := range [][]string{{"gongzhi ballot 1", purpose}, parts} {
-		for _, part := range list {
-			d.text = append(binary.BigEndian.AppendUint64(d.text, uint64(len(part))), part...)
-		}
-	}
-	d.mac.Reset()
-	d.mac.Write(d.text)
-	return d.mac.Sum(d.text[:0])
-}
+func (s Secret) deriver() deriver { return deriver{seal.Key(s).Deriver()} }

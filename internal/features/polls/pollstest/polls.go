@@ -4,6 +4,7 @@ package pollstest
 import (
 	"context"
 	"fmt"
+	pollstore "gongzhi/internal/features/polls/store"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +25,7 @@ func Secret() ballot.Secret { return ballot.Secret{1, 2, 3} }
 // Voting is a world in which the owners of an estate vote, on the real store. The engine is fake.
 type Voting struct {
 	*servertest.Stored
+	Polls      *pollstore.Store
 	Activities *ballot.Activities
 	API        *pollapi.Handlers
 }
@@ -31,12 +33,12 @@ type Voting struct {
 // With adds votes to a world.
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a := w.App
-		box := &ballot.Box{Store: w.Store, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
+		a, s := w.App, pollstore.New(w.Store)
+		box := &ballot.Box{Store: s, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
 		w.T.Cleanup(box.Wait)
-		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, Readings: roll.Readings{AuditLog: w.Store},
-			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger, Store: w.Store, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
-			Keeper: &ballot.Keeper{Store: w.Store, Secret: Secret(), Now: a.Clock.Now}})
+		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
+			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
+			Keeper: &ballot.Keeper{Store: s, Secret: Secret(), Now: a.Clock.Now}})
 	})
 }
 
@@ -44,8 +46,9 @@ func With(c *servertest.Config) {
 func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
 	v := &Voting{Stored: servertest.NewStored(t, append(change, With)...)}
+	v.Polls = pollstore.New(v.Store)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
-	v.Activities = &ballot.Activities{Store: v.Store, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
+	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := v.API.Keeper.Checkpoint(ctx, number)
 			return err
@@ -80,7 +83,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 	voters, total, excluded, err := ballot.BuildVoters(servertest.PollNumber, lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}, Secret())
 	require.NoError(v.T, err)
 	require.Len(v.T, voters, 12, excluded)
-	version, err := v.Store.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: 12, Total: total,
+	version, err := v.Polls.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: 12, Total: total,
 		Why: "导入", By: "示例-郑八", At: servertest.Monday})
 	require.NoError(v.T, err)
 	return version
@@ -112,7 +115,7 @@ func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 func (v *Voting) Hands(no string, c ballot.Choice) {
 	v.T.Helper()
 	for by, name := range map[string]string{"director": "示例-郑八", "street": "示例-周六"} {
-		_, _, err := v.Store.EnterSheet(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Paper, Request: "paper " + no + by,
+		_, _, err := v.Polls.EnterSheet(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Paper, Request: "paper " + no + by,
 			By: procedure.Actor{User: by, Name: name}}, v.Activities.Clock)
 		require.NoError(v.T, err)
 	}
@@ -140,7 +143,7 @@ func (v *Voting) WithTracker(path string) string {
 	if !strings.Contains(path, "{tracker}") {
 		return path
 	}
-	receipts, err := v.Store.Ballots(v.T.Context(), servertest.PollNumber, "0001")
+	receipts, err := v.Polls.Ballots(v.T.Context(), servertest.PollNumber, "0001")
 	require.NoError(v.T, err)
 	return strings.Replace(path, "{tracker}", receipts[0].Tracker, 1)
 }

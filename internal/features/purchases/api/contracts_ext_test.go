@@ -17,7 +17,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 // TestContractFromPage plays a contract through the API: who may write what, and what is refused with the article.
@@ -77,7 +76,7 @@ func TestContractFromPage(t *testing.T) {
 type buying struct{ servertest.Intake }
 
 func (buying) SignedContract(context.Context, string) (*procedure.SignedContract, error) {
-	terms := storetest.AContract("HT-1")
+	terms := purchasestest.AContract("HT-1")
 	return &procedure.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
 		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []procedure.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
 }
@@ -160,7 +159,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t)
 	w.Stock()
-	ctx, accounts := t.Context(), w.Store
+	ctx, accounts := t.Context(), purchasestest.Store(w)
 	const code = "91350100M000100Y43"
 	require.NoError(t, accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
 	register := func(number, name string) *httptest.ResponseRecorder {

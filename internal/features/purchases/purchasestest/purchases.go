@@ -18,15 +18,17 @@ import (
 	"gongzhi/calendar"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
+	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 // ContractBody is a contract as the console sends it, with changes.
 func ContractBody(t *testing.T, change map[string]any) string {
 	t.Helper()
-	raw, err := json.Marshal(storetest.AContract("HT-1"))
+	raw, err := json.Marshal(AContract("HT-1"))
 	require.NoError(t, err)
 	var body map[string]any
 	require.NoError(t, json.Unmarshal(raw, &body))
@@ -190,8 +192,8 @@ func (b *Browser) Writes(about, points string) *httptest.ResponseRecorder {
 func Proven(w *servertest.World) {
 	m := bidding.Mandate{ID: "MANDATE", Supplier: "SUPPLIER", Name: "授权.txt", Type: "text/plain", Size: 6, SHA256: "mandate", At: w.Now}
 	who := bidding.Supplier{ID: "SUPPLIER", Code: "SUPPLIER", Name: "示例-暖阳", Contact: "示例-岑联", Phone: "13800000000", At: w.Now}
-	require.NoError(w.T, w.Store.AddSupplier(w.T.Context(), who, "hash"))
-	require.NoError(w.T, w.Store.AddMandate(w.T.Context(), m))
+	require.NoError(w.T, Store(w).AddSupplier(w.T.Context(), who, "hash"))
+	require.NoError(w.T, Store(w).AddMandate(w.T.Context(), m))
 	w.Blobs["mandate"] = []byte("委托")
 }
 
@@ -199,8 +201,8 @@ func Proven(w *servertest.World) {
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a := w.App
-		safe := bidding.Safe{Store: w.Store, Blobs: w.Fake, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
-		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: w.Store, Outbox: w.Store,
+		safe := bidding.Safe{Store: Store(w), Blobs: w.Fake, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
+		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Outbox: w.Store,
 			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger})
 	})
 }
@@ -210,3 +212,19 @@ func New(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 	t.Helper()
 	return servertest.New(t, append(change, With)...)
 }
+
+// AContract is a contract of a street that costs 10,000 yuan, to be accepted and paid in one part.
+func AContract(number string) contracts.Terms {
+	end := calendar.Date{Year: 2027, Month: 7, Day: 31}
+	return contracts.Terms{
+		Number: number, Title: "社区助餐服务", Item: "助餐服务", Unit: "XW-01", Communities: []string{"0101"}, Channel: rules.BelowLimit,
+		Provider: contracts.Provider{Name: "示例-春晖社会工作服务中心", Code: "52510100MJ0000018W"}, Price: 10_000_00, Budget: 12_000_00,
+		Signed: calendar.Date{Year: 2026, Month: 8, Day: 1}, Term: rules.Term{From: "2026-08-01", Until: end.String()}, PayWithin: 30,
+		Funds:      []contracts.Fund{{Year: 2026, Fen: 10_000_00, Basis: "预算〔2026〕1号"}},
+		Bonds:      []contracts.Bond{{Kind: contracts.PerformanceBond, Fen: 500_00, Due: end}},
+		Milestones: []contracts.Milestone{{Name: "全年", Due: end, Items: []contracts.Item{{Name: "助餐", Standard: "每日 30 份", Fen: 10_000_00}}}},
+	}
+}
+
+// Store returns the store of purchases on a world's database.
+func Store(w *servertest.World) *purchasestore.Store { return purchasestore.New(w.Store) }

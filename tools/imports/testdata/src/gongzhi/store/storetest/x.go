@@ -1,6 +1,7 @@
 package storetest
 
 import (
-	_ "gongzhi/server" // want `store/storetest must not import gongzhi/server`
+	_ "gongzhi/internal/features/elections/count" // want `store/storetest must not import gongzhi/internal/features/elections/count`
+	_ "gongzhi/server"                            // want `store/storetest must not import gongzhi/server`
 	_ "gongzhi/store"
 )

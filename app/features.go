@@ -1,0 +1,163 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/rules"
+)
+
+// addFeatures builds the modules of a list, and hands the case service and the intakes what they provide.
+func (c *services) addFeatures(list []feature) error {
+	reads := module.Reads{Votes: absent{}, Electorates: absent{}, Books: absent{}, Offers: absent{}}
+	for _, f := range list {
+		m, err := f.build(c)
+		if err != nil {
+			return err
+		}
+		c.features = append(c.features, m)
+		if m.Reads.Votes != nil {
+			reads.Votes = m.Reads.Votes
+		}
+		if m.Reads.Electorates != nil {
+			reads.Electorates = m.Reads.Electorates
+		}
+		if m.Reads.Books != nil {
+			reads.Books = m.Reads.Books
+		}
+		if m.Reads.Offers != nil {
+			reads.Offers = m.Reads.Offers
+		}
+	}
+	c.judges.Reads = reads
+	c.missing = map[procedure.Kind]bool{}
+	for kind, name := range catalog.Features() {
+		if c.feature(name).Name == "" {
+			c.missing[kind] = true
+		}
+	}
+	// Open cases of a missing feature wait for its return: without its checks, an answer could be unlawful.
+	waiting := cases.Extension{Serves: func(p procedure.Procedure) bool { return c.missing[p.Kind] }, Blockers: blockAll}
+	c.cases.Extensions = append(module.Extensions(c.features), waiting)
+	c.machine.features = c.features
+	return nil
+}
+
+// feature returns the module of a feature, or the zero Module if the program lacks it.
+func (c *services) feature(name string) module.Module {
+	for _, m := range c.features {
+		if m.Name == name {
+			return m
+		}
+	}
+	return module.Module{}
+}
+
+// catalog returns the procedures. Those of a missing feature are retired: their cases can be read, and no new one is filed.
+func (c *services) catalog() []procedure.Procedure {
+	all := c.kinds.all()
+	if len(c.missing) == 0 {
+		return all
+	}
+	all = slices.Clone(all)
+	for i, p := range all {
+		all[i].Retired = p.Retired || c.missing[p.Kind]
+	}
+	return all
+}
+
+// startModules assembles the modules, unlocks the database with the installation's secret, and starts them. In this order: the stores of
+// the features say what has to be encrypted.
+func (a *App) startModules(ctx context.Context, c *services, list []feature) error {
+	if err := c.assemble(list); err != nil {
+		return err
+	}
+	ring, err := ballotSecret(ctx, c.cfg, c.store)
+	if err != nil {
+		return err
+	}
+	if err := c.store.SealWithRing(ctx, ring); err != nil {
+		return err
+	}
+	if err := c.store.WipeFormer(ctx); err != nil { // the disk may be full: the next start tries again
+		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)
+	}
+	for _, m := range c.modules {
+		if m.Close != nil {
+			a.onClose(m.Name, func(context.Context) error { m.Close(); return nil })
+		}
+		if m.Start != nil {
+			if err := m.Start(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// background runs work in a goroutine until the program closes. If it fails before, the program ends.
+func (a *App) background(name string, work func(context.Context) error) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		if err := work(ctx); err != nil && ctx.Err() == nil {
+			a.fail(fmt.Errorf("%s: %w", name, err))
+		}
+	}()
+	a.onClose(name, func(context.Context) error { cancel(); <-done; return nil })
+}
+
+func errMissingFeature() *procedure.Error {
+	return procedure.Errorf(procedure.Conflict, "feature.missing", "本系统没有安装办理这类事项所需的功能，请联系系统管理员")
+}
+
+// blockAll blocks every answer of a task.
+func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+	all := map[procedure.Answer]cases.Blocker{}
+	for _, o := range t.Options {
+		all[o.Answer] = cases.Blocker{Why: errMissingFeature()}
+	}
+	return all, nil
+}
+
+// absent refuses the reads of a feature that the program lacks. An empty result would pass for a fact.
+type absent struct{}
+
+func (absent) FailedVotes(context.Context, string) ([]procedure.FailedVote, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) VotersOn(context.Context, string) (int64, error) {
+	return 0, errMissingFeature()
+}
+
+func (absent) Namesakes(context.Context, string, []string) ([]procedure.RollLine, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) StruckOff(context.Context, string, []string) ([]procedure.RollLine, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) WithContracts(context.Context, string, []rules.Bought) ([]rules.Bought, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) OpenedOffers(context.Context, string, procedure.Tender) ([]procedure.OpenedOffer, error) {
+	return nil, errMissingFeature()
+}
+
+func (absent) UnregisteredLetters(context.Context, string) ([]procedure.Letter, error) {
+	return nil, errMissingFeature()
+}

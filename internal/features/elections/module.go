@@ -1,0 +1,83 @@
+// Package elections is the module of elections (换届选举): it joins the count, the voters' rolls, the store and the HTTP handlers.
+package elections
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	electionstore "gongzhi/internal/features/elections/store"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/module"
+	"gongzhi/internal/roll"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// Deps are the module's dependencies. All are required.
+type Deps struct {
+	Store  *store.Store
+	Access *access.Directory
+	Cases  *cases.Service
+	// Filed reads cases without checking a scope.
+	Filed  procedure.Cases
+	Clock  clock.Clock
+	Logger *slog.Logger
+}
+
+// New builds the module. It calls none of the dependencies.
+func New(d Deps) module.Module {
+	s := electionstore.New(d.Store)
+	m := api.New(api.Deps{
+		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
+		Readings: roll.Readings{AuditLog: d.Store}, Clock: d.Clock, Logger: d.Logger,
+		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
+			secret, err := d.Store.CaseSecret(ctx, "")
+			return secret.People(scope), err
+		},
+	}).Module()
+	m.Activities = []any{countActivities(d, s), &electorate.Activities{Store: s}}
+	m.Reads.Electorates = Reads{s.Reader}
+	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
+	return m
+}
+
+// countActivities returns the activities that open and count ballots.
+func countActivities(d Deps, s *electionstore.Store) *count.Activities {
+	return &count.Activities{
+		Store: s, Filed: d.Filed.Filed, Now: d.Clock.Now,
+		Voters: func(ctx context.Context, number string) (int64, error) {
+			roll, err := s.Electorate(ctx, number)
+			if !roll.Settled {
+				return 0, err
+			}
+			return int64(roll.Voters), err
+		},
+		Vacater: func(kind procedure.Kind) procedure.Vacater {
+			v, _ := d.Cases.Intakes[kind].(procedure.Vacater)
+			return v
+		},
+		Elector: func(kind procedure.Kind) (procedure.Elector, error) {
+			e, ok := d.Cases.Intakes[kind].(procedure.Elector)
+			if !ok {
+				return nil, fmt.Errorf("%s elects nobody", kind)
+			}
+			return e, nil
+		},
+	}
+}
+
+// Reads implements procedure.Electorates on the store.
+type Reads struct{ *electionstore.Reader }
+
+// VotersOn implements procedure.Electorates.
+func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
+	roll, err := r.Electorate(ctx, number)
+	return int64(roll.Voters), err
+}

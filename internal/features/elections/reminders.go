@@ -1,0 +1,53 @@
+package elections
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+)
+
+// termStore holds the terms of committees, and which streets were reminded of them.
+type termStore interface {
+	Terms(ctx context.Context) ([]procedure.Term, error)
+	TermRules() (procedure.TermRules, error)
+	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
+}
+
+// remindTerms sends each street one message with its communities that have to elect soon (届满提醒). The reminder is recorded with the
+// message, so a repeated run sends nothing.
+func remindTerms(ctx context.Context, s termStore, now time.Time) error {
+	rules, err := s.TermRules()
+	if err != nil {
+		return err
+	}
+	terms, err := s.Terms(ctx)
+	if err != nil {
+		return err
+	}
+	today := calendar.DateOf(now)
+	procedure.ByEnd(terms)
+	var list []notify.Message
+	of := map[string]int{} // street: its message
+	for _, t := range terms {
+		if !t.Due(rules, today) {
+			continue
+		}
+		n, begun := of[t.Street]
+		if !begun {
+			n = len(list)
+			of[t.Street] = n
+			list = append(list, notify.Message{
+				Source: "term." + t.Community + "." + today.String(), Kind: notify.TermEnds, At: now, Procedure: t.Kind,
+				To: procedure.Holder{Unit: t.Street, Role: procedure.StreetOffice},
+			})
+		}
+		list[n].Ending = append(list[n].Ending, notify.Ending{Community: t.Community, Name: t.Name, Day: t.Ends.String()})
+	}
+	if len(list) == 0 {
+		return nil
+	}
+	return s.RemindTerms(ctx, today, list)
+}

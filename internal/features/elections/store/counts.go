@@ -1,0 +1,236 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/store/db"
+)
+
+type ballotRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	N          int    `gorm:"primaryKey"`
+	Body       string
+	Result     string
+}
+
+func (ballotRow) TableName() string { return "ballots" }
+
+func (r ballotRow) ballot() (count.Ballot, error) {
+	b, err := db.Decode[count.Ballot](r.Body)
+	if err == nil && r.Result != "" {
+		b.Result, err = db.Decode[*count.Result](r.Result)
+	}
+	return b, err
+}
+
+func newRow(number string, b count.Ballot) (ballotRow, error) {
+	row := ballotRow{CaseNumber: number, N: b.N}
+	var err error
+	if b.Result != nil {
+		if row.Result, err = db.Encode(b.Result); err != nil {
+			return row, err
+		}
+	}
+	b.Result = nil
+	row.Body, err = db.Encode(b)
+	return row, err
+}
+
+type sheetRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	N          int    `gorm:"primaryKey"`
+	Round      int    `gorm:"primaryKey"`
+	Station    string `gorm:"primaryKey"`
+	Body       string
+}
+
+func (sheetRow) TableName() string { return "count_sheets" }
+
+func noBallot(number string, n int) error {
+	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
+}
+
+// ElectionBallots implements count.Reader.
+func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ballot, error) {
+	var rows []ballotRow
+	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("n").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the ballots: %w", err)
+	}
+	return db.Convert(rows, ballotRow.ballot)
+}
+
+// CountSheets implements count.Reader.
+func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
+	var ballot ballotRow
+	err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Take(&ballot).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return nil, noBallot(number, n)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the ballot: %w", err)
+	}
+	b, err := ballot.ballot()
+	if err != nil {
+		return nil, err
+	}
+	var rows []sheetRow
+	if err := r.db.Read(ctx).Where("case_number = ? AND n = ? AND round = ?", number, n, b.Round).Order("station").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the count sheets: %w", err)
+	}
+	return db.Convert(rows, func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
+}
+
+// LastBallots tells of many cases how far their voting has come. Those without a ballot are left out.
+func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error) {
+	all := map[string]count.Held{}
+	for part := range slices.Chunk(numbers, 500) {
+		var rows []ballotRow
+		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, n").Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the last ballots: %w", err)
+		}
+		for i, row := range rows {
+			if i+1 < len(rows) && rows[i+1].CaseNumber == row.CaseNumber && rows[i+1].Result != "" {
+				continue // neither the last one nor the last result
+			}
+			b, err := row.ballot()
+			if err != nil {
+				return nil, err
+			}
+			held := all[row.CaseNumber]
+			if held.Ballot = b; b.Result != nil {
+				held.Result = b.Result
+			}
+			all[row.CaseNumber] = held
+		}
+		var sheets []sheetRow
+		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error; err != nil {
+			return nil, fmt.Errorf("read the count sheets: %w", err)
+		}
+		for _, row := range sheets {
+			held := all[row.CaseNumber]
+			if held.Ballot.Result != nil || row.N != held.Ballot.N || row.Round != held.Ballot.Round {
+				continue
+			}
+			s, err := db.Decode[count.Sheet](row.Body)
+			if err != nil {
+				return nil, err
+			}
+			held.Sheets = append(held.Sheets, s)
+			all[row.CaseNumber] = held
+		}
+	}
+	return all, nil
+}
+
+// OpenBallot implements count.Store.
+func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) error {
+	row, err := newRow(number, b)
+	if err != nil {
+		return err
+	}
+	if err := db.Once(w.db.Write(ctx), "case_number", "n").Create(&row).Error; err != nil {
+		return fmt.Errorf("open the ballot: %w", err)
+	}
+	return nil
+}
+
+// EnterCount implements count.Store.
+func (w *Writer) EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (sheet count.Sheet, err error) {
+	texts := []string{station, e.By, e.Name}
+	for _, o := range e.Count.Offices {
+		for _, v := range o.Votes {
+			texts = append(texts, v.Name)
+		}
+	}
+	if err := db.CheckText(append(texts, e.Women...)...); err != nil {
+		return sheet, err
+	}
+	err = w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
+		if b.Result != nil {
+			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
+		}
+		if err := b.Check(station, e.Count); err != nil {
+			return err
+		}
+		key := sheetRow{CaseNumber: number, N: n, Round: b.Round, Station: station}
+		var old sheetRow
+		found := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station).Take(&old).Error
+		if found != nil && !errors.Is(found, gorm.ErrRecordNotFound) {
+			return fmt.Errorf("read the count sheet: %w", found)
+		}
+		sheet = count.Sheet{Station: station}
+		if found == nil {
+			if sheet, err = db.Decode[count.Sheet](old.Body); err != nil {
+				return err
+			}
+		}
+		if sheet, err = sheet.Enter(e); err != nil {
+			return err
+		}
+		if key.Body, err = db.Encode(sheet); err != nil {
+			return err
+		}
+		if err := db.Replace(tx, "case_number", "n", "round", "station").Create(&key).Error; err != nil {
+			return fmt.Errorf("keep the count sheet: %w", err)
+		}
+		return nil
+	})
+	return sheet, err
+}
+
+// SettleBallot implements count.Store.
+func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
+	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
+		if r == nil && b.Result != nil {
+			b.Round++
+		}
+		b.Result = r
+		return nil
+	})
+}
+
+// ReopenSheets implements count.Store.
+func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
+	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
+		if b.Result == nil && b.Round == round {
+			b.Round++
+		}
+		return nil
+	})
+}
+
+// changeBallot runs f while a ballot is locked, and saves what f changed of it.
+func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var row ballotRow
+		err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("case_number = ? AND n = ?", number, n).Take(&row).Error
+		if errors.Is(err, gorm.ErrRecordNotFound) {
+			return noBallot(number, n)
+		}
+		if err != nil {
+			return fmt.Errorf("lock the ballot: %w", err)
+		}
+		b, err := row.ballot()
+		if err != nil {
+			return err
+		}
+		if err := f(tx, &b); err != nil {
+			return err
+		}
+		after, err := newRow(number, b)
+		if err != nil || after == row {
+			return err
+		}
+		if err := tx.Save(&after).Error; err != nil {
+			return fmt.Errorf("keep the ballot: %w", err)
+		}
+		return nil
+	})
+}

@@ -1,0 +1,281 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type rollRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	District   string
+	Community  string
+	Day        string
+	Version    int
+	Voters     int
+	LastNo     int
+	Settled    bool
+	Anonymous  bool
+}
+
+func (rollRow) TableName() string { return "electorates" }
+
+type versionRow struct {
+	CaseNumber  string `gorm:"primaryKey"`
+	Version     int    `gorm:"primaryKey;autoIncrement:false"`
+	Fingerprint string
+	Voters      int
+	Why         string
+	ByName      string
+	At          int64
+}
+
+func (versionRow) TableName() string { return "electorate_versions" }
+
+func (r versionRow) version() (electorate.Edition, error) {
+	return electorate.Edition{Version: r.Version, Fingerprint: r.Fingerprint, Voters: r.Voters, Why: r.Why, By: r.ByName, At: db.Moment(r.At)}, nil
+}
+
+type voterRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	No         string `gorm:"primaryKey"`
+	Since      int    `gorm:"primaryKey;autoIncrement:false"`
+	Until      int
+	Residents  string
+	Name       string // stands for the name as it is compared
+	Number     string
+	Shown      string
+	Traits     string // JSON; empty on rolls that were brought before there were any
+	Body       string // sealed; empty: erased
+}
+
+func (voterRow) TableName() string { return "electorate_voters" }
+
+func (r voterRow) whose() string { return fmt.Sprintf("voter %s %d", r.No, r.Since) }
+
+func (r voterRow) voter(people rolls.Roll) (electorate.Elector, error) {
+	if r.Body == "" {
+		return electorate.Elector{No: r.No, Name: rolls.Erased, Group: r.Residents}, nil
+	}
+	return rolls.Open[electorate.Elector](people, r.whose(), r.Body)
+}
+
+// open opens voters of one roll.
+func open(people rolls.Roll, rows []voterRow) ([]electorate.Elector, error) {
+	return db.Convert(rows, func(r voterRow) (electorate.Elector, error) { return r.voter(people) })
+}
+
+func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elector) (voterRow, error) {
+	row := voterRow{CaseNumber: number, No: v.No, Since: since, Residents: v.Group, Name: people.Name(electorate.Called(v.Name)), Number: v.Number, Shown: v.Shown}
+	if err := db.CheckText(row.Residents); err != nil {
+		return row, err
+	}
+	var err error
+	if row.Traits, err = db.Encode(v.Traits); err != nil {
+		return row, err
+	}
+	row.Body, err = people.Seal(row.whose(), v)
+	return row, err
+}
+
+// searched is by what a voter is found.
+func searched(v electorate.Elector) rolls.Text {
+	return rolls.Text{No: v.No, Texts: []string{v.Name, v.Home}}
+}
+
+// roll finds the roll of a case; the zero row for none.
+func roll(tx *gorm.DB, number string) (rollRow, error) {
+	var row rollRow
+	err := tx.Where("case_number = ?", number).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return rollRow{}, nil
+	}
+	if err != nil {
+		return row, fmt.Errorf("read the voters' roll: %w", err)
+	}
+	return row, nil
+}
+
+// Electorate implements electorate.Reader.
+func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll, error) {
+	row, err := roll(r.db.Read(ctx), number)
+	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled, Anonymous: row.Anonymous}, err
+}
+
+// ElectorateVersions implements electorate.Reader.
+func (r *Reader) ElectorateVersions(ctx context.Context, number string) ([]electorate.Edition, error) {
+	var rows []versionRow
+	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("version DESC").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the versions of a voters' roll: %w", err)
+	}
+	return db.Convert(rows, versionRow.version)
+}
+
+// ElectorateGroups implements electorate.Reader.
+func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]electorate.ResidentGroup, error) {
+	return groups(r.db.Read(ctx).Where("case_number = ? AND until = 0", number))
+}
+
+// groups counts the groups of some voters, in the order in which these stand.
+func groups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
+	var all []electorate.ResidentGroup
+	err := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all).Error
+	if err != nil {
+		return nil, fmt.Errorf("count the groups of a voters' roll: %w", err)
+	}
+	return all, nil
+}
+
+// RollVoters implements electorate.Reader.
+func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Filter, after string, limit int) ([]electorate.Elector, error) {
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	chosen := func() *gorm.DB {
+		q := r.db.Read(ctx).Where("case_number = ? AND until = 0 AND no > ?", number, after).Order("no")
+		if f.Group != "" {
+			q = q.Where("residents = ?", f.Group)
+		}
+		return q
+	}
+	rows, err := rolls.Chosen[voterRow](people, r.db.Read(ctx), f.Text, after, limit, chosen)
+	if err != nil {
+		return nil, fmt.Errorf("read a voters' roll: %w", err)
+	}
+	return open(people, rows)
+}
+
+// FormerRoll implements electorate.Reader.
+func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
+	var last rollRow
+	err := r.db.Read(ctx).Where("district = ? AND community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.District, p.Community, number, p.Day).
+		Order("day DESC, case_number DESC").Limit(1).Find(&last).Error
+	if err != nil {
+		return electorate.Former{}, fmt.Errorf("look for the last roll of a community: %w", err)
+	}
+	return electorate.Former{Case: last.CaseNumber, Day: last.Day, Voters: last.Voters}, nil
+}
+
+// Compositions implements electorate.Reader.
+func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string]electorate.Composition, error) {
+	all := map[string]electorate.Composition{}
+	for piece := range db.Pieces(numbers) {
+		var rows []struct {
+			CaseNumber, Traits string
+			Voters             int
+		}
+		err := r.db.Read(ctx).Model(&voterRow{}).Where("case_number IN ? AND until = 0", piece).
+			Select("case_number, traits, COUNT(*) AS voters").Group("case_number, traits").Scan(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("count what is reported of voters: %w", err)
+		}
+		for _, row := range rows {
+			var t electorate.Traits
+			if row.Traits != "" {
+				if t, err = db.Decode[electorate.Traits](row.Traits); err != nil {
+					return nil, err
+				}
+			}
+			c := all[row.CaseNumber]
+			c.Add(t, row.Voters)
+			all[row.CaseNumber] = c
+		}
+	}
+	return all, nil
+}
+
+// Namesakes implements electorate.Reader.
+func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.linesCalled(ctx, number, names, "until = 0")
+}
+
+// StruckOff implements procedure.Electorates.
+func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+	return r.linesCalled(ctx, number, names, "until > 0")
+}
+
+// linesCalled finds lines by name among the versions that a condition selects.
+func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]procedure.RollLine, error) {
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	called := make([]string, len(names))
+	for i, name := range names {
+		called[i] = people.Name(electorate.Called(name))
+	}
+	slices.Sort(called)
+	var lines []procedure.RollLine
+	for part := range slices.Chunk(slices.Compact(called), lookedFor) {
+		var rows []voterRow
+		if err := r.db.Read(ctx).Where("case_number = ? AND name IN ?", number, part).Where(versions).Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
+		}
+		voters, err := open(people, rows)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range voters {
+			lines = append(lines, procedure.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
+		}
+	}
+	slices.SortFunc(lines, func(a, b procedure.RollLine) int { return cmp.Compare(a.No, b.No) })
+	return lines, nil
+}
+
+// lookedFor is how many people are looked for in one statement.
+const lookedFor = 500
+
+// OnRolls implements electorate.Reader.
+func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector) ([]electorate.Twice, error) {
+	day, err := calendar.ParseDate(p.Day)
+	if err != nil {
+		return nil, err
+	}
+	var rolls []rollRow
+	err = r.db.Read(ctx).Where("district = ? AND community <> ? AND case_number <> ? AND day > ? AND day < ?",
+		p.District, p.Community, number, day.AddMonths(-12).String(), day.AddMonths(12).String()).Order("case_number").Find(&rolls).Error
+	if err != nil || len(rolls) == 0 {
+		return nil, err
+	}
+	numbers, community := make([]string, len(rolls)), map[string]string{}
+	for i, roll := range rolls {
+		numbers[i], community[roll.CaseNumber] = roll.CaseNumber, roll.Community
+	}
+	var found []electorate.Twice
+	for part := range slices.Chunk(voters, lookedFor) {
+		var known, shown []string
+		for _, v := range part {
+			shown = append(shown, v.Shown)
+			if v.Number != "" {
+				known = append(known, v.Number)
+			}
+		}
+		var rows []voterRow
+		err := r.db.Read(ctx).Where("until = 0 AND case_number IN ? AND (shown IN ? OR number IN ?)", numbers, shown, append(known, "none")).
+			Order("case_number, no").Find(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("look for voters on other rolls: %w", err)
+		}
+		for _, row := range rows {
+			other := electorate.Prints{Number: row.Number, Shown: row.Shown}
+			for _, v := range part {
+				if v.Same(other) {
+					found = append(found, electorate.Twice{No: v.No, Name: v.Name, Case: row.CaseNumber, Community: community[row.CaseNumber]})
+				}
+			}
+		}
+	}
+	return found, nil
+}

@@ -1,0 +1,156 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/store/db"
+)
+
+// handoutRow is a ballot paper that was collected. No row of any table has a voter and a choice.
+type handoutRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Ballot     int    `gorm:"primaryKey;autoIncrement:false"`
+	No         string `gorm:"primaryKey"`
+	Turn       int    `gorm:"primaryKey;autoIncrement:false"`
+	Version    int
+	Residents  string
+	Station    string
+	ByUser     string
+	ByName     string
+	At         int64
+	BackBy     string
+	BackAt     int64
+}
+
+func (handoutRow) TableName() string { return "electorate_handouts" }
+
+func (r handoutRow) handout() electorate.Handout {
+	return electorate.Handout{Ballot: r.Ballot, No: r.No, Station: r.Station, By: r.ByUser, Name: r.ByName, At: db.Moment(r.At)}
+}
+
+// Handouts implements electorate.Reader.
+func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]electorate.Handout, error) {
+	all := map[string]electorate.Handout{}
+	for piece := range db.Pieces(voters) {
+		var rows []handoutRow
+		if err := r.db.Read(ctx).Where("case_number = ? AND ballot = ? AND no IN ? AND back_at = 0", number, ballot, piece).Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read who has collected a ballot paper: %w", err)
+		}
+		for _, row := range rows {
+			all[row.No] = row.handout()
+		}
+	}
+	return all, nil
+}
+
+// Attendance implements electorate.Reader.
+func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (electorate.Attendance, error) {
+	var papers []electorate.HandedOut
+	err := r.db.Read(ctx).Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, ballot).
+		Select("residents, station, COUNT(*) AS came").Group("residents, station").Scan(&papers).Error
+	if err != nil {
+		return electorate.Attendance{}, fmt.Errorf("count the ballot papers that were collected: %w", err)
+	}
+	var last handoutRow
+	if err := r.db.Read(ctx).Where("case_number = ? AND ballot = ?", number, ballot).Order("version DESC").Limit(1).Find(&last).Error; err != nil {
+		return electorate.Attendance{}, fmt.Errorf("read the roll of a ballot: %w", err)
+	}
+	roll := r.db.Read(ctx).Where("case_number = ? AND until = 0", number)
+	if last.Version > 0 { // a later election day may have another roll
+		roll = r.db.Read(ctx).Where("case_number = ? AND since <= ? AND (until = 0 OR until > ?)", number, last.Version, last.Version)
+	}
+	list, err := groups(roll)
+	return electorate.NewAttendance(list, papers), err
+}
+
+// Came implements electorate.Reader.
+func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int]int, error) {
+	all := map[string]map[int]int{}
+	for piece := range db.Pieces(numbers) {
+		var rows []struct {
+			CaseNumber   string
+			Ballot, Came int
+		}
+		err := r.db.Read(ctx).Model(&handoutRow{}).Where("case_number IN ? AND back_at = 0", piece).
+			Select("case_number, ballot, COUNT(*) AS came").Group("case_number, ballot").Scan(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("count the ballot papers of several cases: %w", err)
+		}
+		for _, row := range rows {
+			if all[row.CaseNumber] == nil {
+				all[row.CaseNumber] = map[int]int{}
+			}
+			all[row.CaseNumber][row.Ballot] = row.Came
+		}
+	}
+	return all, nil
+}
+
+// HandOut implements electorate.Store. The row of the roll is the lock: of two stations only one hands a paper out.
+func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
+	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
+		return h, err
+	}
+	err := w.change(ctx, number, func(tx *gorm.DB, roll *rollRow) error {
+		if !roll.Settled {
+			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
+		}
+		var voter voterRow
+		err := tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No).Take(&voter).Error
+		if errors.Is(err, gorm.ErrRecordNotFound) {
+			return db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No)
+		}
+		if err != nil {
+			return fmt.Errorf("read a voter: %w", err)
+		}
+		var last handoutRow
+		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, h.Ballot, h.No).Order("turn DESC").Limit(1).Find(&last).Error
+		if err != nil {
+			return fmt.Errorf("read whether a voter has collected a ballot paper: %w", err)
+		}
+		if last.Turn > 0 && last.BackAt == 0 {
+			first := last.handout()
+			if first.Station != h.Station || first.By != h.By {
+				people, err := w.rolls.Roll(tx, number)
+				if err != nil {
+					return err
+				}
+				who, err := voter.voter(people)
+				if err != nil {
+					return err
+				}
+				return db.Conflict(electorate.CodeHandout, "%s已经在%s领过票（%s登记）。每人一张，请核对证件", who.Name, first.Station, first.Name)
+			}
+			h = first
+			return nil
+		}
+		row := handoutRow{CaseNumber: number, Ballot: h.Ballot, No: h.No, Turn: last.Turn + 1, Version: roll.Version, Residents: voter.Residents,
+			Station: h.Station, ByUser: h.By, ByName: h.Name, At: db.Micros(h.At)}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("note that a voter has collected a ballot paper: %w", err)
+		}
+		h = row.handout()
+		return nil
+	})
+	return h, err
+}
+
+// TakeBackHandout implements electorate.Store. What is taken back already stays so.
+func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error {
+	if err := db.CheckText(h.Name); err != nil {
+		return err
+	}
+	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
+		err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
+			Updates(map[string]any{"back_by": h.Name, "back_at": db.Micros(h.At)}).Error
+		if err != nil {
+			return fmt.Errorf("take back that a voter has collected a ballot paper: %w", err)
+		}
+		return nil
+	})
+}

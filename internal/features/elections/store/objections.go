@@ -1,0 +1,105 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type objectionRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	ID         string `gorm:"primaryKey"`
+	At         int64
+	Answered   bool
+	Body       string
+}
+
+func (objectionRow) TableName() string { return "electorate_objections" }
+
+func (r objectionRow) whose() string { return "objection " + r.ID }
+
+// RollObjections implements electorate.Reader.
+func (r *Reader) RollObjections(ctx context.Context, number string) ([]electorate.Appeal, error) {
+	var rows []objectionRow
+	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read objections: %w", err)
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, func(row objectionRow) (electorate.Appeal, error) {
+		return rolls.Open[electorate.Appeal](people, row.whose(), row.Body)
+	})
+}
+
+// AddRollObjection implements electorate.Store. The same id again changes nothing.
+func (w *Writer) AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error) {
+	o.At = db.Clean(o.At)
+	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {
+		return o, err
+	}
+	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+		if row.Settled {
+			return settled()
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		kept := objectionRow{CaseNumber: number, ID: o.ID, At: db.Micros(o.At)}
+		if kept.Body, err = people.Seal(kept.whose(), o); err != nil {
+			return err
+		}
+		if err := db.Once(tx, "case_number", "id").Create(&kept).Error; err != nil {
+			return fmt.Errorf("keep the objection: %w", err)
+		}
+		return nil
+	})
+	return o, err
+}
+
+// AnswerRollObjection implements electorate.Store.
+func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error {
+	if err := db.CheckText(o.Answer, o.By); err != nil {
+		return err
+	}
+	return w.change(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
+		var row objectionRow
+		err := tx.Where("case_number = ? AND id = ?", number, o.ID).Take(&row).Error
+		if errors.Is(err, gorm.ErrRecordNotFound) {
+			return db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID)
+		}
+		if err != nil {
+			return fmt.Errorf("read the objection: %w", err)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		old, err := rolls.Open[electorate.Appeal](people, row.whose(), row.Body)
+		switch {
+		case err != nil:
+			return err
+		case row.Answered && old.Answer == o.Answer && old.Upheld == o.Upheld:
+			return nil
+		case row.Answered:
+			return db.Conflict(electorate.CodeObjection, "这件申诉已经答复，答复不能更改")
+		}
+		old.Answer, old.Upheld, old.Answered, old.By = o.Answer, o.Upheld, db.CleanPtr(o.Answered), o.By
+		row.Answered = true
+		if row.Body, err = people.Seal(row.whose(), old); err != nil {
+			return err
+		}
+		if err := tx.Save(&row).Error; err != nil {
+			return fmt.Errorf("answer the objection: %w", err)
+		}
+		return nil
+	})
+}

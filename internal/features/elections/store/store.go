@@ -1,0 +1,54 @@
+// Package store persists elections: voters' rolls (选民名单) in all versions, ballots with their count sheets (计票), and committees' terms.
+// No table links a voter to a choice.
+package store
+
+import (
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/personal"
+	core "gongzhi/store"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+var (
+	_ count.Store      = (*Store)(nil)
+	_ electorate.Store = (*Store)(nil)
+)
+
+// Store reads and writes elections.
+type Store struct {
+	*Reader
+	*Writer
+}
+
+// Reader has the methods that only read.
+type Reader struct {
+	db    *db.Reader
+	core  *core.Reader
+	rolls *rolls.Safe
+}
+
+// Writer has the methods that write.
+type Writer struct {
+	db    *db.DB
+	rolls *rolls.Safe
+}
+
+// NewReader returns the read-only half on the core's connections.
+func NewReader(r *core.Reader) *Reader {
+	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls()}
+}
+
+// New returns the store on the core's database, and registers its personal data with the core.
+func New(s *core.Store) *Store {
+	w := &Writer{db: s.DB(), rolls: s.Rolls()}
+	s.RegisterPersonal("elections", core.Personal{
+		Rolls:      gorm.Expr("SELECT case_number FROM electorates"),
+		SealFormer: w.sealFormer,
+		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Names: w.eraseNames},
+	})
+	return &Store{NewReader(s.Reader()), w}
+}

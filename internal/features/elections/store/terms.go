@@ -1,0 +1,248 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	core "gongzhi/store"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// termRow is what is kept of a term beside the elections. Days are civil days; an empty one is none.
+type termRow struct {
+	Community string `gorm:"primaryKey"`
+	Ends      string
+	Entered   string
+	ByName    string
+	Told      string
+}
+
+func (termRow) TableName() string { return "terms" }
+
+// civilDay parses a day that may be empty.
+func civilDay(text string) (calendar.Date, error) {
+	if text == "" {
+		return calendar.Date{}, nil
+	}
+	return calendar.ParseDate(text)
+}
+
+func dayText(d calendar.Date) string {
+	if d.IsZero() {
+		return ""
+	}
+	return d.String()
+}
+
+// TermRules are those by which Terms reckons.
+func (r *Reader) TermRules() (procedure.TermRules, error) {
+	_, renewer := r.renewer()
+	if renewer == nil {
+		return procedure.TermRules{}, nil
+	}
+	return renewer.TermRules()
+}
+
+// renewer is the procedure that elects committees.
+func (r *Reader) renewer() (procedure.Kind, procedure.Renewer) {
+	for kind, intake := range r.core.Intakes() {
+		if renewer, ok := intake.(procedure.Renewer); ok {
+			return kind, renewer
+		}
+	}
+	return "", nil
+}
+
+// Terms gives the present terms of the committees of all communities in use, in the order of the tree.
+func (r *Reader) Terms(ctx context.Context) ([]procedure.Term, error) {
+	rules, err := r.TermRules()
+	if err != nil {
+		return nil, err
+	}
+	units, err := r.core.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var rows []termRow
+	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the terms: %w", err)
+	}
+	kept := map[string]termRow{}
+	for _, row := range rows {
+		kept[row.Community] = row
+	}
+	elections, err := r.renewals(ctx)
+	if err != nil {
+		return nil, err
+	}
+	kind, _ := r.renewer()
+	terms := []procedure.Term{}
+	for _, u := range units {
+		if u.Level != procedure.Community || u.Disabled {
+			continue
+		}
+		t := elections[u.Code]
+		t.Community, t.Name, t.Street, t.Path, t.Kind = u.Code, u.Name, u.Parent, u.Path, kind
+		if err := kept[u.Code].into(&t); err != nil {
+			return nil, fmt.Errorf("the term of %s: %w", u.Code, err)
+		}
+		t.Reckon(rules)
+		terms = append(terms, t)
+	}
+	return terms, nil
+}
+
+func (r termRow) into(t *procedure.Term) (err error) {
+	if t.Entry.Ends, err = civilDay(r.Ends); err != nil {
+		return err
+	}
+	if t.Entry.On, err = civilDay(r.Entered); err != nil {
+		return err
+	}
+	t.Entry.By = r.ByName
+	t.Told, err = civilDay(r.Told)
+	return err
+}
+
+// renewals says of each community when its committee was elected last, and which election is under way. An election that was broken off
+// began no term.
+func (r *Reader) renewals(ctx context.Context) (map[string]procedure.Term, error) {
+	kind, renewer := r.renewer()
+	var rows []struct {
+		Number, Form string
+		Open         bool
+		Ballot       string // with a result; empty: none
+	}
+	err := r.db.Read(ctx).Table("cases").Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
+		Joins("JOIN filings ON filings.case_number = cases.number").
+		Joins("LEFT JOIN ballots ON ballots.case_number = cases.number AND ballots.result <> ''").
+		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(kind), string(procedure.Completed)).
+		Order("cases.number, ballots.n").Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the elections: %w", err)
+	}
+	all := map[string]procedure.Term{}
+	for _, row := range rows {
+		community, err := renewer.Renews([]byte(row.Form))
+		if err != nil {
+			return nil, fmt.Errorf("the application of %s: %w", row.Number, err)
+		}
+		t := all[community]
+		if row.Open {
+			t.Case = row.Number
+		} else if row.Ballot != "" {
+			b, err := db.Decode[count.Ballot](row.Ballot)
+			if err != nil {
+				return nil, err
+			}
+			// Whoever is elected afterwards for a seat that stayed open joins the term of the others.
+			if (b.Kind == count.First || b.Kind == count.Again) && b.Day.After(t.Elected) {
+				t.Elected = b.Day
+			}
+		}
+		all[community] = t
+	}
+	return all, nil
+}
+
+// EnterTerms keeps the last days of terms as somebody entered them. A day that is zero takes back what was entered.
+func (w *Writer) EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error {
+	rows := make([]termRow, 0, len(entries))
+	for community, e := range entries {
+		rows = append(rows, termRow{Community: community, Ends: dayText(e.Ends), Entered: e.On.String(), ByName: e.By})
+	}
+	slices.SortFunc(rows, byCommunity)
+	err := w.db.Script(ctx, func(c *db.Script) error {
+		auditEntries, err := termAudits(c.TX, rows)
+		if err != nil {
+			return err
+		}
+		if err := putTerms(c, rows, "ends", "entered", "by_name"); err != nil {
+			return err
+		}
+		for _, d := range auditEntries {
+			if err := core.Audit(c.TX, d); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("enter the terms: %w", err)
+	}
+	return nil
+}
+
+// termAudits says what somebody enters, for the record: a line for each street, however many communities it has.
+func termAudits(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
+		return nil, nil
+	}
+	codes := make([]string, len(rows))
+	entered := map[string]termRow{}
+	for i, row := range rows {
+		codes[i], entered[row.Community] = row.Community, row
+	}
+	var known []termRow
+	if err := tx.Where("community IN ?", codes).Find(&known).Error; err != nil {
+		return nil, fmt.Errorf("read the terms: %w", err)
+	}
+	before := map[string]string{}
+	for _, row := range known {
+		before[row.Community] = row.Ends
+	}
+	var units []struct{ Code, Name, Parent, Path string }
+	if err := tx.Table("units").Select("code, name, parent, path").Where("code IN ?", codes).Order("path").Find(&units).Error; err != nil {
+		return nil, fmt.Errorf("read the communities: %w", err)
+	}
+	var auditEntries []record.AuditEntry
+	for _, u := range units {
+		if n := len(auditEntries); n == 0 || auditEntries[n-1].Thing != u.Parent {
+			auditEntries = append(auditEntries, record.AuditEntry{Kind: record.AuditTerm, What: "填写届满日期", Thing: u.Parent, Area: strings.TrimSuffix(u.Path, u.Code+"/")})
+		}
+		d := &auditEntries[len(auditEntries)-1]
+		if after := entered[u.Code].Ends; after != before[u.Code] {
+			d.Changes = append(d.Changes, record.AuditChange{Name: u.Name, Before: before[u.Code], After: after})
+		}
+	}
+	return slices.DeleteFunc(auditEntries, func(d record.AuditEntry) bool { return len(d.Changes) == 0 }), nil
+}
+
+// RemindTerms puts reminders into the outbox, and keeps that the streets of these communities have been told: both or neither.
+func (w *Writer) RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error {
+	var rows []termRow
+	for _, m := range list {
+		for _, e := range m.Ending {
+			rows = append(rows, termRow{Community: e.Community, Told: today.String()})
+		}
+	}
+	slices.SortFunc(rows, byCommunity)
+	return w.db.Script(ctx, func(c *db.Script) error {
+		if err := putTerms(c, rows, "told"); err != nil {
+			return fmt.Errorf("keep who was reminded: %w", err)
+		}
+		return core.Enqueue(c, list)
+	})
+}
+
+// putTerms writes some columns, and leaves the others as they are.
+func putTerms(c *db.Script, rows []termRow, columns ...string) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	return c.TX.Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "community"}}, DoUpdates: clause.AssignmentColumns(columns)}).
+		CreateInBatches(rows, 500).Error
+}
+
+// byCommunity is the order in which rows are locked: two that write the same ones do not wait for each other.
+func byCommunity(a, b termRow) int { return strings.Compare(a.Community, b.Community) }

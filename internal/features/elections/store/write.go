@@ -1,0 +1,194 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+// batch rows go into one statement: few enough for the parameters that SQLite allows.
+const batch = 500
+
+func noRoll(number string) error {
+	return db.NotFound(electorate.CodeNone, "办件 %.40s 还没有选民名单", number)
+}
+
+// change runs f while a roll is locked, and saves what f changed of it.
+func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		row, err := roll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number)
+		if err != nil {
+			return err
+		}
+		if row.CaseNumber == "" {
+			return noRoll(number)
+		}
+		before := row
+		if err := f(tx, &row); err != nil || row == before {
+			return err
+		}
+		if err := tx.Save(&row).Error; err != nil {
+			return fmt.Errorf("save the voters' roll: %w", err)
+		}
+		return nil
+	})
+}
+
+func settled() error {
+	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。推迟选举、需要重新核实的，由街道另定选举日。")
+}
+
+// BringElectorate implements electorate.Store.
+func (w *Writer) BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
+	if len(voters) == 0 {
+		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
+	}
+	first := rollRow{CaseNumber: number, District: p.District, Community: p.Community, Day: p.Day}
+	if err := db.Once(w.db.Write(ctx), "case_number").Create(&first).Error; err != nil {
+		return v, fmt.Errorf("begin a voters' roll: %w", err)
+	}
+	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+		if row.Settled {
+			return settled()
+		}
+		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
+		if newest, err := newest(tx, *row); err != nil || newest.Fingerprint == v.Fingerprint {
+			if err == nil {
+				v, err = newest.version()
+			}
+			return err
+		}
+		row.District, row.Community, row.Day = p.District, p.Community, p.Day
+		v.Version = row.Version + 1
+		if err := tx.Model(&voterRow{}).Where("case_number = ? AND until = 0", number).Update("until", v.Version).Error; err != nil {
+			return fmt.Errorf("end the former version: %w", err)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		if err := people.DropTexts(tx); err != nil { // the newest version is searched
+			return err
+		}
+		row.LastNo = len(voters)
+		return add(tx, people, row, voters, v)
+	})
+	return v, err
+}
+
+func newest(tx *gorm.DB, row rollRow) (versionRow, error) {
+	var v versionRow
+	if row.Version == 0 {
+		return v, nil
+	}
+	if err := tx.Where("case_number = ? AND version = ?", row.CaseNumber, row.Version).Take(&v).Error; err != nil {
+		return v, fmt.Errorf("read the voters' roll: %w", err)
+	}
+	return v, nil
+}
+
+// add stores voters who stand on the roll from a version on, and that version.
+func add(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
+	for part := range slices.Chunk(voters, batch) {
+		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))
+		for i, voter := range part {
+			var err error
+			if rows[i], err = newVoterRow(people, row.CaseNumber, v.Version, voter); err != nil {
+				return err
+			}
+			texts[i] = searched(voter)
+		}
+		if err := people.AddTexts(tx, texts); err != nil {
+			return err
+		}
+		if err := tx.Create(&rows).Error; err != nil {
+			return fmt.Errorf("store voters: %w", err)
+		}
+	}
+	row.Version, row.Voters = v.Version, v.Voters
+	stored := versionRow{CaseNumber: row.CaseNumber, Version: v.Version, Fingerprint: v.Fingerprint, Voters: v.Voters, Why: v.Why, ByName: v.By, At: db.Micros(v.At)}
+	if err := db.CheckText(v.Why, v.By); err != nil {
+		return err
+	}
+	if err := tx.Create(&stored).Error; err != nil {
+		return fmt.Errorf("store a version of the voters' roll: %w", err)
+	}
+	return nil
+}
+
+// CorrectElectorate implements electorate.Store.
+func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
+	err := w.change(ctx, number, func(tx *gorm.DB, row *rollRow) error {
+		if row.Settled {
+			return settled()
+		}
+		v.Version = row.Version + 1
+		for _, no := range strike {
+			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).Update("until", v.Version)
+			if done.Error != nil {
+				return fmt.Errorf("strike a voter off: %w", done.Error)
+			}
+			if done.RowsAffected == 0 {
+				return db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no)
+			}
+		}
+		var rows []voterRow
+		if err := tx.Where("case_number = ? AND until = 0", number).Order("no").Find(&rows).Error; err != nil {
+			return fmt.Errorf("read the voters' roll: %w", err)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		voters, err := open(people, rows)
+		if err != nil {
+			return err
+		}
+		more = slices.Clone(more)
+		for i := range more {
+			if at := slices.IndexFunc(voters, func(o electorate.Elector) bool { return o.Same(more[i].Prints) }); at >= 0 {
+				return db.Conflict(electorate.CodePerson, "%s已在名单上：第 %s 号", more[i].Name, voters[at].No)
+			}
+			row.LastNo++
+			more[i].No = electorate.No(row.LastNo)
+			voters = append(voters, more[i])
+		}
+		if len(voters) == 0 {
+			return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
+		}
+		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
+		return add(tx, people, row, more, v)
+	})
+	return v, err
+}
+
+// SettleElectorate implements electorate.Store.
+func (w *Writer) SettleElectorate(ctx context.Context, number string) (int64, error) {
+	return w.settle(ctx, number, true)
+}
+
+// ReopenElectorate implements electorate.Store.
+func (w *Writer) ReopenElectorate(ctx context.Context, number string) error {
+	_, err := w.settle(ctx, number, false)
+	return err
+}
+
+func (w *Writer) settle(ctx context.Context, number string, settled bool) (voters int64, err error) {
+	err = w.change(ctx, number, func(_ *gorm.DB, row *rollRow) error {
+		row.Settled = settled && row.Version > 0
+		voters = int64(row.Voters)
+		return nil
+	})
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == electorate.CodeNone {
+		return 0, nil // the election has no roll here
+	}
+	return voters, err
+}

@@ -1,0 +1,85 @@
+package polls
+
+import (
+	"errors"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// copies implements ballot.Copies: folders that hold the newest checkpoint of each poll, one file per poll.
+type copies []string
+
+const copyEnds = ".txt"
+
+func copyName(number string) string { return url.PathEscape(number) + copyEnds }
+
+// Numbers implements ballot.Copies.
+func (c copies) Numbers() ([]string, error) {
+	var numbers []string
+	for _, folder := range c {
+		files, err := os.ReadDir(folder)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+		for _, f := range files {
+			escaped, ours := strings.CutSuffix(f.Name(), copyEnds)
+			number, err := url.PathUnescape(escaped)
+			if ours && err == nil && copyName(number) == f.Name() {
+				numbers = append(numbers, number)
+			}
+		}
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers), nil
+}
+
+// Read implements ballot.Copies.
+func (c copies) Read(number string) ([]string, error) {
+	var notes []string
+	for _, folder := range c {
+		text, err := os.ReadFile(filepath.Join(folder, copyName(number)))
+		switch {
+		case err == nil:
+			notes = append(notes, string(text))
+		case !errors.Is(err, fs.ErrNotExist):
+			return nil, err
+		}
+	}
+	return notes, nil
+}
+
+// Write implements ballot.Copies. A folder that cannot be written to does not keep the others from it.
+func (c copies) Write(number, note string) error {
+	var errs []error
+	for _, folder := range c {
+		errs = append(errs, writeWhole(folder, copyName(number), note))
+	}
+	return errors.Join(errs...)
+}
+
+// writeWhole writes a file atomically and syncs it.
+func writeWhole(folder, name, text string) error {
+	path := filepath.Join(folder, name)
+	if old, err := os.ReadFile(path); err == nil && string(old) == text {
+		return nil
+	}
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(folder, "."+name+"-*")
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(text)
+	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
+		err = os.Rename(f.Name(), path)
+	}
+	if err != nil {
+		return errors.Join(err, os.Remove(f.Name()))
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+// Package polls is the module of polls (表决): it joins the ballot logic, the store and the HTTP handlers, and runs the background work.
+package polls
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/features/polls/api"
+	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/internal/module"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/roll"
+	"gongzhi/store"
+)
+
+// Deps are the module's dependencies. All are required unless they say otherwise.
+type Deps struct {
+	Store  *store.Store
+	Access *access.Directory
+	Cases  *cases.Service
+	Clock  clock.Clock
+	// CaseTime converts the database's time to case time.
+	CaseTime func(time.Time) time.Time
+	Logger   *slog.Logger
+	// Periods, PublicURL and Signal are those of api.Deps, and optional.
+	Periods   personal.Periods
+	PublicURL string
+	Signal    func(ctx context.Context, numbers []string, signal string, payload any) error
+	// CheckpointDirs are folders that keep each poll's newest checkpoint outside of the database. Optional.
+	CheckpointDirs []string
+	// Witnesses receive checkpoints while a poll is open. Optional.
+	Witnesses []ballot.Witness
+}
+
+// New builds the module. It calls none of the dependencies.
+func New(d Deps) module.Module {
+	s, secret := pollstore.New(d.Store), secrets{d.Store}
+	box := &ballot.Box{Store: s, Clock: d.CaseTime}
+	keeper := &ballot.Keeper{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
+		d.Logger.Error("checkpoint not signed", "poll", number, "error", err)
+	}}
+	if len(d.CheckpointDirs) > 0 {
+		keeper.Copies = copies(d.CheckpointDirs)
+	}
+	acts := &ballot.Activities{
+		Store: s, Secret: secret, Clock: d.CaseTime, Now: d.Clock.Now,
+		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return d.Store.Calendar(ctx, "") },
+		Checkpoint: func(ctx context.Context, number string) error {
+			_, err := keeper.Checkpoint(ctx, number)
+			return err
+		},
+	}
+	m := api.New(api.Deps{
+		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
+		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Store: s, Box: box, Keeper: keeper, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
+	}).Module()
+	m.Activities = []any{acts}
+	m.Reads.Votes = reads{s.Reader}
+	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
+	m.Abandon, m.Close = acts.VoidPoll, box.Wait
+	m.Start = func(ctx context.Context) error {
+		if err := keeper.Look(ctx); err != nil {
+			return err
+		}
+		if err := voidAbandoned(ctx, d.Store, acts); err != nil {
+			d.Logger.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
+		}
+		return nil
+	}
+	m.Run = func(ctx context.Context) error {
+		var g errgroup.Group
+		g.Go(func() error { return keeper.Run(ctx) })
+		if len(d.Witnesses) > 0 {
+			courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall, Failed: func(number string, err error) {
+				d.Logger.Error("checkpoint not brought to its witnesses", "poll", number, "error", err)
+			}}
+			g.Go(func() error { return module.Every(ctx, lookForDue, courier.Round) })
+		}
+		return g.Wait()
+	}
+	return m
+}
+
+// secrets finds the secret under which a poll's case was filed.
+type secrets struct{ store *store.Store }
+
+// Of implements ballot.Secrets.
+func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
+	secret, err := s.store.CaseSecret(ctx, number)
+	return ballot.Secret(secret), err
+}
+
+// voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
+func voidAbandoned(ctx context.Context, cases *store.Store, acts *ballot.Activities) error {
+	numbers, err := acts.Store.OpenPolls(ctx)
+	if err != nil {
+		return err
+	}
+	for _, number := range numbers {
+		state, err := cases.Standing(ctx, number)
+		if err == nil && state != "" && !state.Open() {
+			err = acts.VoidPoll(ctx, number)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

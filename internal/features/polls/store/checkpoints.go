@@ -1,0 +1,73 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+)
+
+type checkpointRow struct {
+	Poll string `gorm:"primaryKey"`
+	Size int64  `gorm:"primaryKey;autoIncrement:false"`
+	Root string
+	Note string
+	At   int64
+}
+
+func (checkpointRow) TableName() string { return "poll_checkpoints" }
+
+// AddCheckpoint keeps a signed checkpoint. The first one of a size stays; another root of the same size is a fault: somebody
+// changed the ledger.
+func (w *Writer) AddCheckpoint(ctx context.Context, number string, c ballot.Checkpoint) error {
+	row := checkpointRow{Poll: number, Size: c.Size, Root: c.Root, Note: c.Note, At: db.Micros(db.Clean(c.At))}
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		p, err := lockPoll(tx, number)
+		if err != nil {
+			return err
+		}
+		if c.Size < 0 || c.Size > p.Leaves {
+			return fmt.Errorf("checkpoint of poll %s: size %d, but the ledger has %d leaves", number, c.Size, p.Leaves)
+		}
+		result := db.Once(tx, "poll", "size").Create(&row)
+		if result.Error != nil {
+			return fmt.Errorf("keep the checkpoint: %w", result.Error)
+		}
+		if result.RowsAffected == 1 {
+			return nil
+		}
+		var old checkpointRow
+		if err := tx.Where("poll = ? AND size = ?", number, c.Size).Take(&old).Error; err != nil {
+			return fmt.Errorf("read the checkpoint: %w", err)
+		}
+		if old.Root != c.Root {
+			return fmt.Errorf("checkpoint of poll %s: another root was signed for size %d", number, c.Size)
+		}
+		return nil
+	})
+}
+
+func (r checkpointRow) checkpoint() (ballot.Checkpoint, error) {
+	return ballot.Checkpoint{Size: r.Size, Root: r.Root, Note: r.Note, At: db.Moment(r.At)}, nil
+}
+
+// Checkpoints lists all checkpoints of a poll, oldest first.
+func (r *Reader) Checkpoints(ctx context.Context, number string) ([]ballot.Checkpoint, error) {
+	var rows []checkpointRow
+	if err := r.db.Read(ctx).Where("poll = ?", number).Order("size").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the checkpoints: %w", err)
+	}
+	return db.Convert(rows, checkpointRow.checkpoint)
+}
+
+// LastCheckpoints lists the newest checkpoints of a poll, newest first.
+func (r *Reader) LastCheckpoints(ctx context.Context, number string, limit int) ([]ballot.Checkpoint, error) {
+	var rows []checkpointRow
+	if err := r.db.Read(ctx).Where("poll = ?", number).Order("size DESC").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the last checkpoints: %w", err)
+	}
+	return db.Convert(rows, checkpointRow.checkpoint)
+}

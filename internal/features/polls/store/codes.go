@@ -1,0 +1,88 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"database/sql"
+	"encoding/binary"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/groupcommit"
+	"gongzhi/store/db"
+)
+
+// storeCodes writes the digests of personal codes, one for each voter of a version. In their own order they fill one page of the index after the other.
+func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
+	type code struct {
+		hash ballot.Digest
+		no   string
+	}
+	all := make([]code, 0, v.Voters)
+	for no, hash := range codes {
+		all = append(all, code{hash, no})
+	}
+	if len(all) != v.Voters {
+		return otherRoll(v)
+	}
+	slices.SortFunc(all, func(a, b code) int {
+		return cmp.Compare(binary.BigEndian.Uint64(a.hash[:]), binary.BigEndian.Uint64(b.hash[:]))
+	})
+	rows := c.Bulk("poll_codes", "hash poll no")
+	for part := range slices.Chunk(all, frozenAtOnce) {
+		for i := range part {
+			rows.Row(part[i].hash[:], v.Poll, part[i].no)
+		}
+		if err := rows.Write(); err != nil {
+			return fmt.Errorf("store the codes: %w", err)
+		}
+	}
+	return nil
+}
+
+// lookup is the search for one personal code. Those that come while the database is asked share the next question, which costs more than
+// its rows do.
+type lookup struct {
+	hash     ballot.Digest
+	poll, no string
+}
+
+func newLookups(r *db.Reader) *groupcommit.Writer[*lookup] {
+	return &groupcommit.Writer[*lookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*lookup) error {
+		hashes := make([][]byte, len(all))
+		for i, l := range all {
+			hashes[i] = l.hash[:]
+		}
+		read := func(rows *sql.Rows) error {
+			var hash []byte
+			var poll, no string
+			err := rows.Scan(&hash, &poll, &no)
+			for _, l := range all {
+				if bytes.Equal(l.hash[:], hash) {
+					l.poll, l.no = poll, no
+				}
+			}
+			return err
+		}
+		if err := db.Each(r.Read(ctx), read, "SELECT hash, poll, no FROM poll_codes WHERE hash IN ?", []any{db.Padded(hashes)}); err != nil {
+			return fmt.Errorf("look for the code: %w", err)
+		}
+		return nil
+	}}
+}
+
+// VoterByCode gives the numbers of the poll and of the voter whose personal code has the hash.
+func (r *Reader) VoterByCode(ctx context.Context, hash ballot.Digest) (number, no string, _ error) {
+	l := &lookup{hash: hash}
+	if err := r.lookups.Do(ctx, l); err != nil {
+		return "", "", err
+	}
+	if l.no == "" {
+		return "", "", db.NotFound(ballot.CodeCode, "这个表决码无效，请核对后重新输入")
+	}
+	return l.poll, l.no, nil
+}

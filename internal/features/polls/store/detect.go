@@ -1,0 +1,50 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/ops"
+	"gongzhi/store/db"
+)
+
+var _ ops.Votes = (*Reader)(nil)
+
+// watchedRow is a vote with the name of the unit that organises it.
+type watchedRow struct {
+	Row      pollRow `gorm:"embedded"`
+	UnitName string
+}
+
+// OpenVotes implements ops.Votes.
+func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
+	var rows []watchedRow
+	err := r.db.Read(ctx).Table("polls").Select(pollColumns + ", coalesce(units.name, '') AS unit_name").
+		Joins("LEFT JOIN units ON units.code = polls.unit").Where("polls.state = 'open'").Order("polls.number").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read open votes: %w", err)
+	}
+	numbers := make([]string, len(rows))
+	for i, row := range rows {
+		numbers[i] = row.Row.Number
+	}
+	sums, err := r.sumsOf(ctx, numbers)
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, func(watched watchedRow) (ops.Vote, error) {
+		row := watched.Row
+		p, err := row.poll()
+		v := ops.Vote{
+			Case: row.Number, Title: p.Title, Unit: row.Unit, UnitName: watched.UnitName,
+			Hidden: p.Hidden, Revisable: p.Revisable, Web: row.Web, Rule: p.Rule,
+			Totals: sums[row.Number].totals(p.Options.Counting),
+		}
+		return v, err
+	})
+}
+
+const pollColumns = `polls.number, polls.district, polls.unit, polls.terms, polls.prepared, polls.state, polls.roll, polls.frozen,
+	polls.opens, polls.closes, polls.extended, polls.heads, polls.area, polls.voters, polls.leaves, polls.ballots,
+	polls.web, polls.paper, polls.door, polls.last_at, polls.result, polls.certified, polls.held, polls.gaps,
+	polls.anonymous`

@@ -1,0 +1,70 @@
+package store
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+// sealFormer seals who is on the roll of a vote from before there was a key for it.
+func (w *Writer) sealFormer(tx *gorm.DB, number string) error {
+	people, err := w.rolls.Roll(tx, number)
+	if err != nil {
+		return err
+	}
+	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) { return people.SealText(row.whose(), row.Body), nil })
+	if err != nil {
+		return err
+	}
+	if err := sealPersons(tx, people, number); err != nil {
+		return err
+	}
+	if err := sealAgents(tx, people, number); err != nil {
+		return err
+	}
+	var sheets []sheetRow
+	if err := tx.Where("poll = ?", number).Find(&sheets).Error; err != nil {
+		return fmt.Errorf("read the sheets: %w", err)
+	}
+	for i, row := range sheets {
+		sheets[i].Body = people.SealText(row.whose(), row.Body)
+	}
+	if err := db.Replace(tx, "poll", "voter").CreateInBatches(&sheets, rollBatch).Error; err != nil {
+		return fmt.Errorf("seal the sheets: %w", err)
+	}
+	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionOf(row.ID), row.Body), nil })
+}
+
+// sealAgents seals who has voted for others. The text of a leaf, which the ledger proves, does not say it.
+func sealAgents(tx *gorm.DB, people rolls.Roll, number string) error {
+	var agents []string
+	if err := tx.Model(&leafRow{}).Where("poll = ? AND proxy <> ''", number).Distinct().Pluck("proxy", &agents).Error; err != nil {
+		return fmt.Errorf("read who represents somebody: %w", err)
+	}
+	for _, agent := range agents {
+		for _, of := range []any{&leafRow{}, &voterRow{}} {
+			if err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.Agent(agent)).Error; err != nil {
+				return fmt.Errorf("seal who represents somebody: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+func sealPersons(tx *gorm.DB, people rolls.Roll, number string) error {
+	return rewritePersons(tx, number, func(rows []personRow) error {
+		texts := make([]rolls.Text, len(rows))
+		for i, row := range rows {
+			v, err := db.Decode[ballot.Voter](row.Body)
+			if err != nil {
+				return err
+			}
+			texts[i], rows[i].Body = searched(v), people.SealText(personOf(row.No), row.Body)
+		}
+		return people.AddTexts(tx, texts)
+	})
+}

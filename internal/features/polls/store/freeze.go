@@ -1,0 +1,137 @@
+package store
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+// freezing is a roll while it becomes voters, of which only a few are in memory at a time.
+type freezing struct {
+	script  *db.Script
+	writing errgroup.Group // what came before these voters, while these are made
+	number  string
+	people  rolls.Roll
+	made    *batch
+	written *batch
+	check   *rollCheck
+	sums    map[string]*sumRow // by building
+}
+
+// batch is voters who are written together.
+type batch struct {
+	voters, persons *db.Bulk
+	texts           []*rolls.Texts
+	size            int
+	first, last     string // their numbers
+}
+
+// frozenAtOnce is the size of a batch.
+const frozenAtOnce = 32 * rollBatch
+
+func newFreezing(c *db.Script, people rolls.Roll, version pollRollRow) *freezing {
+	empty := func() *batch {
+		return &batch{
+			voters:  c.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
+			persons: c.Bulk("poll_persons", "poll no body"),
+		}
+	}
+	return &freezing{script: c, number: version.Poll, people: people, made: empty(), written: empty(), check: newRollCheck(version),
+		sums: map[string]*sumRow{}}
+}
+
+// save stores the voters as they come. The database has time for their codes while the first of them is waited for.
+func (f *freezing) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+	defer f.writing.Wait() // nothing outlives the transaction
+	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
+	for v, err := range voters {
+		if err != nil {
+			return err
+		}
+		if err := f.add(v); err != nil {
+			return err
+		}
+		if f.made.size == frozenAtOnce {
+			if err := f.flush(); err != nil {
+				return err
+			}
+		}
+	}
+	if err := cmp.Or(f.flush(), f.check.whole(), f.writing.Wait()); err != nil {
+		return err
+	}
+	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
+	if err := f.script.TX.CreateInBatches(sums, rollBatch).Error; err != nil {
+		return fmt.Errorf("store the sums: %w", err)
+	}
+	return nil
+}
+
+func (f *freezing) add(v ballot.Voter) error {
+	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
+		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
+	}
+	person, err := f.people.Seal(personOf(v.No), &Person{
+		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
+	})
+	if err != nil {
+		return err
+	}
+	b := f.made
+	if b.size == 0 {
+		b.first = v.No
+	}
+	if b.size%rollBatch == 0 {
+		b.texts = append(b.texts, &rolls.Texts{})
+	}
+	if err := b.texts[len(b.texts)-1].Add(searched(v)); err != nil {
+		return err
+	}
+	b.voters.Row(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
+	b.persons.Row(f.number, v.No, person)
+	b.size, b.last = b.size+1, v.No
+	f.check.add(v)
+
+	sum := f.sums[v.Building]
+	if sum == nil {
+		sum = &sumRow{Poll: f.number, Building: v.Building, FirstNo: v.No}
+		f.sums[v.Building] = sum
+	}
+	sum.Roll.add(1, v.Weight)
+	sum.FirstNo, sum.LastNo = min(sum.FirstNo, v.No), max(sum.LastNo, v.No)
+	return nil
+}
+
+// flush has the batch written as soon as the one before it is.
+func (f *freezing) flush() error {
+	if err := f.writing.Wait(); err != nil {
+		return err
+	}
+	f.made, f.written = f.written, f.made
+	f.made.size, f.made.texts = 0, nil
+	f.writing.Go(func() error { return f.write(f.written) })
+	return nil
+}
+
+func (f *freezing) write(b *batch) error {
+	err := b.voters.Write()
+	if db.Twice(err) {
+		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", b.first, b.last)
+	}
+	if err != nil {
+		return fmt.Errorf("store the voters: %w", err)
+	}
+	if err := b.persons.Write(); err != nil {
+		return fmt.Errorf("store the persons: %w", err)
+	}
+	return f.people.StoreTexts(f.script.TX, b.texts...)
+}

@@ -1,0 +1,55 @@
+package store
+
+import (
+	"hash/maphash"
+	"slices"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+)
+
+// rollCheck makes sure that voters are those who were counted when their version of the roll came in. Of a text it keeps 64 bits: a million
+// of those are sorted in a fraction of the time that a map of the texts takes. By chance that refuses one roll of a million in some
+// twenty million; the next try has another seed.
+type rollCheck struct {
+	version           pollRollRow
+	seed              maphash.Seed
+	units, pseudonyms []uint64
+	total             rules.Weight
+}
+
+func newRollCheck(v pollRollRow) *rollCheck {
+	return &rollCheck{version: v, seed: maphash.MakeSeed(), units: make([]uint64, 0, v.Lines), pseudonyms: make([]uint64, 0, v.Voters)}
+}
+
+func (c *rollCheck) add(v ballot.Voter) {
+	c.pseudonyms = append(c.pseudonyms, maphash.String(c.seed, v.Pseudonym))
+	for _, unit := range v.Units {
+		c.units = append(c.units, maphash.String(c.seed, unit))
+	}
+	c.total.Heads += v.Weight.Heads
+	c.total.Area += v.Weight.Area
+}
+
+// whole refuses voters of whom two would be one in the ledger or share a unit, and voters who do not add up to the version.
+func (c *rollCheck) whole() error {
+	switch v := c.version; {
+	case twice(c.pseudonyms):
+		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
+	case twice(c.units):
+		return db.Invalid(ballot.CodeRoll, "清册中有户号出现两次")
+	case v.Voters == 0, len(c.pseudonyms) != v.Voters, len(c.units)+v.Excluded != v.Lines, c.total != rules.Weight{Heads: v.Heads, Area: v.Area}:
+		return otherRoll(v)
+	}
+	return nil
+}
+
+func twice(list []uint64) bool {
+	slices.Sort(list)
+	return len(slices.Compact(list)) < len(list)
+}
+
+func otherRoll(v pollRollRow) error {
+	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对", v.Poll, v.Version)
+}

@@ -1,0 +1,113 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	core "gongzhi/store"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// gapRow is what a ledger lacks.
+type gapRow struct {
+	Poll    string `gorm:"primaryKey"`
+	N       int    `gorm:"primaryKey;autoIncrement:false"`
+	Size    int64
+	Signed  int64
+	Leaves  int64
+	Note    string
+	Found   int64
+	Decided int64
+	ByUser  string
+	ByName  string
+	Reason  string
+}
+
+func (gapRow) TableName() string { return "poll_gaps" }
+
+func (r gapRow) gap() (ballot.Gap, error) {
+	g := ballot.Gap{Size: r.Size, Signed: db.Moment(r.Signed), Leaves: r.Leaves, Note: r.Note, Found: db.Moment(r.Found), By: r.ByName, Reason: r.Reason}
+	if r.Decided != 0 {
+		at := db.Moment(r.Decided)
+		g.Decided = &at
+	}
+	return g, nil
+}
+
+// HoldPoll takes no ballot any more until somebody has decided about the gap. It tells whether the poll is held: somebody may have decided
+// before.
+func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (bool, error) {
+	held := false
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		var old gapRow
+		err := tx.Where("poll = ? AND note = ?", number, g.Note).Take(&old).Error
+		if err == nil {
+			held = old.Decided == 0
+			return nil
+		}
+		if !errors.Is(err, gorm.ErrRecordNotFound) {
+			return fmt.Errorf("read the gap: %w", err)
+		}
+		p.Held, p.Gaps, held = true, p.Gaps+1, true
+		row := gapRow{Poll: number, N: p.Gaps, Size: g.Size, Signed: db.Micros(g.Signed), Leaves: g.Leaves, Note: g.Note, Found: db.Micros(db.Clean(g.Found))}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("keep the gap: %w", err)
+		}
+		return nil
+	})
+	return held, err
+}
+
+// ResumePoll takes ballots again without what is missing, for a reason that everybody reads.
+func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by procedure.Actor, at time.Time) error {
+	reason = strings.TrimSpace(reason)
+	if err := db.CheckText(reason); err != nil {
+		return err
+	}
+	if reason == "" {
+		return db.Invalid(ballot.CodeHeld, "请写明理由，会公布在表决公示页上")
+	}
+	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if !p.Held {
+			return db.Conflict(ballot.CodeHeld, "表决 %s 没有停止收票", number)
+		}
+		p.Held = false
+		result := tx.Model(&gapRow{}).Where("poll = ? AND decided = 0", number).
+			Updates(map[string]any{"decided": db.Micros(db.Clean(at)), "by_user": by.User, "by_name": by.Name, "reason": reason})
+		if result.Error != nil {
+			return fmt.Errorf("decide about the gap: %w", result.Error)
+		}
+		terms, err := p.terms()
+		if err != nil {
+			return err
+		}
+		return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "缺少记录的表决继续收票", Thing: number, Name: terms.Title,
+			Changes: []record.AuditChange{{Name: "理由", After: reason}}})
+	})
+}
+
+// Gaps are what the ledger of a poll lacks, oldest first.
+func (r *Reader) Gaps(ctx context.Context, number string) ([]ballot.Gap, error) {
+	var rows []gapRow
+	if err := r.db.Read(ctx).Where("poll = ?", number).Order("n").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the gaps: %w", err)
+	}
+	return db.Convert(rows, gapRow.gap)
+}
+
+// HeldPolls are the numbers of the polls that take no ballots because of a gap.
+func (r *Reader) HeldPolls(ctx context.Context) ([]string, error) {
+	numbers := []string{}
+	if err := r.db.Read(ctx).Model(&pollRow{}).Where("held = ?", true).Order("number").Pluck("number", &numbers).Error; err != nil {
+		return nil, fmt.Errorf("read held polls: %w", err)
+	}
+	return numbers, nil
+}

@@ -1,0 +1,265 @@
+package store
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+)
+
+// leafRow is one leaf of a poll's ledger: a ballot, or the close.
+type leafRow struct {
+	Poll        string `gorm:"primaryKey"`
+	Idx         int64  `gorm:"primaryKey;autoIncrement:false"`
+	Kind        string
+	Request     string
+	Voter       string
+	N           int
+	Choice      string
+	Channel     string
+	At          int64
+	Text        string
+	Tracker     string
+	Sealed      string // of a sealed vote: see ballot.Commit
+	ByActor     string
+	SecondActor string
+	Proxy       string
+	SignedList  string
+	Notice      int
+	Files       string
+}
+
+func (leafRow) TableName() string { return "poll_leaves" }
+
+const (
+	leafBallot = "ballot"
+	leafClose  = "close"
+)
+
+func (r leafRow) receipt() (ballot.Receipt, error) {
+	return ballot.Receipt{
+		Number: r.Poll, Tracker: r.Tracker, Index: r.Idx, Leaf: r.Text, N: r.N, Choice: ballot.Choice(r.Choice),
+		Channel: ballot.Channel(r.Channel), At: db.Moment(r.At), Replaces: r.N > 1,
+	}, nil
+}
+
+func (r leafRow) leaf() (ballot.LeafRow, error) {
+	return ballot.LeafRow{Index: r.Idx, Text: r.Text}, nil
+}
+
+// lockBallots locks the polls of the ballots, in the order of their numbers as everybody does, and only then reads the clock: a
+// ballot that waited for the lock until after the close is late.
+func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballots, error) {
+	tx := script.TX
+	b := &ballots{script: script, polls: map[string]*pollBallots{}}
+	byPoll := map[string][]ballot.Cast{}
+	for _, c := range casts {
+		byPoll[c.Number] = append(byPoll[c.Number], c)
+	}
+	var rows []pollRow
+	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number IN ?", slices.Sorted(maps.Keys(byPoll))).
+		Order("number").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("lock the polls: %w", err)
+	}
+	if len(rows) == 0 {
+		return b, nil
+	}
+	now, err := w.pollTime(tx, clock)
+	if err != nil {
+		return nil, err
+	}
+	if b.papers, err = lockPapers(tx, casts); err != nil {
+		return nil, err
+	}
+	for _, row := range rows {
+		p := &pollBallots{
+			row: row, at: row.since(now), voters: map[string]*voterRow{}, before: map[string]int{}, given: map[string]leafRow{},
+			agents: map[string]map[string]bool{}, listed: map[string]bool{}, sums: map[string]*sumRow{},
+		}
+		if p.people, err = w.rolls.Roll(tx, row.Number); err != nil {
+			return nil, err
+		}
+		if p.terms, err = row.terms(); err != nil {
+			return nil, err
+		}
+		if err := p.read(tx, byPoll[row.Number]); err != nil {
+			return nil, err
+		}
+		if err := p.readGiven(tx, byPoll[row.Number], hopeful); err != nil {
+			return nil, err
+		}
+		b.order = append(b.order, row.Number)
+		b.polls[row.Number] = p
+	}
+	return b, nil
+}
+
+// read reads what the ballots are judged by.
+func (p *pollBallots) read(tx *gorm.DB, casts []ballot.Cast) error {
+	var numbers, agents []string
+	for _, c := range casts {
+		numbers = append(numbers, c.Voter)
+		if agent := ballot.AgentKey(c.Proxy); agent != "" {
+			agents = append(agents, agent)
+		}
+	}
+	var voters []voterRow
+	err := tx.Where("poll = ? AND no IN ?", p.row.Number, db.Padded(append(numbers, agents...))).Find(&voters).Error
+	if err != nil {
+		return fmt.Errorf("read the voters: %w", err)
+	}
+	var atDoor []int64
+	for i, v := range voters {
+		if voters[i].Proxy, err = p.people.OpenAgent(v.Proxy); err != nil {
+			return err
+		}
+		p.voters[v.No] = &voters[i]
+		if v.Channel == string(ballot.Door) {
+			atDoor = append(atDoor, v.Leaf)
+		}
+	}
+	if err := p.readListed(tx, atDoor); err != nil {
+		return err
+	}
+	if len(agents) == 0 {
+		return nil
+	}
+	return p.readAgents(tx, agents)
+}
+
+// readGiven finds the requests that were accepted before; if hopeful, only those of voters who have a ballot.
+func (p *pollBallots) readGiven(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
+	var requests []string
+	for _, c := range casts {
+		if v := p.voters[c.Voter]; !hopeful || v == nil || v.N > 0 {
+			requests = append(requests, c.Request)
+		}
+	}
+	if len(requests) == 0 {
+		return nil
+	}
+	var leaves []leafRow
+	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, db.Padded(requests)).Find(&leaves).Error
+	if err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	for _, leaf := range leaves {
+		p.given[leaf.Request] = leaf
+	}
+	return nil
+}
+
+// readAgents finds whom some agents represent already. Nobody writes a name the same way twice: all spellings of a poll are compared.
+func (p *pollBallots) readAgents(tx *gorm.DB, agents []string) error {
+	var spellings []string
+	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).Distinct().Pluck("proxy", &spellings).Error
+	if err != nil {
+		return fmt.Errorf("read who represents somebody: %w", err)
+	}
+	asked := map[string]string{} // agents by what is written of them
+	for _, written := range spellings {
+		name, err := p.people.OpenAgent(written)
+		if err != nil {
+			return err
+		}
+		if agent := ballot.AgentKey(name); slices.Contains(agents, agent) {
+			asked[written] = agent
+		}
+	}
+	if len(asked) == 0 {
+		return nil
+	}
+	var represented []voterRow
+	err = tx.Select("no", "proxy").Where("poll = ? AND proxy <> '' AND proxy IN ?", p.row.Number, slices.Sorted(maps.Keys(asked))).Find(&represented).Error
+	if err != nil {
+		return fmt.Errorf("read whom the agents represent: %w", err)
+	}
+	for _, v := range represented {
+		agent := asked[v.Proxy]
+		if p.agents[agent] == nil {
+			p.agents[agent] = map[string]bool{}
+		}
+		p.agents[agent][v.No] = true
+	}
+	return nil
+}
+
+// readListed finds which of some ballots from the door stand on a signed list.
+func (p *pollBallots) readListed(tx *gorm.DB, leaves []int64) error {
+	if len(leaves) == 0 {
+		return nil
+	}
+	var voters []string
+	err := tx.Model(&leafRow{}).Where("poll = ? AND idx IN ? AND signed_list <> ''", p.row.Number, leaves).Pluck("voter", &voters).Error
+	if err != nil {
+		return fmt.Errorf("read the signed lists: %w", err)
+	}
+	for _, no := range voters {
+		p.listed[no] = true
+	}
+	return nil
+}
+
+const insertLeaves = `INSERT INTO poll_leaves (poll, idx, kind, request, voter, n, choice, channel, at, text, tracker, sealed, by_actor,
+	second_actor, proxy, signed_list, notice, files) VALUES ?`
+
+func (r leafRow) values() []any {
+	return []any{r.Poll, r.Idx, r.Kind, r.Request, r.Voter, r.N, r.Choice, r.Channel, r.At, r.Text, r.Tracker, r.Sealed, r.ByActor,
+		r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files}
+}
+
+// save writes what was accepted, in a few statements a poll.
+func (b *ballots) save() error {
+	if err := b.papers.save(b.script.TX); err != nil {
+		return err
+	}
+	for _, number := range b.order {
+		p := b.polls[number]
+		if len(p.leaves) == 0 {
+			continue
+		}
+		if err := db.Insert(b.script, insertLeaves, p.leaves, leafRow.values); err != nil {
+			return fmt.Errorf("append to the ledger: %w", err)
+		}
+		if err := p.saveVoters(b.script); err != nil {
+			return err
+		}
+		if err := p.saveSums(b.script); err != nil {
+			return err
+		}
+		err := b.script.Add("UPDATE polls SET leaves = ?, ballots = ?, web = ?, paper = ?, door = ?, last_at = ? WHERE number = ?",
+			p.row.Leaves, p.row.Ballots, p.row.Web, p.row.Paper, p.row.Door, p.row.LastAt, number)
+		if err != nil {
+			return fmt.Errorf("advance the ledger: %w", err)
+		}
+	}
+	return nil
+}
+
+// saveVoters replaces the ballot that counts, of exactly the version that was judged.
+func (p *pollBallots) saveVoters(c *db.Script) error {
+	for part := range db.Pieces(p.changed) {
+		var values []any
+		for _, no := range part {
+			v := p.voters[no]
+			values = append(values, no, v.Choice, v.Channel, v.N, v.Leaf, p.people.Agent(v.Proxy), p.before[no])
+		}
+		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a difference, which
+		// no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index that it makes of column7.
+		err := c.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
+			proxy = v.column6 FROM (VALUES `+
+			db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v
+			WHERE poll_voters.poll = ? AND poll_voters.no = v.column1 AND poll_voters.n - v.column7 = 0`, append(values, p.row.Number)...)
+		if err != nil {
+			return fmt.Errorf("count the ballots: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,49 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/record"
+	core "gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// newest is the order in which votes are listed.
+var newest = db.Descending("polls", "prepared", "number")
+
+// PollPage lists the polls whose cases the scope may see, newest first, with their running totals and their cases.
+func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error) {
+	var page record.Page[ballot.Listed]
+	q := core.FilterCases(r.db.Read(ctx), s, "polls", f.Unit, f.Text)
+	if f.State != "" {
+		q = q.Where("state = ?", string(f.State))
+	}
+	q, limit, err := newest.Page(q, f.After, f.Limit)
+	if err != nil {
+		return page, err
+	}
+	var rows []pollRow
+	if err := q.Find(&rows).Error; err != nil {
+		return page, fmt.Errorf("read polls: %w", err)
+	}
+	rows, page.Next = db.Cut(newest, rows, limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
+	numbers := make([]string, len(rows))
+	for i, row := range rows {
+		numbers[i] = row.Number
+	}
+	sums, err := r.sumsOf(ctx, numbers)
+	if err != nil {
+		return page, err
+	}
+	cases, err := r.core.CasesByNumber(ctx, numbers)
+	if err != nil {
+		return page, err
+	}
+	page.Items, err = db.Convert(rows, func(row pollRow) (ballot.Listed, error) {
+		p, err := row.poll()
+		return ballot.Listed{Poll: p, Case: cases[row.Number], Totals: sums[row.Number].totals(p.Options.Counting), Channels: row.channels()}, err
+	})
+	return page, err
+}

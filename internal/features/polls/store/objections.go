@@ -1,0 +1,173 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type objectionRow struct {
+	Poll     string `gorm:"primaryKey"`
+	ID       string `gorm:"primaryKey"`
+	N        int64
+	About    string
+	Answered bool
+	Body     string
+}
+
+func (objectionRow) TableName() string { return "poll_objections" }
+
+// What an objection is about.
+const (
+	aboutRoll   = "roll"
+	aboutResult = "result"
+)
+
+// AddObjection keeps what somebody says against the roll until it is frozen, or against the provisional result until it is final.
+// The poll numbers objections that bring no id.
+func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
+	o.At = db.Clean(o.At)
+	o.Answer = ""
+	o.Upheld = false
+	o.Answered = nil
+	o.By = ""
+	if err := db.CheckText(o.ID, o.Who, o.Line, o.Text); err != nil {
+		return o, err
+	}
+	if (o.About != aboutRoll && o.About != aboutResult) || o.Who == "" || o.Text == "" {
+		return o, db.Invalid(ballot.CodeObjection, "异议须写明对清册还是对结果、异议人和内容")
+	}
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if o.ID != "" {
+			old, found, err := w.objection(tx, number, o.ID)
+			if err != nil {
+				return err
+			}
+			if found {
+				return sameObjection(old, &o)
+			}
+		}
+		switch {
+		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
+			return frozenRoll(number)
+		case o.About == aboutResult && p.State != string(ballot.Counted):
+			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果询异期内", number)
+		}
+		var n int64
+		if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
+			return fmt.Errorf("count objections: %w", err)
+		}
+		if o.ID == "" {
+			o.ID = strconv.FormatInt(n+1, 10)
+		}
+		body, err := w.sealObjection(tx, number, o)
+		if err != nil {
+			return err
+		}
+		row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Body: body}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("keep the objection: %w", err)
+		}
+		return nil
+	})
+	return o, err
+}
+
+// sameObjection gives the objection that was kept before under the same id.
+func sameObjection(old ballot.Objection, o *ballot.Objection) error {
+	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
+		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已有不同的内容", o.ID)
+	}
+	*o = old
+	return nil
+}
+
+func objectionOf(id string) string { return "objection " + id }
+
+func (w *Writer) sealObjection(tx *gorm.DB, number string, o ballot.Objection) (string, error) {
+	people, err := w.rolls.Roll(tx, number)
+	if err != nil {
+		return "", err
+	}
+	return people.Seal(objectionOf(o.ID), o)
+}
+
+func (w *Writer) objection(tx *gorm.DB, number, id string) (ballot.Objection, bool, error) {
+	var row objectionRow
+	err := tx.Where("poll = ? AND id = ?", number, id).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return ballot.Objection{}, false, nil
+	}
+	if err != nil {
+		return ballot.Objection{}, false, fmt.Errorf("read the objection: %w", err)
+	}
+	people, err := w.rolls.Roll(tx, number)
+	if err != nil {
+		return ballot.Objection{}, false, err
+	}
+	o, err := rolls.Open[ballot.Objection](people, objectionOf(id), row.Body)
+	return o, true, err
+}
+
+// AnswerObjection answers an objection, once.
+func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Objection) error {
+	if err := db.CheckText(o.Answer, o.By); err != nil {
+		return err
+	}
+	if o.Answer == "" || o.By == "" || o.Answered == nil {
+		return db.Invalid(ballot.CodeObjection, "须写明答复、答复人和时间")
+	}
+	return w.changePoll(ctx, number, func(tx *gorm.DB, _ *pollRow) error {
+		old, found, err := w.objection(tx, number, o.ID)
+		switch {
+		case err != nil:
+			return err
+		case !found:
+			return db.NotFound(ballot.CodeObjection, "没有编号为 %.40q 的异议", o.ID)
+		case old.Answered != nil && old.Answer == o.Answer && old.Upheld == o.Upheld:
+			return nil
+		case old.Answered != nil:
+			return db.Conflict(ballot.CodeObjection, "这件异议已经答复，答复不能更改")
+		}
+		old.Answer = o.Answer
+		old.Upheld = o.Upheld
+		old.Answered = db.CleanPtr(o.Answered)
+		old.By = o.By
+		body, err := w.sealObjection(tx, number, old)
+		if err != nil {
+			return err
+		}
+		err = tx.Model(&objectionRow{}).Where("poll = ? AND id = ?", number, o.ID).
+			Updates(map[string]any{"answered": true, "body": body}).Error
+		if err != nil {
+			return fmt.Errorf("answer the objection: %w", err)
+		}
+		return nil
+	})
+}
+
+// Objections lists objections, oldest first; about the roll and the result for the empty about.
+func (r *Reader) Objections(ctx context.Context, number, about string) ([]ballot.Objection, error) {
+	q := r.db.Read(ctx).Where("poll = ?", number)
+	if about != "" {
+		q = q.Where("about = ?", about)
+	}
+	var rows []objectionRow
+	if err := q.Order("n").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read objections: %w", err)
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, func(row objectionRow) (ballot.Objection, error) {
+		return rolls.Open[ballot.Objection](people, objectionOf(row.ID), row.Body)
+	})
+}

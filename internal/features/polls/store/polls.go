@@ -1,0 +1,298 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+)
+
+// pollRow is a vote. Its row is the lock of everything that is written of it.
+type pollRow struct {
+	Number    string `gorm:"primaryKey"`
+	District  string
+	Unit      string
+	Terms     string
+	Prepared  int64
+	State     string
+	Roll      int
+	Frozen    bool
+	Opens     int64
+	Closes    int64
+	Extended  int
+	Heads     int64
+	Area      int64
+	Voters    int64
+	Leaves    int64
+	Ballots   int64 // leaves that are ballots
+	Web       int64 // ballots that count
+	Paper     int64
+	Door      int64
+	LastAt    int64
+	Result    string
+	Certified string
+	Held      bool
+	Gaps      int
+	Anonymous bool
+}
+
+func (pollRow) TableName() string { return "polls" }
+
+func (r pollRow) poll() (ballot.Poll, error) {
+	terms, err := db.Decode[ballot.Terms](r.Terms)
+	if err != nil {
+		return ballot.Poll{}, err
+	}
+	p := ballot.Poll{
+		Terms: terms, State: ballot.PollState(r.State), Roll: r.Roll, Frozen: r.Frozen,
+		Opens: db.MomentPtr(r.Opens), Closes: db.MomentPtr(r.Closes), Extended: r.Extended,
+		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps, Anonymous: r.Anonymous,
+	}
+	if r.Result != "" {
+		if p.Result, err = db.Decode[*ballot.Result](r.Result); err != nil {
+			return p, err
+		}
+	}
+	if r.Certified != "" {
+		p.Imported, err = db.Decode[*ballot.Certified](r.Certified)
+	}
+	return p, err
+}
+
+func noPoll(number string) error {
+	return db.NotFound(ballot.CodePoll, "没有编号为 %.40q 的表决", number)
+}
+
+// PreparePoll creates the poll of a case. The same terms again change nothing.
+func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
+	if err := db.CheckText(t.Number, t.Title, t.Question, t.Estate); err != nil {
+		return err
+	}
+	if t.Number == "" || t.Proxies < 0 {
+		return db.Invalid(ballot.CodeTerms, "表决的设定不完整：须有编号，代理人数不得为负")
+	}
+	terms, err := db.Encode(t)
+	if err != nil {
+		return err
+	}
+	row := pollRow{
+		Number: t.Number, District: t.District, Unit: t.Unit, Terms: terms, Prepared: db.Micros(w.now()),
+		State: string(ballot.Preparing), Opens: db.Never, Closes: db.Never,
+	}
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		result := db.Once(tx, "number").Create(&row)
+		if result.Error != nil {
+			return fmt.Errorf("prepare the poll: %w", result.Error)
+		}
+		if result.RowsAffected == 1 {
+			return nil
+		}
+		old, err := lockPoll(tx, t.Number)
+		if err != nil {
+			return err
+		}
+		if old.Terms != terms {
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的设定已经公布，不能更改", t.Number)
+		}
+		return nil
+	})
+}
+
+// lockPoll keeps everybody else who writes of the poll waiting until this transaction ends.
+func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
+	var row pollRow
+	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("number = ?", number).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return row, noPoll(number)
+	}
+	if err != nil {
+		return row, fmt.Errorf("lock the poll: %w", err)
+	}
+	return row, nil
+}
+
+// changePoll runs f while the poll is locked, and saves what f changed of its row.
+func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.DB, p *pollRow) error) error {
+	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
+}
+
+func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
+	return w.db.Script(ctx, func(c *db.Script) error {
+		tx := c.TX
+		p, err := lockPoll(tx, number)
+		if err != nil {
+			return err
+		}
+		before := p
+		if err := f(c, &p); err != nil || p == before {
+			return err
+		}
+		if err := tx.Save(&p).Error; err != nil {
+			return fmt.Errorf("save the poll: %w", err)
+		}
+		return nil
+	})
+}
+
+// AnnouncePoll fixes the window that the notice of a vote names. The same window again changes nothing, also when it is open already.
+func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error {
+	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		switch {
+		case p.Opens == from && (p.Closes == to || p.Extended > 0):
+			return nil
+		case p.State != string(ballot.Preparing):
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
+		case !p.Frozen:
+			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，不能公布投票时间", number)
+		case to <= from:
+			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")
+		}
+		p.Opens, p.Closes = from, to
+		return nil
+	})
+}
+
+// OpenPoll opens the window. The same window again changes nothing, even after an extension.
+func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time.Time) error {
+	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		switch {
+		case p.State != string(ballot.Preparing) && p.Opens == from && (p.Closes == to || p.Extended > 0):
+			return nil
+		case p.State != string(ballot.Preparing):
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
+		case !p.Frozen:
+			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，不能开始投票", number)
+		case to <= from:
+			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")
+		}
+		p.State, p.Opens, p.Closes = string(ballot.Open), from, to
+		return nil
+	})
+}
+
+// ExtendPoll moves the close, once for each n.
+func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error {
+	to := db.Micros(db.Clean(closes))
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		switch {
+		case n >= 1 && n <= p.Extended:
+			return nil
+		case p.State == string(ballot.Preparing):
+			return db.Conflict(ballot.CodeNotOpen, "表决 %s 尚未开始，不能延期", number)
+		case p.State != string(ballot.Open):
+			return db.Conflict(ballot.CodeOver, "表决 %s 已经截止，不能延期", number)
+		case n != p.Extended+1:
+			return db.Invalid(ballot.CodeTerms, "表决 %s 已延期 %d 次，不能作第 %d 次延期", number, p.Extended, n)
+		case to <= p.Closes:
+			return db.Invalid(ballot.CodeTerms, "延期后的截止时间须晚于原截止时间")
+		}
+		p.Extended, p.Closes = n, to
+		return nil
+	})
+}
+
+// VoidPoll ends a poll whose case ended before.
+func (w *Writer) VoidPoll(ctx context.Context, number string) error {
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		if p.State == string(ballot.Final) {
+			return db.Conflict(ballot.CodeResult, "表决 %s 的结果已经确定，不能作废", number)
+		}
+		p.State = string(ballot.Void)
+		return nil
+	})
+}
+
+// SaveResult stores what the count found. The same again changes nothing.
+func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result) error {
+	r.At = db.Clean(r.At)
+	body, err := db.Encode(r)
+	if err != nil {
+		return err
+	}
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		imported := p.Certified != ""
+		switch {
+		case p.Result == body:
+			return nil
+		case p.Result != "":
+			return db.Conflict(ballot.CodeResult, "表决 %s 已有不同的结果，结果不可更改", number)
+		case p.State != string(ballot.Closed) && !(imported && p.State == string(ballot.Preparing)):
+			return db.Conflict(ballot.CodeResult, "表决 %s 尚未截止，不能公布结果", number)
+		case !imported && (r.Roll != p.Roll || r.Leaves != p.Leaves):
+			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或票据（%d 条）与表决 %s 的不符", r.Roll, r.Leaves, number)
+		}
+		p.Result, p.State = body, string(ballot.Counted)
+		return nil
+	})
+}
+
+// FinishPoll ends 询异.
+func (w *Writer) FinishPoll(ctx context.Context, number string) error {
+	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		if p.State != string(ballot.Counted) && p.State != string(ballot.Final) {
+			return db.Conflict(ballot.CodeResult, "表决 %s 还没有结果", number)
+		}
+		p.State = string(ballot.Final)
+		return nil
+	})
+}
+
+// pollTime reads the clock of the database and turns it into case time. Ask for it after the poll is locked: time that passed
+// while waiting for the lock counts. It never runs backwards within a ledger, whatever is done to the clock of the machine.
+func (w *Writer) pollTime(tx *gorm.DB, clock func(time.Time) time.Time) (time.Time, error) {
+	return w.db.Clock(tx, clock)
+}
+
+// since is the later one of a moment and the poll's last leaf.
+func (r pollRow) since(at time.Time) time.Time {
+	if db.Micros(at) < r.LastAt {
+		return db.Moment(r.LastAt)
+	}
+	return at
+}
+
+// within refuses what does not fall into the window: it is open from opens until just before closes.
+func (r pollRow) within(at time.Time) error {
+	switch ballot.PollState(r.State) {
+	case ballot.Preparing:
+		return notOpen()
+	case ballot.Open:
+		if r.Held {
+			return ballot.Held()
+		}
+		if db.Micros(at) < r.Opens {
+			return notOpen()
+		}
+		if db.Micros(at) < r.Closes {
+			return nil
+		}
+	}
+	return pollOver()
+}
+
+func notOpen() error { return db.Conflict(ballot.CodeNotOpen, "投票尚未开始") }
+
+func pollOver() error {
+	return db.Conflict(ballot.CodeOver, "投票已经截止，这张票不能计入")
+}
+
+// terms are read again for each transaction: they are pinned, but a process may serve many polls.
+func (r pollRow) terms() (ballot.Terms, error) { return db.Decode[ballot.Terms](r.Terms) }
+
+// actorText keeps an actor, empty for nobody.
+func actorText(a procedure.Actor) (string, error) {
+	if a == (procedure.Actor{}) {
+		return "", nil
+	}
+	return db.Encode(a)
+}

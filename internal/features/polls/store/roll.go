@@ -1,0 +1,173 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+)
+
+type pollRollRow struct {
+	Poll        string `gorm:"primaryKey"`
+	Version     int    `gorm:"primaryKey;autoIncrement:false"`
+	Fingerprint string
+	Lines       int
+	Voters      int
+	Heads       int64
+	Area        int64
+	Excluded    int
+	Why         string
+	ByName      string
+	At          int64
+}
+
+func (pollRollRow) TableName() string { return "poll_rolls" }
+
+func (r pollRollRow) version() (ballot.RollVersion, error) {
+	return ballot.RollVersion{
+		Version: r.Version, Fingerprint: r.Fingerprint, Lines: r.Lines, Voters: r.Voters,
+		Total: rules.Weight{Heads: r.Heads, Area: r.Area}, Excluded: r.Excluded, Why: r.Why, By: r.ByName, At: db.Moment(r.At),
+	}, nil
+}
+
+type pollLineRow struct {
+	Poll    string `gorm:"primaryKey"`
+	Version int    `gorm:"primaryKey;autoIncrement:false"`
+	Code    string `gorm:"primaryKey"`
+	Body    string
+	// Place is where the line stands in the order of the roll, from 1; 0 in each line of a roll that is in the order of its codes.
+	Place int64
+}
+
+func (pollLineRow) TableName() string { return "poll_lines" }
+
+func (r pollLineRow) whose() string { return "line " + strconv.Itoa(r.Version) + " " + r.Code }
+
+// rollBatch rows go into one statement: few enough for the parameters that SQLite allows.
+const rollBatch = 500
+
+func frozenRoll(number string) error {
+	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
+}
+
+// AddRoll stores a new version of the roll. The newest version again, as after a cut connection, adds none.
+func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
+	if len(lines) == 0 || v.Fingerprint == "" {
+		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
+	}
+	v.At = db.Clean(v.At)
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if p.Frozen || p.State != string(ballot.Preparing) {
+			return frozenRoll(number)
+		}
+		newest, err := rollVersion(tx, number, p.Roll)
+		if err != nil {
+			return err
+		}
+		if p.Roll > 0 && newest.Fingerprint == v.Fingerprint {
+			v, err = newest.version()
+			return err
+		}
+		p.Roll++
+		v.Version, v.Lines = p.Roll, len(lines)
+		row := pollRollRow{
+			Poll: number, Version: v.Version, Fingerprint: v.Fingerprint, Lines: v.Lines, Voters: v.Voters, Heads: v.Total.Heads,
+			Area: v.Total.Area, Excluded: v.Excluded, Why: v.Why, ByName: v.By, At: db.Micros(v.At),
+		}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("store the roll: %w", err)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		place := int64(1)
+		for part := range slices.Chunk(ballot.InOrder(lines), rollBatch) {
+			rows := make([]pollLineRow, len(part))
+			for i, at := range part {
+				rows[i] = pollLineRow{Poll: number, Version: v.Version, Code: lines[at].Code, Place: place}
+				if err := db.CheckText(rows[i].Code); err != nil {
+					return err
+				}
+				if rows[i].Body, err = people.Seal(rows[i].whose(), lines[at]); err != nil {
+					return err
+				}
+				place++
+			}
+			if err := tx.Create(&rows).Error; err != nil {
+				return fmt.Errorf("store the lines of the roll: %w", err)
+			}
+		}
+		return nil
+	})
+	return v, err
+}
+
+// rollVersion reads a version; the zero row for version 0.
+func rollVersion(tx *gorm.DB, number string, version int) (pollRollRow, error) {
+	var row pollRollRow
+	if version == 0 {
+		return row, nil
+	}
+	if err := tx.Where("poll = ? AND version = ?", number, version).Take(&row).Error; err != nil {
+		return row, fmt.Errorf("read the roll: %w", err)
+	}
+	return row, nil
+}
+
+// FreezeRoll stores the voters of a version, which must be the newest. Freezing a frozen roll changes nothing.
+func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+	return w.scriptPoll(ctx, number, func(c *db.Script, p *pollRow) error {
+		tx := c.TX
+		switch {
+		case p.Frozen:
+			return nil
+		case p.State != string(ballot.Preparing):
+			return frozenRoll(number)
+		case p.Roll == 0:
+			return db.Conflict(ballot.CodeRoll, "表决 %s 还没有清册", number)
+		}
+		if err := allAnswered(tx, number); err != nil {
+			return err
+		}
+		version, err := rollVersion(tx, number, p.Roll)
+		if err != nil {
+			return err
+		}
+		if of != version.Version {
+			return otherRoll(version)
+		}
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		if err := newFreezing(c, people, version).save(codes, voters); err != nil {
+			return err
+		}
+		p.Frozen = true
+		p.Voters = int64(version.Voters)
+		p.Heads = version.Heads
+		p.Area = version.Area
+		return nil
+	})
+}
+
+// allAnswered refuses while an objection to the roll has no answer.
+func allAnswered(tx *gorm.DB, number string) error {
+	var open int64
+	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).Count(&open).Error
+	if err != nil {
+		return fmt.Errorf("count objections: %w", err)
+	}
+	if open > 0 {
+		return db.Conflict(ballot.CodeObjection, "对清册的异议还有 %d 件没有答复，答复后才能确定清册", open)
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type sheetRow struct {
+	Poll  string `gorm:"primaryKey"`
+	Voter string `gorm:"primaryKey"`
+	State string
+	Body  string
+}
+
+func (sheetRow) TableName() string { return "poll_sheets" }
+
+func (r sheetRow) whose() string { return "sheet " + r.Voter }
+
+// sheetDoc is a sheet with what its page does not show.
+type sheetDoc struct {
+	ballot.Sheet
+	FirstBy  procedure.Actor         `json:"first_by"`
+	Witness  string                  `json:"witness,omitempty"` // at the door: whose account has to be one of the two
+	Signed   string                  `json:"signed"`            // the signed list
+	Readings map[string]ballot.Entry `json:"readings"`          // every one there ever was, by request
+}
+
+// EnterSheet stores one person's reading of a ballot that was signed on paper, handed in or at the door. When a second person reads
+// the same, it is accepted in the same transaction. When they differ, it is blocked until two people have read it anew. At the door
+// c.Second names the witness, who is one of the two: nobody votes alone for somebody else.
+func (w *Writer) EnterSheet(
+	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
+) (ballot.Sheet, *ballot.Receipt, error) {
+	witness := ""
+	if c.Channel == ballot.Door {
+		witness = strings.TrimSpace(c.Second.Name)
+	} else {
+		c.Channel = ballot.Paper
+	}
+	c.Proxy, c.Second = strings.TrimSpace(c.Proxy), procedure.Actor{}
+	var doc sheetDoc
+	var receipt *ballot.Receipt
+	err := w.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
+		b, err := w.lockBallots(script, []ballot.Cast{c}, clock, false)
+		if err != nil {
+			return err
+		}
+		p, ok := b.polls[c.Number]
+		if !ok {
+			return noPoll(c.Number)
+		}
+		if doc, err = p.readSheet(tx, c); err != nil {
+			return err
+		}
+		if waiting := doc.State == ballot.SheetOnce || doc.State == ballot.SheetDifferent; waiting {
+			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // of the sheet that lies there, wherever the second person enters it
+		} else {
+			doc.Witness = witness
+		}
+		if known, err := p.readBefore(doc, c); known || err != nil {
+			if err == nil && doc.State == ballot.SheetCounted {
+				receipt, err = countedSheet(tx, c)
+			}
+			return err
+		}
+		if err := b.papers.usable(c); err != nil {
+			return err
+		}
+		b.papers.use(c)
+		if receipt, err = p.enter(&doc, c); err != nil {
+			return err
+		}
+		if err := p.saveSheet(tx, doc); err != nil {
+			return err
+		}
+		return b.save()
+	})
+	if err != nil {
+		return ballot.Sheet{}, nil, err
+	}
+	return doc.Sheet, receipt, nil
+}
+
+// readBefore tells whether the request brought its reading before, whenever it comes again.
+func (p *pollBallots) readBefore(doc sheetDoc, c ballot.Cast) (bool, error) {
+	old, known := doc.Readings[c.Request]
+	_, other := p.given[c.Request]
+	if known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User) || other && !known {
+		return false, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
+	}
+	return known, nil
+}
+
+// enter judges a reading: the first of a sheet, or the second.
+func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
+	if c.By.User == "" {
+		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
+	}
+	c.Signed = cmp.Or(doc.Signed, c.Signed)
+	c.Files = union(doc.Files, c.Files)
+	v, err := p.admit(c)
+	if err != nil {
+		return nil, err
+	}
+	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
+	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入", c.Voter)
+	}
+	if doc.State == ballot.SheetOnce && doc.Witness != "" && doc.Witness != entry.Name && doc.Witness != doc.First.Name {
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认", c.Voter, doc.Witness)
+	}
+	doc.Signed, doc.Files = c.Signed, c.Files
+	doc.Readings[c.Request] = entry
+	if c.Channel == ballot.Door && doc.Witness == "" {
+		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人", c.Voter)
+	}
+	if c.Channel == ballot.Door && c.Proxy != "" && len(c.Files) < 2 {
+		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
+	}
+	if doc.State != ballot.SheetOnce { // a new sheet, or one whose two readings differ
+		if doc.State == ballot.SheetDifferent {
+			doc.Past = append(doc.Past, *doc.First, *doc.Second)
+		}
+		doc.First = &entry
+		doc.FirstBy = c.By
+		doc.Second = nil
+		doc.State = ballot.SheetOnce
+		if doc.Channel = ""; c.Channel == ballot.Door {
+			doc.Channel = ballot.Door
+		}
+		return nil, nil
+	}
+	doc.Second, doc.State = &entry, ballot.SheetDifferent
+	if entry.Choice != doc.First.Choice || entry.Proxy != doc.First.Proxy {
+		return nil, nil
+	}
+	doc.State = ballot.SheetCounted
+	c.By, c.Second = doc.FirstBy, c.By
+	if err := attended(c); err != nil {
+		return nil, err
+	}
+	receipt, err := p.accept(v, c)
+	return &receipt, err
+}
+
+// union adds what is new.
+func union(list, more []string) []string {
+	list = slices.Clone(list)
+	for _, name := range more {
+		if !slices.Contains(list, name) {
+			list = append(list, name)
+		}
+	}
+	return list
+}
+
+// readSheet reads the sheet of a voter, or begins one.
+func (p *pollBallots) readSheet(tx *gorm.DB, c ballot.Cast) (sheetDoc, error) {
+	var row sheetRow
+	err := tx.Where("poll = ? AND voter = ?", c.Number, c.Voter).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return sheetDoc{Sheet: ballot.Sheet{Voter: c.Voter}, Readings: map[string]ballot.Entry{}}, nil
+	}
+	if err != nil {
+		return sheetDoc{}, fmt.Errorf("read the sheet: %w", err)
+	}
+	return rolls.Open[sheetDoc](p.people, row.whose(), row.Body)
+}
+
+func (p *pollBallots) saveSheet(tx *gorm.DB, doc sheetDoc) (err error) {
+	row := sheetRow{Poll: p.row.Number, Voter: doc.Voter, State: string(doc.State)}
+	if row.Body, err = p.people.Seal(row.whose(), doc); err != nil {
+		return err
+	}
+	if err := db.Replace(tx, "poll", "voter").Create(&row).Error; err != nil {
+		return fmt.Errorf("keep the sheet: %w", err)
+	}
+	return nil
+}
+
+// countedSheet is the receipt of the ballot that a sheet became.
+func countedSheet(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
+	var leaf leafRow
+	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").Take(&leaf).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the ballot of the sheet: %w", err)
+	}
+	receipt, err := leaf.receipt()
+	return &receipt, err
+}
+
+// Sheets lists sheets in the order of voters, after a voter; all for the empty state.
+func (r *Reader) Sheets(
+	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
+) ([]ballot.Sheet, error) {
+	q := r.db.Read(ctx).Where("poll = ? AND voter > ?", number, after)
+	if state != "" {
+		q = q.Where("state = ?", state)
+	}
+	var rows []sheetRow
+	if err := q.Order("voter").Limit(pageOf(limit)).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the sheets: %w", err)
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, func(row sheetRow) (ballot.Sheet, error) {
+		doc, err := rolls.Open[sheetDoc](people, row.whose(), row.Body)
+		return doc.Sheet, err
+	})
+}

@@ -1,0 +1,228 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/rules"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+// voterRow is a voter of the frozen roll, with the ballot that counts now. Who that is stands in another row: what casting, counting
+// and the public roll read of a million voters stays small.
+type voterRow struct {
+	Poll      string `gorm:"primaryKey"`
+	No        string `gorm:"primaryKey"`
+	Pseudonym string
+	Masked    string
+	Building  string
+	Heads     int64
+	Area      int64
+	Choice    string
+	Channel   string
+	N         int
+	Leaf      int64
+	Proxy     string
+	Signed    bool
+}
+
+func (voterRow) TableName() string { return "poll_voters" }
+
+// personRow is who a voter is.
+type personRow struct {
+	Poll string `gorm:"primaryKey"`
+	No   string `gorm:"primaryKey"`
+	Body string // a Person, sealed
+}
+
+func (personRow) TableName() string { return "poll_persons" }
+
+// Person is what a ballot.Voter has beyond his voterRow. Earlier releases stored all of him here, under the same names.
+type Person struct {
+	Key       string   `json:"key"`
+	Units     []string `json:"units"`
+	Address   string   `json:"address"`
+	Names     []string `json:"names"`
+	Speaker   string   `json:"speaker"`
+	Contact   string   `json:"contact,omitempty"`
+	Developer bool     `json:"developer,omitempty"`
+}
+
+// knownVoter is a voter with the person.
+type knownVoter struct {
+	Row  voterRow `gorm:"embedded"`
+	Body string
+}
+
+// known chooses voters with their persons.
+func known(q *gorm.DB) *gorm.DB {
+	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
+}
+
+func personOf(no string) string { return "person " + no }
+
+// searched is by what a voter is found.
+func searched(v ballot.Voter) rolls.Text {
+	return rolls.Text{No: v.No, Texts: slices.Concat([]string{v.Address}, v.Names, v.Units)}
+}
+
+func (r knownVoter) voter(people rolls.Roll) (ballot.Voter, error) {
+	row := r.Row
+	p, err := rolls.Open[Person](people, personOf(row.No), r.Body)
+	return ballot.Voter{
+		Key: p.Key, Units: p.Units, Address: p.Address, Names: p.Names, Speaker: p.Speaker, Contact: p.Contact, Developer: p.Developer,
+		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(),
+		Choice: ballot.Choice(row.Choice), Channel: ballot.Channel(row.Channel), N: row.N, Signed: row.Signed,
+	}, err
+}
+
+func (r voterRow) weight() rules.Weight { return rules.Weight{Heads: r.Heads, Area: r.Area} }
+
+func noVoter(no string) error {
+	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
+}
+
+// maxAtOnce is for how many rows of a list there is room from the start.
+const maxAtOnce = 4096
+
+// pageOf is how many rows a list of a poll gives: as asked, or a thousand.
+func pageOf(limit int) int {
+	if limit < 1 {
+		return 1000
+	}
+	return limit
+}
+
+// Voters lists voters in the order of their numbers, after a number.
+func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) ([]ballot.Voter, error) {
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	var building sumRow // of one that the roll lacks, no number lies between the first and the last
+	if f.Building != "" {
+		if err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error; err != nil {
+			return nil, fmt.Errorf("read the building: %w", err)
+		}
+	}
+	rows, err := rolls.Chosen[knownVoter](people, r.db.Read(ctx), f.Text, after, pageOf(limit), func() *gorm.DB {
+		q := known(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
+		if f.Building != "" {
+			q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
+		}
+		if f.Silent {
+			q = q.Where("choice = ''")
+		}
+		return q
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read voters: %w", err)
+	}
+	return db.Convert(rows, func(row knownVoter) (ballot.Voter, error) { return row.voter(people) })
+}
+
+// MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.
+func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit int) ([]ballot.MaskedVoter, error) {
+	list := make([]ballot.MaskedVoter, 0, min(pageOf(limit), maxAtOnce))
+	var v ballot.MaskedVoter
+	read := func(rows *sql.Rows) error {
+		err := rows.Scan(&v.No, &v.Pseudonym, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed)
+		list = append(list, v)
+		return err
+	}
+	err := db.Each(r.db.Read(ctx), read, `SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
+		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, []any{number, after, pageOf(limit)})
+	if err != nil {
+		return nil, fmt.Errorf("read the masked roll: %w", err)
+	}
+	return list, nil
+}
+
+// Voter finds a voter by number.
+func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, error) {
+	row, err := takeVoter[knownVoter](known(r.db.Read(ctx)).Where("poll = ? AND no = ?", number, no), noVoter(no))
+	if err != nil {
+		return ballot.Voter{}, err
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return ballot.Voter{}, err
+	}
+	return row.voter(people)
+}
+
+func takeVoter[R voterRow | knownVoter](q *gorm.DB, none error) (R, error) {
+	var row R
+	err := q.Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return row, none
+	}
+	if err != nil {
+		return row, fmt.Errorf("read the voter: %w", err)
+	}
+	return row, nil
+}
+
+// RollVersions lists the versions of a roll, newest first.
+func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.RollVersion, error) {
+	var rows []pollRollRow
+	if err := r.db.Read(ctx).Where("poll = ?", number).Order("version DESC").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the versions of the roll: %w", err)
+	}
+	return db.Convert(rows, pollRollRow.version)
+}
+
+// RollLines lists the lines of a version in the order of the roll, after a code; version 0 is the newest.
+func (r *Reader) RollLines(ctx context.Context, number string, version int, after string, limit int) ([]ballot.Line, error) {
+	if version == 0 {
+		p, err := r.poll(ctx, number)
+		if err != nil {
+			return nil, err
+		}
+		version = p.Roll
+	}
+	q := func() *gorm.DB { return r.db.Read(ctx).Where("poll = ? AND version = ?", number, version) }
+	var place int64
+	if after != "" {
+		if err := q().Model(&pollLineRow{}).Where("code = ?", after).Select("place").Scan(&place).Error; err != nil {
+			return nil, fmt.Errorf("find the line of the roll: %w", err)
+		}
+	}
+	people, err := r.rolls.Roll(r.db.Read(ctx), number)
+	if err != nil {
+		return nil, err
+	}
+	rows := make([]pollLineRow, 0, pageOf(limit))
+	err = db.Each(r.db.Read(ctx), func(found *sql.Rows) error {
+		rows = append(rows, pollLineRow{Poll: number, Version: version})
+		return found.Scan(&rows[len(rows)-1].Code, &rows[len(rows)-1].Body)
+	}, "SELECT code, body FROM poll_lines WHERE poll = ? AND version = ? AND (place, code) > (?, ?) ORDER BY place, code LIMIT ?",
+		[]any{number, version, place, after, pageOf(limit)})
+	if err != nil {
+		return nil, fmt.Errorf("read the roll: %w", err)
+	}
+	lines := make([]ballot.Line, len(rows))
+	var opening errgroup.Group // most of the work, so side by side
+	for first := 0; first < len(rows); first += rollBatch {
+		opening.Go(func() (err error) {
+			var room []byte
+			for i := first; i < min(first+rollBatch, len(rows)) && err == nil; i++ {
+				err = people.OpenInto(&lines[i], &room, rows[i].whose(), rows[i].Body)
+			}
+			return err
+		})
+	}
+	return lines, opening.Wait()
+}
+
+const voterColumns = `poll_voters.poll, poll_voters.no, poll_voters.pseudonym, poll_voters.masked, poll_voters.building, poll_voters.heads,
+	poll_voters.area, poll_voters.choice, poll_voters.channel, poll_voters.n, poll_voters.leaf,
+	poll_voters.proxy, poll_voters.signed`

@@ -1,0 +1,103 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/store/db"
+)
+
+// witnessRow is what a witness has of a vote.
+type witnessRow struct {
+	Poll     string `gorm:"primaryKey"`
+	Witness  string `gorm:"primaryKey"`
+	Size     int64
+	Sent     int64
+	Failures int
+	Reason   string
+	Next     int64
+}
+
+func (witnessRow) TableName() string { return "poll_witnesses" }
+
+func (r witnessRow) sent() (ballot.Sent, error) {
+	s := ballot.Sent{Witness: r.Witness, Size: r.Size, Failures: r.Failures, Reason: r.Reason, Next: db.Moment(r.Next)}
+	if r.Sent != 0 {
+		at := db.Moment(r.Sent)
+		s.At = &at
+	}
+	return s, nil
+}
+
+// WitnessedPolls are the numbers of the polls that have opened and are not final.
+func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
+	numbers := []string{}
+	err := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).
+		Order("number").Pluck("number", &numbers).Error
+	if err != nil {
+		return nil, fmt.Errorf("read witnessed polls: %w", err)
+	}
+	return numbers, nil
+}
+
+// Sendings are what the witnesses of a vote have.
+func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, error) {
+	var rows []witnessRow
+	if err := r.db.Read(ctx).Where("poll = ?", number).Order("witness").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read what witnesses have: %w", err)
+	}
+	return db.Convert(rows, witnessRow.sent)
+}
+
+// FailedSendings are the witnesses who do not get what they should, of all votes, with why.
+func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, error) {
+	var rows []witnessRow
+	err := r.db.Read(ctx).Where("failures > 0 AND poll IN (SELECT number FROM polls WHERE state IN ?)",
+		[]string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).Order("poll, witness").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read what witnesses lack: %w", err)
+	}
+	failed := map[string][]ballot.Sent{}
+	for _, row := range rows {
+		s, _ := row.sent()
+		failed[row.Poll] = append(failed[row.Poll], s)
+	}
+	return failed, nil
+}
+
+// ClaimSending takes it on to send something to a witness until a moment; false: another program has done so since.
+func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.Sent, until time.Time) (bool, error) {
+	claimed := false
+	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		row := witnessRow{Poll: number, Witness: before.Witness, Next: db.Micros(until)}
+		result := db.Once(tx, "poll", "witness").Create(&row)
+		if result.Error == nil && result.RowsAffected == 0 {
+			result = tx.Model(&witnessRow{}).Where("poll = ? AND witness = ? AND next = ?", number, before.Witness, db.Micros(before.Next)).
+				Update("next", row.Next)
+		}
+		claimed = result.RowsAffected == 1
+		if result.Error != nil {
+			return fmt.Errorf("claim what is due to a witness: %w", result.Error)
+		}
+		return nil
+	})
+	return claimed, err
+}
+
+// SaveSending keeps what came of an attempt.
+func (w *Writer) SaveSending(ctx context.Context, number string, s ballot.Sent) error {
+	row := witnessRow{Poll: number, Witness: s.Witness, Size: s.Size, Failures: s.Failures, Reason: s.Reason, Next: db.Micros(s.Next)}
+	if s.At != nil {
+		row.Sent = db.Micros(*s.At)
+	}
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := tx.Save(&row).Error; err != nil {
+			return fmt.Errorf("keep what a witness has: %w", err)
+		}
+		return nil
+	})
+}

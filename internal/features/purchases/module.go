@@ -1,0 +1,71 @@
+// Package purchases is the module of purchases (政府购买服务): it joins sealed bidding, the contract register, the store and the HTTP handlers.
+package purchases
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/bidding"
+	purchasestore "gongzhi/internal/features/purchases/store"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/server/auth"
+	"gongzhi/store"
+)
+
+// Deps are the module's dependencies. All are required unless they say otherwise.
+type Deps struct {
+	Store  *store.Store
+	Access *access.Directory
+	Cases  *cases.Service
+	Auth   *auth.Service
+	// Blobs holds the files of offers. It is nil in a worker.
+	Blobs bidding.Blobs
+	// KeepFormer is how long the files of replaced and withdrawn offers are kept: bidding.Keep.
+	KeepFormer time.Duration
+	// Channels and Post are those of api.Deps, and optional.
+	Channels []notify.Channel
+	Post     func(ctx context.Context, way notify.Channel, p notify.Parcel) error
+	Clock    clock.Clock
+	// CaseTime converts the database's time to case time.
+	CaseTime func(time.Time) time.Time
+	Logger   *slog.Logger
+}
+
+// clearEvery is the interval at which the files of former offers are deleted.
+const clearEvery = 10 * time.Minute
+
+// New builds the module. It calls none of the dependencies.
+func New(d Deps) module.Module {
+	s := purchasestore.New(d.Store)
+	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Keep: d.KeepFormer}
+	m := api.New(api.Deps{
+		Access: d.Access, Cases: d.Cases, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s,
+		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
+	}).Module()
+	r := reads{s.Reader, d.Store.Reader(), safe}
+	m.Reads.Books, m.Reads.Offers = r, r
+	m.Remind = func(ctx context.Context) error { return remindContracts(ctx, s, d.Store, d.Clock.Now()) }
+	m.Run = func(ctx context.Context) error {
+		return module.Every(ctx, clearEvery, func(ctx context.Context) {
+			if _, err := safe.Clear(ctx); err != nil && ctx.Err() == nil {
+				d.Logger.Error("files of former offers are not deleted", "error", err)
+			}
+		})
+	}
+	return m
+}
+
+// keys derives the key of a case's offers from the secret under which it was filed.
+type keys struct{ store *store.Store }
+
+// Of implements bidding.Keys.
+func (k keys) Of(ctx context.Context, number string) (bidding.Key, error) {
+	secret, err := k.store.CaseSecret(ctx, number)
+	return bidding.NewKey(secret), err
+}

@@ -1,0 +1,72 @@
+package purchases
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
+	purchasestore "gongzhi/internal/features/purchases/store"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/store"
+)
+
+// reads is what intakes read of contracts, offers and letters.
+type reads struct {
+	*purchasestore.Reader
+	core   *store.Reader
+	offers bidding.Safe
+}
+
+// ContractBook implements procedure.Books.
+func (r reads) ContractBook(ctx context.Context, number string) (*procedure.ContractBook, error) {
+	all, err := r.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Of(number) })
+	if i < 0 {
+		return nil, nil
+	}
+	book, err := r.Contract(ctx, all[i].ID)
+	if err != nil {
+		return nil, err
+	}
+	return book.ForCase(), nil
+}
+
+// WithContracts implements procedure.Books.
+func (r reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
+	return contracts.Purchases(ctx, r, unit, "", cases)
+}
+
+// OpenedOffers implements procedure.Offers.
+func (r reads) OpenedOffers(ctx context.Context, number string, t procedure.Tender) (list []procedure.OpenedOffer, err error) {
+	last := t.Last()
+	if last == nil || !last.Opened {
+		return nil, nil
+	}
+	offers, err := r.offers.Open(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until})
+	for _, o := range offers {
+		list = append(list, procedure.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Fen: o.Price, Project: o.Project})
+	}
+	return list, err
+}
+
+// UnregisteredLetters implements procedure.Offers. A letter whose case is filed but has not started counts as unregistered.
+func (r reads) UnregisteredLetters(ctx context.Context, number string) (list []procedure.Letter, err error) {
+	letters, err := r.Letters(ctx, number)
+	for _, l := range letters {
+		filed, err := r.core.Command(ctx, l.Key())
+		if refusal := (*procedure.Error)(nil); err != nil && (!errors.As(err, &refusal) || refusal.Kind != procedure.NotFound) {
+			return nil, err
+		}
+		if filed.State != record.CommandDone {
+			list = append(list, l.Content())
+		}
+	}
+	return list, err
+}

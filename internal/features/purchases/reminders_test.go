@@ -1,0 +1,50 @@
+package purchases
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+)
+
+// agreements are contracts in memory. A message of a known source is passed over, as in the store.
+type agreements struct {
+	all  []contracts.Summary
+	told map[string]notify.Message
+}
+
+func (s *agreements) Contracts(context.Context) ([]contracts.Summary, error) { return s.all, nil }
+func (s *agreements) Tell(_ context.Context, list []notify.Message) error {
+	for _, m := range list {
+		if _, known := s.told[m.Source]; !known {
+			s.told[m.Source] = m
+		}
+	}
+	return nil
+}
+
+// TestRemindContracts: a street hears of a payment, a deposit or a milestone a week before its day, once.
+func TestRemindContracts(t *testing.T) {
+	t.Parallel()
+	on := func(day int) calendar.Date { return calendar.Date{Year: 2026, Month: 9, Day: day} }
+	s := &agreements{told: map[string]notify.Message{}, all: []contracts.Summary{
+		{ID: "c1", Title: "居家养老", Unit: "01", PayBy: on(14), WorkBy: on(15)}, {ID: "c2", Title: "助餐", Unit: "02", BondBy: on(1)}, {ID: "c3", Title: "助洁", Unit: "02"},
+	}}
+	now := time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone)
+	for range 3 {
+		require.NoError(t, remindContracts(t.Context(), s, s, now))
+	}
+	require.Len(t, s.told, 2)
+	require.Equal(t, notify.Message{Source: "contract.c1.pay.2026-09-14", Kind: notify.Owing, At: now, Title: "居家养老", TaskTitle: "付款", Day: "2026-09-14", Contract: "c1",
+		To: procedure.Holder{Unit: "01", Role: procedure.StreetOffice}}, s.told["contract.c1.pay.2026-09-14"])
+	require.Contains(t, s.told, "contract.c2.bond.2026-09-01", "what is late is told, too")
+	now = now.AddDate(0, 0, 1)
+	require.NoError(t, remindContracts(t.Context(), s, s, now))
+	require.Len(t, s.told, 3)
+}

@@ -1,0 +1,237 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+type supplierRow struct {
+	ID       string `gorm:"primaryKey"`
+	Code     string
+	Name     string
+	Contact  string // sealed, as phone and mail are
+	Phone    string
+	Password string
+	Mail     string
+	At       int64
+	Notice   int
+}
+
+func (supplierRow) TableName() string { return "suppliers" }
+
+// suppliers is the roll on which whom one reaches at suppliers stands.
+const suppliers = "suppliers"
+
+// reached are the columns that are sealed, by whose they are.
+func (r *supplierRow) reached() map[string]*string {
+	return map[string]*string{"contact " + r.ID: &r.Contact, "phone " + r.ID: &r.Phone, "mail " + r.ID: &r.Mail}
+}
+
+func (r supplierRow) supplier(safe *rolls.Safe) (bidding.Supplier, error) {
+	people, err := safe.Standing(suppliers)
+	if err != nil {
+		return bidding.Supplier{}, err
+	}
+	for whose, column := range r.reached() {
+		if *column, err = people.OpenText(whose, *column); err != nil {
+			return bidding.Supplier{}, err
+		}
+	}
+	return bidding.Supplier{ID: r.ID, Code: r.Code, Name: r.Name, Contact: r.Contact, Phone: r.Phone, Mail: r.Mail, At: db.Moment(r.At), Notice: r.Notice}, nil
+}
+
+// seal seals whom one reaches there.
+func (r *supplierRow) seal(safe *rolls.Safe) error {
+	people, err := safe.Standing(suppliers)
+	if err != nil {
+		return err
+	}
+	for whose, column := range r.reached() {
+		*column = people.SealText(whose, *column)
+	}
+	return nil
+}
+
+// sealFormer seals the suppliers from before there was a key for them.
+func (w *Writer) sealFormer(tx *gorm.DB, roll string) error {
+	if roll != suppliers {
+		return nil
+	}
+	var rows []supplierRow
+	if err := tx.Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the suppliers: %w", err)
+	}
+	for i := range rows {
+		if err := rows[i].seal(w.safe); err != nil {
+			return err
+		}
+	}
+	if err := db.Replace(tx, "id").CreateInBatches(&rows, 500).Error; err != nil {
+		return fmt.Errorf("seal the suppliers: %w", err)
+	}
+	return nil
+}
+
+// roundRow is the lock of a round.
+type roundRow struct {
+	Name string `gorm:"primaryKey"`
+}
+
+func (roundRow) TableName() string { return "offer_rounds" }
+
+type offerRow struct {
+	Bidder string `gorm:"primaryKey"`
+	Round  string
+	At     int64
+	Body   []byte
+	Files  []byte
+}
+
+func (offerRow) TableName() string { return "offers" }
+
+func (r offerRow) sealed() (bidding.Sealed, error) {
+	return bidding.Sealed{Bidder: r.Bidder, At: db.Moment(r.At), Body: r.Body}, nil
+}
+
+func (r *Reader) supplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
+	var row supplierRow
+	err = r.db.Read(ctx).Where(where, value).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return who, "", db.NotFound(bidding.CodeSupplier, "没有这家供应商。")
+	}
+	if err != nil {
+		return who, "", fmt.Errorf("read a supplier: %w", err)
+	}
+	who, err = row.supplier(r.safe)
+	return who, row.Password, err
+}
+
+// Supplier implements bidding.Reader.
+func (r *Reader) Supplier(ctx context.Context, code string) (bidding.Supplier, string, error) {
+	return r.supplier(ctx, "code = ?", code)
+}
+
+// SupplierByID implements bidding.Reader.
+func (r *Reader) SupplierByID(ctx context.Context, id string) (bidding.Supplier, string, error) {
+	return r.supplier(ctx, "id = ?", id)
+}
+
+// SealedOffers implements bidding.Reader.
+func (r *Reader) SealedOffers(ctx context.Context, bidders []string) ([]bidding.Sealed, error) {
+	var all []offerRow
+	for piece := range db.Pieces(bidders) {
+		var rows []offerRow
+		if err := r.db.Read(ctx).Where("bidder IN ?", piece).Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the offers: %w", err)
+		}
+		all = append(all, rows...)
+	}
+	return db.Convert(all, offerRow.sealed)
+}
+
+// AddSupplier implements bidding.Store.
+func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHash string) error {
+	if err := db.CheckText(s.Code, s.Name, s.Contact, s.Phone, s.Mail); err != nil {
+		return err
+	}
+	row := supplierRow{ID: s.ID, Code: s.Code, Name: s.Name, Contact: s.Contact, Phone: s.Phone, Password: passwordHash, Mail: s.Mail, At: db.Micros(s.At), Notice: s.Notice}
+	if err := row.seal(w.safe); err != nil {
+		return err
+	}
+	added := db.Once(w.db.Write(ctx), "code").Create(&row)
+	if added.Error != nil {
+		return fmt.Errorf("register a supplier: %w", added.Error)
+	}
+	if added.RowsAffected == 0 {
+		return db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。")
+	}
+	return nil
+}
+
+// locked runs f while nobody else can write into a round. The clock is read once the lock is held: who has waited until the end is late.
+func (w *Writer) locked(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		row := roundRow{Name: round}
+		if err := db.Once(tx, "name").Create(&row).Error; err != nil {
+			return fmt.Errorf("begin a round of offers: %w", err)
+		}
+		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("name = ?", round).Take(&row).Error; err != nil {
+			return fmt.Errorf("lock a round of offers: %w", err)
+		}
+		now, err := w.db.Clock(tx, clock)
+		if err != nil {
+			return err
+		}
+		return f(tx, now)
+	})
+}
+
+func late() error {
+	return db.Conflict(bidding.CodeLate, "已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
+}
+
+// PutOffer implements bidding.Store.
+func (w *Writer) PutOffer(
+	ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
+) (kept bidding.Sealed, err error) {
+	err = w.locked(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
+		if !now.Before(h.Until) {
+			return late()
+		}
+		if _, err := retire(tx, h, now, true); err != nil {
+			return err
+		}
+		body, err := seal(now)
+		if err != nil {
+			return err
+		}
+		row := offerRow{Bidder: h.Bidder, Round: h.Round, At: db.Micros(now), Body: body, Files: h.Files}
+		if err := db.Replace(tx, "bidder").Create(&row).Error; err != nil {
+			return fmt.Errorf("keep an offer: %w", err)
+		}
+		kept, err = row.sealed()
+		return err
+	})
+	return kept, err
+}
+
+// DropOffer implements bidding.Store.
+func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
+	return w.locked(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
+		if !now.Before(h.Until) {
+			return late()
+		}
+		was, err := retire(tx, h, now, false)
+		if err == nil && !was {
+			err = db.NotFound(bidding.CodeNone, "您没有递交过响应文件，或者已经撤回。")
+		}
+		return err
+	})
+}
+
+// EndRound implements bidding.Store.
+func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]bidding.Sealed, error) {
+	var rows []offerRow
+	err := w.locked(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
+		if now.Before(until) {
+			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
+		}
+		if err := tx.Where("round = ?", round).Order("at, bidder").Find(&rows).Error; err != nil {
+			return fmt.Errorf("read the offers: %w", err)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, offerRow.sealed)
+}

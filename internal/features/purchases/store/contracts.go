@@ -1,0 +1,192 @@
+package store
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/store/db"
+)
+
+type contractRow struct {
+	ID      string `gorm:"primaryKey"`
+	Unit    string
+	Number  string
+	Signed  string
+	Summary string
+	Head    string // the chain of the last entry
+}
+
+func (contractRow) TableName() string { return "contracts" }
+
+type entryRow struct {
+	Contract string `gorm:"primaryKey"`
+	Seq      int    `gorm:"primaryKey"`
+	Body     string
+	Chain    string
+}
+
+func (entryRow) TableName() string { return "contract_entries" }
+
+// Contracts implements contracts.Reader.
+func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
+	var rows []contractRow
+	if err := r.db.Read(ctx).Order("signed DESC, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the contracts: %w", err)
+	}
+	return db.Convert(rows, func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+}
+
+// Contract implements contracts.Reader.
+func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
+	var row contractRow
+	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return nil, none()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read a contract: %w", err)
+	}
+	b, err := book(r.db.Read(ctx), row)
+	if err == nil && len(b.Entries) == 0 {
+		return nil, broken() // not even the terms are left
+	}
+	return b, err
+}
+
+func none() error { return db.NotFound(contracts.CodeNone, "没有这份合同。") }
+
+func broken() error {
+	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
+}
+
+// book folds the entries of a contract up to the first that was changed.
+func book(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
+	var rows []entryRow
+	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read a contract: %w", err)
+	}
+	head, whole := "", 0
+	for whole < len(rows) && rows[whole].Seq == whole+1 && rows[whole].Chain == link(head, rows[whole].Body) {
+		head = rows[whole].Chain
+		whole++
+	}
+	entries, err := db.Convert(rows[:whole], func(r entryRow) (contracts.Entry, error) { return db.Decode[contracts.Entry](r.Body) })
+	if err != nil {
+		return nil, err
+	}
+	b, err := contracts.Fold(entries)
+	if err != nil {
+		return nil, err
+	}
+	if b.Head = head; head != row.Head {
+		b.Broken = whole + 1
+	}
+	return b, nil
+}
+
+// link is the hash of an entry: it covers all before it.
+func link(before, body string) string {
+	sum := sha256.Sum256([]byte(before + "\n" + body))
+	return hex.EncodeToString(sum[:])
+}
+
+// WriteContract implements contracts.Store.
+func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
+	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if e.Agreed != nil {
+			begun := contractRow{ID: id, Unit: e.Agreed.Unit, Number: e.Agreed.Number}
+			if err := db.CheckText(begun.Number); err != nil {
+				return err
+			}
+			if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&begun).Error; err != nil {
+				return fmt.Errorf("begin a contract: %w", err)
+			}
+		}
+		others, err := lockOthers(tx, id, e)
+		if err != nil {
+			return err
+		}
+		var row contractRow
+		err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Take(&row).Error
+		switch {
+		case errors.Is(err, gorm.ErrRecordNotFound) && e.Agreed != nil:
+			return db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
+		case errors.Is(err, gorm.ErrRecordNotFound):
+			return none()
+		case err != nil:
+			return fmt.Errorf("lock a contract: %w", err)
+		}
+		before, err := book(tx, row)
+		if err != nil {
+			return err
+		}
+		if before.Broken > 0 {
+			return broken()
+		}
+		var added bool
+		if b, added, err = before.Add(e, l, today); err != nil || !added {
+			return err
+		}
+		for _, o := range others {
+			other, err := book(tx, o)
+			if err != nil {
+				return err
+			}
+			if err := other.CheckUnique(e); err != nil {
+				return err
+			}
+		}
+		return keep(tx, row, b, before.Head)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+// lockOthers returns the other contracts of the same buyer when an entry must be compared with them. It locks all of the buyer's contracts in
+// one order, so that two requests cannot write one voucher into two books.
+func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error) {
+	if !e.Numbered() {
+		return nil, nil
+	}
+	var rows []contractRow
+	err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("unit IN (SELECT unit FROM contracts WHERE id = ?)", id).Order("id").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("lock the contracts of a buyer: %w", err)
+	}
+	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
+}
+
+// keep stores the last entry of a book, and what the list says of it.
+func keep(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
+	last := b.Entries[len(b.Entries)-1]
+	body, err := db.Encode(last)
+	if err != nil {
+		return err
+	}
+	row.Signed = b.Signed.String()
+	if b.Void {
+		row.Number = "void " + row.ID // the number may be used again
+	}
+	if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
+		return err
+	}
+	row.Head = link(head, body)
+	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
+		return fmt.Errorf("write into a contract: %w", err)
+	}
+	if err := tx.Save(&row).Error; err != nil {
+		return fmt.Errorf("sum a contract up: %w", err)
+	}
+	return nil
+}

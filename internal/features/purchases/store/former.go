@@ -1,0 +1,101 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/store/db"
+)
+
+type formerRow struct {
+	Print    string `gorm:"primaryKey"`
+	Bidder   string
+	Round    string
+	At       int64
+	Ended    int64
+	Replaced bool
+	Files    []byte
+	Clears   int64
+}
+
+func (formerRow) TableName() string { return "former_offers" }
+
+func (r formerRow) former() (bidding.Former, error) {
+	return bidding.Former{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
+}
+
+// retire takes the offer of a bidder away, if there is one, and keeps that it was there.
+func retire(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
+	var old []offerRow
+	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
+		return false, fmt.Errorf("read the former offer: %w", err)
+	}
+	if len(old) == 0 {
+		return false, nil
+	}
+	row := formerRow{Print: bidding.Fingerprint(old[0].Body), Bidder: h.Bidder, Round: h.Round, At: old[0].At, Ended: db.Micros(now), Replaced: replaced,
+		Files: old[0].Files, Clears: db.Micros(now.Add(h.Keep))}
+	if err := tx.Create(&row).Error; err != nil {
+		return true, fmt.Errorf("keep that there was an offer: %w", err)
+	}
+	if err := tx.Delete(&old[0]).Error; err != nil {
+		return true, fmt.Errorf("take an offer away: %w", err)
+	}
+	return true, nil
+}
+
+// FormerOffers implements bidding.Reader.
+func (r *Reader) FormerOffers(ctx context.Context, bidders []string) ([]bidding.Former, error) {
+	var all []formerRow
+	for piece := range db.Pieces(bidders) {
+		var rows []formerRow
+		if err := r.db.Read(ctx).Where("bidder IN ?", piece).Order("ended, at").Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the former offers: %w", err)
+		}
+		all = append(all, rows...)
+	}
+	return db.Convert(all, formerRow.former)
+}
+
+// FormerOffersOf implements bidding.Reader.
+func (r *Reader) FormerOffersOf(ctx context.Context, round string) ([]bidding.Former, error) {
+	var rows []formerRow
+	if err := r.db.Read(ctx).Where("round = ?", round).Order("ended, at").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the former offers of a round: %w", err)
+	}
+	return db.Convert(rows, formerRow.former)
+}
+
+// maxCleared is how many offers are cleared at a time.
+const maxCleared = 200
+
+// UnclearedOffers implements bidding.Store.
+func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]bidding.Former, error) {
+	var rows []formerRow
+	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		now, err := w.db.Clock(tx, clock)
+		if err != nil {
+			return err
+		}
+		if err := tx.Where("files IS NOT NULL AND clears <= ?", db.Micros(now)).Order("clears").Limit(maxCleared).Find(&rows).Error; err != nil {
+			return fmt.Errorf("look for files to delete: %w", err)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, formerRow.former)
+}
+
+// ClearOffer implements bidding.Store.
+func (w *Writer) ClearOffer(ctx context.Context, f bidding.Former) error {
+	if err := w.db.Write(ctx).Model(&formerRow{}).Where("print = ?", f.Fingerprint).Update("files", nil).Error; err != nil {
+		return fmt.Errorf("note that files are deleted: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+type letterRow struct {
+	ID         string `gorm:"primaryKey"`
+	CaseNumber string
+	Supplier   string
+	About      string
+	Points     string
+	At         int64
+}
+
+func (letterRow) TableName() string { return "supplier_letters" }
+
+// Letters implements bidding.Reader.
+func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, error) {
+	var rows []letterRow
+	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the letters: %w", err)
+	}
+	return db.Convert(rows, func(l letterRow) (bidding.Letter, error) {
+		who, _, err := r.SupplierByID(ctx, l.Supplier)
+		return bidding.Letter{ID: l.ID, Case: l.CaseNumber, Supplier: who, About: procedure.LetterAbout(l.About), Points: l.Points, At: db.Moment(l.At)}, err
+	})
+}
+
+// AddLetter implements bidding.Store. The row of the supplier is the lock of what he writes.
+func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(time.Time) time.Time) error {
+	if err := db.CheckText(l.Case, l.Points); err != nil {
+		return err
+	}
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var who supplierRow
+		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", l.Supplier.ID).Take(&who).Error; err != nil {
+			return fmt.Errorf("lock a supplier: %w", err)
+		}
+		var before []letterRow
+		if err := tx.Where("case_number = ? AND supplier = ? AND id <> ?", l.Case, who.ID, l.ID).Find(&before).Error; err != nil {
+			return fmt.Errorf("read the letters: %w", err)
+		}
+		if len(before) >= bidding.MaxLetters {
+			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。", len(before))
+		}
+		now, err := w.db.Clock(tx, clock)
+		if err != nil {
+			return err
+		}
+		row := letterRow{ID: l.ID, CaseNumber: l.Case, Supplier: who.ID, About: string(l.About), Points: l.Points, At: db.Micros(now)}
+		if err := db.Once(tx, "id").Create(&row).Error; err != nil {
+			return fmt.Errorf("keep a letter: %w", err)
+		}
+		return nil
+	})
+}

@@ -1,0 +1,18 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/store/db"
+)
+
+// RoundOffers are the encrypted offers of a round, in the order in which they came.
+func (r *Reader) RoundOffers(ctx context.Context, round string) ([]bidding.Sealed, error) {
+	var rows []offerRow
+	if err := r.db.Read(ctx).Where("round = ?", round).Order("at, bidder").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the offers: %w", err)
+	}
+	return db.Convert(rows, offerRow.sealed)
+}

@@ -1,0 +1,51 @@
+// Package store persists purchases: suppliers, their encrypted offers and letters, and contracts with their append-only entries. It has no
+// key for offers.
+package store
+
+import (
+	"gorm.io/gorm"
+
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/features/purchases/contracts"
+	core "gongzhi/store"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+var (
+	_ bidding.Store   = (*Store)(nil)
+	_ contracts.Store = (*Store)(nil)
+)
+
+// Store reads and writes suppliers, offers and contracts.
+type Store struct {
+	*Reader
+	*Writer
+}
+
+// Reader has the methods that only read.
+type Reader struct {
+	db   *db.Reader
+	safe *rolls.Safe
+}
+
+// Writer has the methods that write.
+type Writer struct {
+	db   *db.DB
+	safe *rolls.Safe
+}
+
+// NewReader returns the read-only half on the core's connections.
+func NewReader(r *core.Reader) *Reader {
+	return &Reader{db: r.ReadDB(), safe: r.Rolls()}
+}
+
+// New returns the store on the core's database, and registers its personal data with the core.
+func New(s *core.Store) *Store {
+	w := &Writer{db: s.DB(), safe: s.Rolls()}
+	s.RegisterPersonal("purchases", core.Personal{
+		Rolls:      gorm.Expr("SELECT '" + suppliers + "'"),
+		SealFormer: w.sealFormer,
+	})
+	return &Store{NewReader(s.Reader()), w}
+}

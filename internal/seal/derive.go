@@ -1,0 +1,65 @@
+package seal
+
+import (
+	"crypto/ed25519"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"hash"
+	"strings"
+
+	"golang.org/x/mod/sumdb/note"
+)
+
+// Deriver derives values from the installation's secret with HMAC-SHA256. It is not safe for concurrent use. Reuse it in loops: creating
+// one costs more than a derivation.
+type Deriver struct {
+	mac  hash.Hash
+	text []byte
+}
+
+// Deriver returns a Deriver for the key.
+func (k Key) Deriver() *Deriver {
+	return &Deriver{mac: hmac.New(sha256.New, k[:]), text: make([]byte, 0, 128)}
+}
+
+// Derive returns the MAC of a purpose and its parts, valid until the next call. Each part is prefixed with its length, so that "1", "23"
+// differs from "12", "3". Stored data depends on the label.
+func (d *Deriver) Derive(purpose string, parts ...string) []byte {
+	d.text = d.text[:0]
+	for _, list := range [][]string{{"gongzhi ballot 1", purpose}, parts} {
+		for _, part := range list {
+			d.text = append(binary.BigEndian.AppendUint64(d.text, uint64(len(part))), part...)
+		}
+	}
+	d.mac.Reset()
+	d.mac.Write(d.text)
+	return d.mac.Sum(d.text[:0])
+}
+
+// People returns the key under which the people on a scope's rolls are fingerprinted. Each scope has its own, so two cannot be joined.
+func (k Key) People(scope string) [32]byte { return [32]byte(k.Deriver().Derive("people", scope)) }
+
+// Signer returns the signer of checkpoints and archives under a name. The installation has one key pair; the name is signed too.
+func (k Key) Signer(origin string) (note.Signer, error) {
+	seed := k.Deriver().Derive("checkpoint key")
+	verifier, err := k.Verifier(origin)
+	if err != nil {
+		return nil, err
+	}
+	// A verifier key is NAME+HASH+KEY. Its hash also names the private key, which is written after the algorithm's number.
+	name := strings.Split(verifier, "+")[1]
+	key := base64.StdEncoding.EncodeToString(append([]byte{1}, seed...))
+	return note.NewSigner("PRIVATE+KEY+" + origin + "+" + name + "+" + key)
+}
+
+// Verifier returns the public key that verifies what Signer signs under a name.
+func (k Key) Verifier(origin string) (string, error) {
+	public, ok := ed25519.NewKeyFromSeed(k.Deriver().Derive("checkpoint key")).Public().(ed25519.PublicKey)
+	if !ok {
+		return "", fmt.Errorf("no ed25519 public key")
+	}
+	return note.NewEd25519VerifierKey(origin, public)
+}

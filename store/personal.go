@@ -1,0 +1,78 @@
+package store
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/personal"
+)
+
+// Personal is how the core encrypts and erases the personal data in a feature's tables. Its functions run in the caller's transaction.
+// Rolls that no registered feature owns are left alone: they are marked neither encrypted nor erased.
+type Personal struct {
+	// Rolls is a query for the names of the feature's rolls: case numbers, or a fixed name.
+	Rolls clause.Expr
+	// SealFormer encrypts a roll that an early release stored in plain text.
+	SealFormer func(tx *gorm.DB, roll string) error
+	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part that the rolls have.
+	Erase map[personal.Part]func(tx *gorm.DB, number string) error
+}
+
+// registry holds the Personal of each feature, by its name.
+type registry struct {
+	mu  sync.Mutex
+	all map[string]Personal
+}
+
+// RegisterPersonal sets a feature's hooks. Call it before SealWith.
+func (s *Store) RegisterPersonal(feature string, p Personal) {
+	s.personal.mu.Lock()
+	defer s.personal.mu.Unlock()
+	if s.personal.all == nil {
+		s.personal.all = map[string]Personal{}
+	}
+	s.personal.all[feature] = p
+}
+
+// hooks returns all of them, sorted by feature.
+func (r *registry) hooks() (list []Personal) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, name := range slices.Sorted(maps.Keys(r.all)) {
+		list = append(list, r.all[name])
+	}
+	return list
+}
+
+// withPart returns the hooks of the features whose rolls have a part.
+func (r *registry) withPart(part personal.Part) []Personal {
+	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
+}
+
+// rollsOf is the union of the features' queries for rolls.
+func rollsOf(hooks []Personal) clause.Expr {
+	all := gorm.Expr("SELECT number FROM cases WHERE 1 = 0")
+	for _, p := range hooks {
+		all = gorm.Expr("? UNION ?", all, p.Rolls)
+	}
+	return all
+}
+
+func (r *registry) sealFormer(tx *gorm.DB, roll string) (err error) {
+	for _, p := range r.hooks() {
+		err = errors.Join(err, p.SealFormer(tx, roll))
+	}
+	return err
+}
+
+func (r *registry) erase(tx *gorm.DB, number string, part personal.Part) (err error) {
+	for _, p := range r.withPart(part) {
+		err = errors.Join(err, p.Erase[part](tx, number))
+	}
+	return err
+}

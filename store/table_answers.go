@@ -1,0 +1,59 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/store/db"
+)
+
+type tableAnswerRow struct {
+	Unit     string `gorm:"primaryKey"`
+	Question string `gorm:"primaryKey"`
+	Answer   string
+	ByWhom   string
+	Saved    int64
+}
+
+func (tableAnswerRow) TableName() string { return "table_answers" }
+
+// maxAnswers is how many answers of one unit are asked for again, the newest: a few for each kind of file.
+const maxAnswers = 1000
+
+// KeepTableAnswers remembers what somebody of a unit answered to questions about the headings of a table, by their IDs.
+func (s *Store) KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
+	if len(answers) == 0 {
+		return nil
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		rows := make([]tableAnswerRow, 0, len(answers))
+		for _, question := range slices.Sorted(maps.Keys(answers)) { // in one order, so that two at a time do not wait for each other
+			if err := db.CheckText(question, answers[question]); err != nil {
+				return err
+			}
+			rows = append(rows, tableAnswerRow{Unit: unit, Question: question, Answer: answers[question], ByWhom: by, Saved: db.Micros(at)})
+		}
+		if err := db.Replace(tx, "unit", "question").Create(&rows).Error; err != nil {
+			return fmt.Errorf("keep the answers: %w", err)
+		}
+		return nil
+	})
+}
+
+// TableAnswers returns what KeepTableAnswers remembers of a unit.
+func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]string, error) {
+	var rows []tableAnswerRow
+	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the answers: %w", err)
+	}
+	answers := make(map[string]string, len(rows))
+	for _, row := range rows {
+		answers[row.Question] = row.Answer
+	}
+	return answers, nil
+}

@@ -1,0 +1,82 @@
+package sim
+
+import (
+	"errors"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/activities"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure/catalog"
+	"gongzhi/server/caseapi"
+	"gongzhi/store"
+)
+
+// TestWithoutAFeature: a program that lacks a module does not offer its procedures. Cases of the core and of another feature are filed,
+// decided, swept and archived as usual.
+func TestWithoutAFeature(t *testing.T) {
+	t.Parallel()
+	for feature, other := range map[string]Model{catalog.Polls: purchaseModel(), catalog.Elections: consentModel(), catalog.Purchases: electionModel()} {
+		t.Run(feature, func(t *testing.T) {
+			t.Parallel()
+			w := &World{Rand: rand.New(rand.NewPCG(1, 0)), Memory: map[string]any{}, coverage: Coverage{}, models: Models(), without: []string{feature}, Calm: true}
+			url := "sqlite:" + filepath.Join(t.TempDir(), "gongzhi.db")
+			require.NoError(t, store.Migrate(t.Context(), url))
+			require.NoError(t, w.open(t.Context(), url, t.TempDir()))
+			defer func() {
+				for _, v := range w.violations {
+					t.Error(&Finding{Violation: v, Count: 1})
+				}
+				require.NoError(t, w.close())
+				require.Nil(t, recover())
+			}()
+
+			var cards []caseapi.ProcedureCard
+			w.Admin.Get("/procedures").Into(&cards)
+			for _, p := range catalog.All() {
+				offered := slices.ContainsFunc(cards, func(c caseapi.ProcedureCard) bool { return c.Kind == p.Kind })
+				require.Equal(t, catalog.Features()[p.Kind] != feature, offered, p.Kind)
+				if !offered {
+					_, r := w.File(w.Admin, p.Kind, Object{})
+					require.True(t, r.Says("procedure.retired"), r.String())
+				}
+			}
+
+			for _, w.model = range []Model{admissionModel(), partyModel(), other} {
+				before := len(w.Cases)
+				w.model.File(w)
+				w.Observe()
+				require.Greater(t, len(w.Cases), before, w.model.Name)
+				sweep(t, w)
+				w.PlayOut()
+			}
+			for _, c := range w.Cases {
+				require.False(t, c.Open(), c.Number)
+				w.Auditor.Post("/cases/"+c.Number+"/archive.zip", Object{}).Must()
+			}
+		})
+	}
+}
+
+// sweep runs the reminders of the housekeeping, and every detector that does not ask the engine.
+func sweep(t *testing.T, w *World) {
+	t.Helper()
+	i := slices.IndexFunc(w.program.Activities, func(a any) bool { _, is := a.(*activities.Housekeeping); return is })
+	chores := w.program.Activities[i].(*activities.Housekeeping)
+	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindContracts(t.Context())))
+	lost := false
+	for _, d := range w.program.Detectors {
+		switch d.(type) {
+		case ops.Unreachable, ops.Failing, ops.Deserted, ops.Differing, ops.Repeating:
+			continue
+		}
+		_, err := d.Detect(t.Context(), w.Now())
+		require.NoError(t, err, d.Kind())
+		lost = lost || d.Kind() == ops.Lost
+	}
+	require.Equal(t, !slices.Contains(w.without, catalog.Polls), lost, "polls bring their detector")
+}

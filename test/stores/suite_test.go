@@ -1,0 +1,47 @@
+// Package stores holds the store tests that span all features: encryption, erasure and the register of personal data.
+package stores
+
+import (
+	electionstore "gongzhi/internal/features/elections/store"
+	pollstore "gongzhi/internal/features/polls/store"
+	purchasestore "gongzhi/internal/features/purchases/store"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+	"gongzhi/test/pgtest"
+	"testing"
+)
+
+func TestSQLite(t *testing.T) {
+	t.Parallel()
+	storetest.SuiteWith(t, storetest.SQLiteCopies(t), newBundle, suite)
+}
+
+func TestPostgres(t *testing.T) {
+	t.Parallel()
+	storetest.SuiteWith(t, pgtest.Copies(t, store.Migrate), newBundle, suite)
+}
+
+var suite = map[string]func(*testing.T, bundle){
+	"Rolls/MissingFeature": testMissingFeature,
+	"Rolls/Sealed":         testRollsSealed,
+	"Schema/Grows":         testSchemaGrows,
+	"Rolls/Erased":         testErasure,
+	"Rolls/Held":           testErasureWaits,
+	"Rolls/SecretChanges":  testSecretChanges,
+}
+
+// bundle is the core store with those of all features.
+type bundle struct {
+	storetest.Bundle
+	*pollStore
+	*electionStore
+	*purchaseStore
+}
+
+type pollStore = pollstore.Store
+type electionStore = electionstore.Store
+type purchaseStore = purchasestore.Store
+
+func newBundle(b storetest.Bundle) bundle {
+	return bundle{b, pollstore.New(b.Store), electionstore.New(b.Store), purchasestore.New(b.Store)}
+}

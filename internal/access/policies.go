@@ -17,7 +17,7 @@ func Admit(p rest.Policy, who *Principal) error {
 	if who == nil {
 		return errSignedOut
 	}
-	if who.First != "" && !p.Early {
+	if who.First != "" && !p.BeforeSetup {
 		return errSetupFirst(who.First)
 	}
 	if p.Who == rest.InRole && !slices.Contains(p.Roles, who.Active.Role) {
@@ -46,7 +46,7 @@ var (
 	SignedIn        = rest.Policy{Who: rest.SignedIn}
 	Sees            = rest.Policy{Who: rest.SignedIn, Object: rest.Visible}
 	Owns            = rest.Policy{Who: rest.SignedIn, Object: rest.Own}
-	OwnsBeforeSetup = rest.Policy{Who: rest.SignedIn, Object: rest.Own, Early: true}
+	OwnsBeforeSetup = rest.Policy{Who: rest.SignedIn, Object: rest.Own, BeforeSetup: true}
 	Starts          = rest.Policy{Who: rest.SignedIn, Object: rest.MayStart}
 	Acts            = rest.Policy{Who: rest.SignedIn, Object: rest.PerAction}
 	Audits          = rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.Auditor}, Object: rest.Visible}

@@ -1,5 +1,4 @@
-// Package lists reads and writes a district's list of community work (社区工作清单) as the table an office keeps it in, and says how
-// two versions differ.
+// Package lists imports, exports and compares a district's list of community work (社区工作清单) as a spreadsheet.
 package lists
 
 import (
@@ -9,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// column is one column of the table: its heading, other headings that offices use for it, and its part of an item.
+// column describes one column: its heading, the other headings that offices use for it, and the item field that it
+// holds.
 type column struct {
 	head    string
 	alike   []string
@@ -56,7 +56,7 @@ var columns = func() []column {
 
 var kindTitles = map[string]string{"duty": "职责", "assist": "协助", "negative": "负面"}
 
-// kindOf reads the kind as offices write it. A prohibition comes first: 「不得要求社区协助」 forbids.
+// kindOf parses the kind of an item. Prohibitions are matched first, because 「不得要求社区协助」 is one.
 func kindOf(text string) string {
 	for _, k := range []struct {
 		kind  string

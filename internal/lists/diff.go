@@ -6,10 +6,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// ItemChange is what happened to one item between two versions of a list.
+// ItemChange is the change to one item between two versions of a list.
 type ItemChange = procedure.ItemChange
 
-// Diff says what turns one list into another, in the order of the items as listed.
+// Diff returns the changes that turn one list into another, in list order.
 func Diff(from, to []procedure.ListItem) []ItemChange {
 	find := func(items []procedure.ListItem, no string) *procedure.ListItem {
 		i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == no })
@@ -43,7 +43,8 @@ func same(a, b procedure.ListItem) bool {
 		a.ValidUntil == b.ValidUntil && a.Case == b.Case && a.Conditions == b.Conditions && slices.Equal(a.Communities, b.Communities)
 }
 
-// Next is the list that an office brings, with what cases admitted to the one in force: those items come and go with their cases.
+// Next returns the imported items plus those of the current list that cases admitted. Only their cases add and remove
+// these.
 func Next(brought, current []procedure.ListItem) []procedure.ListItem {
 	next := slices.Clone(brought)
 	for _, item := range current {
@@ -55,12 +56,12 @@ func Next(brought, current []procedure.ListItem) []procedure.ListItem {
 	return next
 }
 
-// Own are the items that an office writes itself.
+// Own returns the items that the office maintains itself, without those that cases admitted.
 func Own(items []procedure.ListItem) []procedure.ListItem {
 	return slices.DeleteFunc(slices.Clone(items), func(i procedure.ListItem) bool { return i.Case != "" })
 }
 
-// Why is what the notice of a list says when nobody has said more.
+// Why returns the reason for the notice of a new version: the given one, or a default.
 func Why(given, base string) string {
 	switch {
 	case given != "":

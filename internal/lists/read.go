@@ -20,7 +20,7 @@ const (
 	MaxBytes = 5 << 20
 )
 
-// ListFault is one thing that is wrong with one row. A list is imported whole or not at all.
+// ListFault is one error in one row. A list is imported completely or not at all.
 type ListFault struct {
 	Sheet  string `json:"sheet,omitempty"`
 	Row    int    `json:"row"`
@@ -29,7 +29,7 @@ type ListFault struct {
 	Why    string `json:"why"`
 }
 
-// Report is what a file says. Reading stores nothing.
+// Report is the result of parsing a file. Parsing stores nothing.
 type Report struct {
 	Items     []procedure.ListItem
 	Bad       []ListFault
@@ -38,7 +38,7 @@ type Report struct {
 	Questions []table.Question
 }
 
-// spec is the table that is looked for. The kind may also stand above the items, or be the name of their sheet.
+// spec describes the table. The kind may also be given by a row above the items, or by the name of their sheet.
 var spec = func() table.Spec {
 	s := table.Spec{Name: "清单", Code: "list", Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
 	for i, c := range columns {
@@ -54,8 +54,9 @@ const (
 	wordsColumn = 7
 )
 
-// Read reads a list from an .xlsx or .csv file: one table with a column for the kind, or one for each of the three lists. current are the
-// items in force: an item without a number keeps the one it has. answers are those to the questions of an earlier reading.
+// Read parses a list from an .xlsx or .csv file: one table with a column for the kind, or one table for each of the
+// three lists. current are the items in force; an item without a number keeps the one it has there. answers are those
+// to the questions of an earlier check.
 func Read(name string, content []byte, current []procedure.ListItem, answers map[string]string) (Report, error) {
 	t, err := table.Read(name, content, spec, answers)
 	if err != nil {
@@ -77,7 +78,7 @@ func Read(name string, content []byte, current []procedure.ListItem, answers map
 		if row.Sheet != sheet {
 			kind, sheet = kindOf(row.Sheet), row.Sheet // 「负面清单」 says it for the whole sheet
 		}
-		if k := above(row); k != "" {
+		if k := sectionKind(row); k != "" {
 			kind = k
 			continue
 		}
@@ -90,8 +91,8 @@ func Read(name string, content []byte, current []procedure.ListItem, answers map
 	return r.report, nil
 }
 
-// above is the kind that a row says for those below it: 二、协助清单.
-func above(row table.Row) string {
+// sectionKind returns the kind that a section row sets for the rows below it, such as 二、协助清单.
+func sectionKind(row table.Row) string {
 	var own []string
 	for _, c := range row.Cells {
 		if c.Text != "" && !c.Joined {
@@ -165,7 +166,7 @@ func (r *reader) row(row table.Row, kind string) {
 	}
 	r.seen[key] = row.At()
 	if len(item.Keywords) == 0 {
-		item.Keywords = r.words(item)
+		item.Keywords = r.keywords(item)
 	}
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
 		r.note(row, "「"+item.Title+"」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词")
@@ -173,19 +174,21 @@ func (r *reader) row(row table.Row, kind string) {
 	r.report.Items = append(r.report.Items, item)
 }
 
-// words are those by which an item is found that names none: what was chosen for it by hand outlives a table that has no such column.
-func (r *reader) words(item procedure.ListItem) []string {
-	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameMatter(c, item) })
+// keywords returns the keywords of an item that has none in the file: those it already has survive a file without that
+// column.
+func (r *reader) keywords(item procedure.ListItem) []string {
+	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
 		return r.current[at].Keywords
 	}
 	return rules.Keywords(item.Title)
 }
 
-// sameMatter tells whether two lists speak of one matter.
-func sameMatter(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
+// sameItem reports whether two items are the same item in different versions.
+func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
-// number gives every item a number of its own. The three lists of an office often begin with 1 each: then all are numbered through.
+// number gives every item a unique number. An office's three lists often each begin with 1; then all items are
+// renumbered.
 func (r *reader) number() {
 	items, used := r.report.Items, map[string]bool{}
 	again := slices.ContainsFunc(items, func(i procedure.ListItem) bool {
@@ -204,7 +207,7 @@ func (r *reader) number() {
 		used[i.No] = true
 	}
 	for _, c := range r.current { // numbers that admitted matters have, and that others had, are not given anew
-		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameMatter(i, c) })
+		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameItem(i, c) })
 		if at >= 0 && !used[c.No] {
 			items[at].No = c.No
 		}

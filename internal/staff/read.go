@@ -79,9 +79,9 @@ func (r *reader) unfit(row table.Row) bool {
 			row.Cells[i] = table.Cell{}
 			continue
 		}
-		why := cmp.Or(c.Unfit(cmp.Or(map[int]int{personName: 50}[i], 80)), c.Reckoned())
+		why := cmp.Or(c.Unfit(cmp.Or(map[int]int{personName: 50}[i], 80)), c.FormulaRisk())
 		if i == unitCode || i == personLogin {
-			why = cmp.Or(why, c.Spoilt())
+			why = cmp.Or(why, c.Mangled())
 		}
 		if c.Lost() {
 			why = table.LostText

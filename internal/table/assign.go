@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// none refuses a file without headings, and says what was looked at.
-func (f *finder) none(sheets []sheet) error {
+// errNoHeadings refuses a file without headings, and says what was searched.
+func (f *finder) errNoHeadings(sheets []sheet) error {
 	var looked []string
 	for _, s := range sheets {
 		if len(s.rows) == 0 {
@@ -29,8 +29,8 @@ func (f *finder) none(sheets []sheet) error {
 		f.heads(required), strings.Join(looked[:min(len(looked), 5)], "；"))
 }
 
-// lacks refuses a sheet that has headings, but not all that are needed, nor others that could be meant.
-func (f *finder) lacks(s *found) error {
+// errMissingColumns refuses a sheet that lacks required columns and has no candidates for them.
+func (f *finder) errMissingColumns(s *matchedSheet) error {
 	row := s.rows[s.top]
 	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照", f.heads(s.missing), at(s.name, row.number), quoted(row.cells))
 }
@@ -61,8 +61,8 @@ func (f *finder) ask(q Question) (answer string, answered bool) {
 	return f.table.Ask(q)
 }
 
-// which asks which of several headings names a column.
-func (f *finder) which(s *found, column int, cells []int) {
+// askWhich asks which of several headings is a column.
+func (f *finder) askWhich(s *matchedSheet, column int, cells []int) {
 	c := f.spec.Columns[column]
 	row := s.rows[s.top].cells
 	var choices []Choice
@@ -86,8 +86,8 @@ func (f *finder) which(s *found, column int, cells []int) {
 	}
 }
 
-// sample is what the first filled cell below a heading has.
-func (s *found) sample(at int) string {
+// sample returns the first value below a heading.
+func (s *matchedSheet) sample(at int) string {
 	for _, l := range s.rows[s.top+1:] {
 		if at < len(l.cells) && l.cells[at].Text != "" {
 			return Shorten(l.cells[at].Text)
@@ -104,7 +104,7 @@ const (
 )
 
 // assign asks for the required columns that are not there, and for those that might be there under another heading.
-func (f *finder) assign(s *found) {
+func (f *finder) assign(s *matchedSheet) {
 	row := s.rows[s.top].cells
 	s.missing = slices.DeleteFunc(s.missing, func(i int) bool {
 		c := f.spec.Columns[i]
@@ -143,7 +143,7 @@ func (f *finder) assign(s *found) {
 		if i < 0 || s.sample(at) == "" {
 			continue
 		}
-		if _, there := s.columns[i]; there || s.fixed[i] != "" || f.spec.Columns[i].Required || f.spec.Columns[i].Spare {
+		if _, there := s.columns[i]; there || s.fixed[i] != "" || f.spec.Columns[i].Required || f.spec.Columns[i].Fallback {
 			continue
 		}
 		answer, _ := f.ask(Question{
@@ -157,8 +157,8 @@ func (f *finder) assign(s *found) {
 	}
 }
 
-// take makes an unused column of the sheet the one that is looked for.
-func (s *found) take(column int, heading string) {
+// take assigns an unused column of the sheet to a column of the Spec.
+func (s *matchedSheet) take(column int, heading string) {
 	row := s.rows[s.top].cells
 	s.unused = slices.DeleteFunc(s.unused, func(at int) bool {
 		if fold(row[at].Text) != heading {

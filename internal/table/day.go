@@ -11,14 +11,14 @@ import (
 	"gongzhi/calendar"
 )
 
-// writtenDay are the year, the month and the day of one, in this order, with what people put between them and a time that a program put
-// behind it.
-var writtenDay = regexp.MustCompile(`^([0-9]{4})(?:年|[-/.] ?)([0-9]{1,2})(?:月|[-/.] ?)([0-9]{1,2})日?(?:[T ]00?:00(?::00)?(?:\.0+)?)?$`)
+// datePattern matches year, month and day in this order, with the usual separators and an optional midnight time.
+var datePattern = regexp.MustCompile(`^([0-9]{4})(?:年|[-/.] ?)([0-9]{1,2})(?:月|[-/.] ?)([0-9]{1,2})日?(?:[T ]00?:00(?::00)?(?:\.0+)?)?$`)
 
-// Day reads a day, however it is typed. why says in Chinese why it cannot be one that is certain: 3/4/2026 is a day in March or in April.
+// Day parses a date in any of the usual notations. why says in Chinese why it is invalid or ambiguous: 3/4/2026 may be
+// in March or in April.
 func (c Cell) Day() (day calendar.Date, why string) {
 	text := strings.TrimSpace(norm.NFKC.String(c.Whole()))
-	if m := writtenDay.FindStringSubmatch(text); m != nil {
+	if m := datePattern.FindStringSubmatch(text); m != nil {
 		text = m[1] + "-" + m[2] + "-" + m[3]
 	} else if len(text) == len("20060102") && digits(text) {
 		text = text[:4] + "-" + text[4:6] + "-" + text[6:]

@@ -15,8 +15,8 @@ type finder struct {
 	table *Table
 }
 
-// found is a sheet with headings.
-type found struct {
+// matchedSheet is a sheet whose headings were found.
+type matchedSheet struct {
 	*sheet
 	top     int         // index of the row of the headings
 	columns map[int]int // of the sheet, by the columns of the Spec
@@ -27,7 +27,7 @@ type found struct {
 }
 
 func (f *finder) find(sheets []sheet) error {
-	var all []*found
+	var all []*matchedSheet
 	for i := range sheets {
 		s := &sheets[i]
 		if len(s.rows) == 0 {
@@ -40,7 +40,7 @@ func (f *finder) find(sheets []sheet) error {
 		}
 	}
 	if len(all) == 0 {
-		return f.none(sheets)
+		return f.errNoHeadings(sheets)
 	}
 	all = f.choose(all)
 	for _, s := range all {
@@ -48,10 +48,10 @@ func (f *finder) find(sheets []sheet) error {
 	}
 	for _, s := range all {
 		if len(s.missing) > 0 {
-			return f.lacks(s)
+			return f.errMissingColumns(s)
 		}
 	}
-	all = f.repeated(all)
+	all = f.dropRepeatedSheets(all)
 	var counts []string
 	for _, s := range all {
 		before := len(f.table.Rows)
@@ -79,8 +79,8 @@ func (f *finder) note(sheet string, row int, format string, args ...any) {
 	}
 }
 
-// headings finds the row that names most columns, and of several the first.
-func (f *finder) headings(s *sheet) *found {
+// headings finds the first row that matches the most columns.
+func (f *finder) headings(s *sheet) *matchedSheet {
 	least := 2
 	if len(f.spec.Columns) < 3 {
 		least = 1
@@ -95,11 +95,11 @@ func (f *finder) headings(s *sheet) *found {
 	if len(best) < least {
 		return nil
 	}
-	unfilled := f.unfilled(s, top, best)
-	f.spare(best)
-	f.told(s, top, best)
+	unfilled := f.dropEmptyColumns(s, top, best)
+	f.dropUnusedFallbacks(best)
+	f.detectByContent(s, top, best)
 	for i, cells := range unfilled {
-		if !f.madeUp(i, best) {
+		if !f.hasSubstitute(i, best) {
 			best[i] = cells
 		}
 	}
@@ -109,7 +109,7 @@ func (f *finder) headings(s *sheet) *found {
 			used[cell] = true
 		}
 	}
-	at := &found{sheet: s, top: top, columns: map[int]int{}, fixed: map[int]string{}}
+	at := &matchedSheet{sheet: s, top: top, columns: map[int]int{}, fixed: map[int]string{}}
 	for i, cells := range best {
 		if len(cells) == 1 {
 			at.columns[i] = cells[0]
@@ -127,25 +127,25 @@ func (f *finder) headings(s *sheet) *found {
 	}
 	for i := range f.spec.Columns {
 		if cells := best[i]; len(cells) > 1 {
-			f.which(at, i, cells)
+			f.askWhich(at, i, cells)
 		}
 	}
-	at.missing = f.lacking(best)
+	at.missing = f.missingColumns(best)
 	return at
 }
 
-// lacking are the required columns that a row of headings does not have, nor another that makes up for them.
-func (f *finder) lacking(headings map[int][]int) (columns []int) {
+// missingColumns returns the required columns that a heading row has neither directly nor through a substitute.
+func (f *finder) missingColumns(headings map[int][]int) (columns []int) {
 	for i, c := range f.spec.Columns {
-		if _, there := headings[i]; !there && c.Required && !f.madeUp(i, headings) {
+		if _, there := headings[i]; !there && c.Required && !f.hasSubstitute(i, headings) {
 			columns = append(columns, i)
 		}
 	}
 	return columns
 }
 
-// madeUp tells whether a row of headings has a column that makes up for the lack of another.
-func (f *finder) madeUp(column int, headings map[int][]int) bool {
+// hasSubstitute reports whether a heading row has a substitute for a column.
+func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 	for i := range headings {
 		if slices.Contains(f.spec.Columns[column].Instead, f.spec.Columns[i].Head) {
 			return true
@@ -154,16 +154,16 @@ func (f *finder) madeUp(column int, headings map[int][]int) bool {
 	return false
 }
 
-// spare takes the spare columns off the headings where nothing is missing without them.
-func (f *finder) spare(headings map[int][]int) {
+// dropUnusedFallbacks removes the fallback columns that replace no missing column.
+func (f *finder) dropUnusedFallbacks(headings map[int][]int) {
 	spare, needed := map[int][]int{}, map[int][]int{}
 	for i, cells := range headings {
-		if f.spec.Columns[i].Spare {
+		if f.spec.Columns[i].Fallback {
 			spare[i] = cells
 			delete(headings, i)
 		}
 	}
-	for _, i := range f.lacking(headings) {
+	for _, i := range f.missingColumns(headings) {
 		for other, cells := range spare {
 			if slices.Contains(f.spec.Columns[i].Instead, f.spec.Columns[other].Head) {
 				needed[other] = cells
@@ -173,13 +173,13 @@ func (f *finder) spare(headings map[int][]int) {
 	maps.Copy(headings, needed)
 }
 
-// choose leaves out sheets that lack more of the table than others do, unless the person wants them.
-func (f *finder) choose(all []*found) []*found {
+// choose skips sheets that lack more columns than the others, unless the user wants them.
+func (f *finder) choose(all []*matchedSheet) []*matchedSheet {
 	fewest := len(f.spec.Columns)
 	for _, s := range all {
 		fewest = min(fewest, len(s.missing))
 	}
-	return slices.DeleteFunc(all, func(s *found) bool {
+	return slices.DeleteFunc(all, func(s *matchedSheet) bool {
 		if len(s.missing) == fewest {
 			return false
 		}
@@ -205,19 +205,19 @@ func (f *finder) heads(columns []int) string {
 	return strings.Join(heads, "、")
 }
 
-// repeated leaves out sheets whose rows stand on earlier ones too, such as a list of all beside a list for each building, unless the
-// person wants them.
-func (f *finder) repeated(all []*found) []*found {
+// dropRepeatedSheets skips sheets whose rows are also on earlier ones, such as a full list beside one for each building, unless
+// the user wants them.
+func (f *finder) dropRepeatedSheets(all []*matchedSheet) []*matchedSheet {
 	seed := maphash.MakeSeed()
 	seen := map[uint64]bool{}
-	return slices.DeleteFunc(all, func(s *found) bool {
+	return slices.DeleteFunc(all, func(s *matchedSheet) bool {
 		var own []uint64
 		again := 0
 		if len(all) == 1 {
 			return false
 		}
 		for _, l := range s.rows[s.top+1:] {
-			if f.besides(s, l) != "" {
+			if f.skipReason(s, l) != "" {
 				continue
 			}
 			var text strings.Builder
@@ -249,8 +249,8 @@ func (f *finder) repeated(all []*found) []*found {
 	})
 }
 
-// cell is what a row has in a column of the Spec.
-func (f *finder) cell(s *found, l line, column int) Cell {
+// cell returns a row's cell for a column of the Spec.
+func (f *finder) cell(s *matchedSheet, l line, column int) Cell {
 	if text, fixed := s.fixed[column]; fixed {
 		return Cell{Text: text, Joined: true}
 	}
@@ -261,7 +261,7 @@ func (f *finder) cell(s *found, l line, column int) Cell {
 }
 
 // read takes the rows below the headings.
-func (f *finder) read(s *found, several bool) {
+func (f *finder) read(s *matchedSheet, several bool) {
 	name := ""
 	if several {
 		name = s.name
@@ -283,7 +283,7 @@ func (f *finder) read(s *found, several bool) {
 	var hidden, headings, empty int
 	nameless := map[int]bool{}
 	for _, l := range s.rows[s.top+1:] {
-		switch why := f.besides(s, l); why {
+		switch why := f.skipReason(s, l); why {
 		case "":
 		case repeatedHeadings:
 			headings++

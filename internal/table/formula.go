@@ -14,16 +14,17 @@ func startsFormula(text string) bool {
 	return len(first) > 0 && strings.ContainsRune(formulaSigns, first[0])
 }
 
-// Reckoned says why a text is taken from no table: a spreadsheet that is given it again would reckon it. Empty: it would not.
-func (c Cell) Reckoned() string {
+// FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula when it is exported
+// again, and otherwise "".
+func (c Cell) FormulaRisk() string {
 	if c.Number || !startsFormula(c.Text) {
 		return ""
 	}
 	return fmt.Sprintf("以“%s”开头，会被电子表格当作公式", string([]rune(c.Text)[:1]))
 }
 
-// SafeCell returns a text that no spreadsheet takes for a formula, for every cell of an export (.csv or .xlsx): an apostrophe goes
-// before one that could be.
+// SafeCell escapes a text against formula injection by prefixing an apostrophe where needed. Every text cell of an
+// export (.csv or .xlsx) goes through it.
 func SafeCell(text string) string {
 	if startsFormula(text) || startsFormula(strings.TrimSpace(text)) {
 		return "'" + text

@@ -13,8 +13,8 @@ const (
 	maxBesides = 1000
 )
 
-// fold makes the headings that people write alike: width, case, spaces, line breaks, brackets and marks make no difference, nor does a
-// remark that a column must be filled in.
+// fold normalises a heading: width, case, spaces, line breaks, brackets, punctuation and "required" remarks are
+// ignored.
 func fold(heading string) string {
 	heading = strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
@@ -47,7 +47,7 @@ func (s Spec) names() names {
 	}
 	for i, c := range s.Columns {
 		for n, heading := range append([]string{c.Head}, c.Also...) {
-			heading = c.bare(heading)
+			heading = c.withoutUnit(heading)
 			add(i, n == 0, heading)
 			for _, u := range c.Units {
 				add(i, n == 0, heading+fold(u))
@@ -57,8 +57,8 @@ func (s Spec) names() names {
 	return all
 }
 
-// bare is a folded heading without its unit.
-func (c Column) bare(heading string) string {
+// withoutUnit strips the unit from a normalised heading.
+func (c Column) withoutUnit(heading string) string {
 	heading = fold(heading)
 	for _, u := range c.Units {
 		if rest, ok := strings.CutSuffix(heading, fold(u)); ok && rest != "" {
@@ -87,20 +87,21 @@ func (n names) match(cells []Cell) map[int][]int {
 	return found
 }
 
-// near tells whether a heading that names no column might still mean this one: it contains its name, or differs by one character.
+// near reports whether an unknown heading may mean this column: it contains the column's name, or differs from it by
+// one character.
 func (c Column) near(heading string) bool {
 	heading = fold(heading)
 	for _, name := range append([]string{c.Head}, c.Also...) {
-		name = c.bare(name)
-		if long := len([]rune(name)); long >= 3 && strings.Contains(heading, name) || long >= 4 && apart(heading, name) == 1 {
+		name = c.withoutUnit(name)
+		if long := len([]rune(name)); long >= 3 && strings.Contains(heading, name) || long >= 4 && editDistance(heading, name) == 1 {
 			return true
 		}
 	}
 	return false
 }
 
-// apart is 1 where one character must be changed, added or taken away to make a of b, 0 where none, and 2 where more.
-func apart(a, b string) int {
+// editDistance returns the edit distance between a and b, capped at 2.
+func editDistance(a, b string) int {
 	x, y := []rune(a), []rune(b)
 	for len(x) > 0 && len(y) > 0 && x[0] == y[0] {
 		x, y = x[1:], y[1:]

@@ -6,8 +6,7 @@ import (
 	"slices"
 )
 
-// Question is asked where a person who reads the table would hesitate too. Nothing is decided in silence: what depends on the answer
-// waits for it.
+// Question asks the user to resolve an ambiguity in the file. Whatever depends on it is not read until it is answered.
 type Question struct {
 	ID      string   `json:"id" doc:"the same for the same question in the next reading; the answer is sent back under it"`
 	Row     int      `json:"row,omitempty" doc:"as the spreadsheet numbers it; 0: it concerns the whole file"`
@@ -16,10 +15,10 @@ type Question struct {
 	Choices []Choice `json:"choices"`
 	Answer  string   `json:"answer,omitempty" doc:"the value that was chosen; empty: the question is open"`
 
-	// About is what the question is about, as text that stays the same when other rows change: the ID follows from it and from the
-	// column. Empty: the text of the question.
+	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
+	// it and from Column. Empty: Text is used.
 	About string `json:"-"`
-	// Keep: it is about the headings, so the answer holds for the next file with the same ones.
+	// Keep marks a question about the headings, whose answer also holds for the next file with the same headings.
 	Keep bool `json:"-"`
 }
 
@@ -37,7 +36,7 @@ type Interview struct {
 	asked map[string]bool
 }
 
-// Ask returns the answer to a question, if there is one among its choices. The same question is listed once, however often it comes up.
+// Ask records a question and returns its answer, if one of its choices was given. A repeated question is recorded once.
 func (i *Interview) Ask(q Question) (answer string, answered bool) {
 	about := q.About
 	if about == "" {
@@ -62,7 +61,7 @@ func (i *Interview) Ask(q Question) (answer string, answered bool) {
 	return answer, answered
 }
 
-// Kept are the answers that hold for the next file with the same headings, by the IDs of the questions.
+// Kept returns the answers that also hold for the next file with the same headings, by question ID.
 func Kept(questions []Question) map[string]string {
 	kept := map[string]string{}
 	for _, q := range questions {
@@ -73,7 +72,7 @@ func Kept(questions []Question) map[string]string {
 	return kept
 }
 
-// Open is how many questions of the list have no answer.
+// Open returns how many questions are unanswered.
 func Open(questions []Question) int {
 	n := 0
 	for _, q := range questions {

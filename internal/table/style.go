@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// style is how a spreadsheet shows a number, as far as a person reads something else than what is stored.
+// style is the part of a number format that makes the displayed value differ from the stored one.
 type style struct {
 	day   bool // as a day or a time
 	zeros int  // with zeros before it, up to so many digits: 0101
@@ -49,7 +49,7 @@ func styleOf(format string) style {
 	return style{day: !strings.EqualFold(first, "General") && strings.ContainsAny(strings.ToLower(first), "ymdhs")}
 }
 
-// show makes of a stored number what a person sees in the cell.
+// show replaces a stored number with the value that the spreadsheet displays.
 func (b *workbook) show(c *Cell, n int) {
 	if n < 0 || n >= len(b.styles) {
 		return

@@ -1,6 +1,6 @@
-// Package table reads the tables that people bring, .xlsx or .csv, as a careful person would: it finds the sheets and the row of the
-// headings, knows the usual names of a column, takes off what programs put around a value, and asks where a person would hesitate.
-// It does not know what the table is for.
+// Package table reads and writes spreadsheets (.xlsx and .csv), independently of what they are for. The reader finds the sheets and the
+// heading row, recognises the usual names of a column, strips padding from values, and returns questions where a file is ambiguous. The
+// writer produces reports (Workbook) and import templates (Template, Form).
 //
 //	spec := table.Spec{Name: "清单", Code: "list", Limits: table.Limits{File: 5 << 20, …}, Columns: []table.Column{
 //		{Head: "事项", Also: []string{"工作名称"}, Required: true},
@@ -25,7 +25,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Spec says what table is looked for.
+// Spec describes the table to look for.
 type Spec struct {
 	Name    string // what the table is called in refusals: 清册
 	Code    string // the refusals are Code.format, .too_large, .unreadable, .encoding, .columns and .empty
@@ -33,22 +33,23 @@ type Spec struct {
 	Limits  Limits
 }
 
-// Column is one column that is looked for.
+// Column describes one column to look for.
 type Column struct {
 	Head     string   // heading, as the template has it
 	Also     []string // other usual headings
-	Units    []string // what may stand behind a heading: 平方米
+	Units    []string // units that may follow a heading: 平方米
 	Required bool     // without it the table cannot be read; it is asked for
-	Instead  []string // headings of other columns, of which any makes up for the lack of this one
-	Spare    bool     // the column is read only where it makes up for another one
-	// Told tells whether a text that stands under another heading is one of this column. It is asked where the column could make up for one that
-	// is missing: whole addresses under 房号. head is that of the Spec, empty for a heading that it does not know.
-	Told     func(head, text string) bool
+	Instead  []string // headings of other columns, any of which can replace this one
+	Fallback bool     // the column is read only to replace a missing one
+	// Detect reports whether a value under another heading belongs to this column, such as a whole address under 房号. It
+	// is consulted when this column could replace a missing one. head is the heading in the Spec, or empty for an
+	// unknown one.
+	Detect   func(head, text string) bool
 	Words    []string // where the column is absent, one of these may hold for all rows
 	PerSheet bool     // where the column is absent, the names of the sheets may say it: a sheet for each building
 }
 
-// Limits bound what one file may make the server do.
+// Limits bound the resources that one file may use.
 type Limits struct {
 	File     int64 // bytes of the file
 	Unpacked int64 // bytes of an .xlsx, unpacked
@@ -56,24 +57,24 @@ type Limits struct {
 	Columns  int
 }
 
-// Table is what was found in a file.
+// Table is the result of reading a file.
 type Table struct {
 	Rows []Row // in the order of the file; none while a question is open
-	// Has tells for each column of the Spec whether the file has it, on any sheet.
+	// Has says for each column of the Spec whether any sheet has it.
 	Has    []bool
 	Unused []string // headings that no column has: nothing of them is read
 	Notes  []Note
 	Interview
 }
 
-// Row is one row of the table. Its cells are in the order of the Spec, as many as that has columns.
+// Row is one row of the table. It has one cell for each column of the Spec, in that order.
 type Row struct {
 	Sheet  string // empty where only one was read
 	Number int    // as the spreadsheet numbers it; of a .csv the line of the file
 	Cells  []Cell
 }
 
-// At says in Chinese where the row stands.
+// At returns the position of the row in Chinese.
 func (r Row) At() string { return at(r.Sheet, r.Number) }
 
 func at(sheet string, row int) string {
@@ -83,14 +84,14 @@ func at(sheet string, row int) string {
 	return fmt.Sprintf("工作表“%s”第 %d 行", sheet, row)
 }
 
-// Note is something that a person who brings a table should know of how it was read: what was left out, and what was hidden.
+// Note tells the user how the file was read: what was skipped, and what was hidden.
 type Note struct {
 	Sheet string `json:"sheet,omitempty"`
 	Row   int    `json:"row,omitempty" doc:"0: it concerns the whole sheet"`
 	Text  string `json:"text"`
 }
 
-// Cell is one cell. Its text has nothing around it that is there for the spreadsheet's sake: spaces, tabs, an apostrophe, ="…".
+// Cell is one cell. Its text is stripped of spreadsheet padding: spaces, tabs, a leading apostrophe, ="…".
 type Cell struct {
 	Text    string
 	Number  bool // a number as a spreadsheet stores it
@@ -118,7 +119,7 @@ func (s Spec) unreadable() error {
 	return s.refuse("unreadable", "文件损坏或者不是 .xlsx 文件，无法读取")
 }
 
-// sheet is one sheet of a file as it stands there.
+// sheet is one sheet of a file, before its headings are matched.
 type sheet struct {
 	name string
 	rows []line // those that have a filled cell
@@ -130,8 +131,8 @@ type line struct {
 	cells  []Cell
 }
 
-// Read finds the table in a file. name is the file's name, of which only the ending matters, and not even that where the content says
-// what it is. answers are those to the questions of an earlier reading, by their IDs.
+// Read finds the table in a file. Only the extension of name matters, and the content overrides it where it identifies
+// the format. answers are those to the questions of an earlier Read, by question ID.
 func Read(name string, content []byte, spec Spec, answers map[string]string) (*Table, error) {
 	if int64(len(content)) > spec.Limits.File {
 		return nil, spec.tooLarge()
@@ -160,7 +161,7 @@ func Read(name string, content []byte, spec Spec, answers map[string]string) (*T
 	return f.table, nil
 }
 
-// kindOf tells the kind of a file by what it is, and where that says nothing by its name.
+// kindOf detects the format of a file from its content, or failing that from its name.
 func kindOf(name string, content []byte) string {
 	head := strings.ToLower(strings.TrimSpace(string(content[:min(len(content), 64)])))
 	name = strings.ToLower(name)

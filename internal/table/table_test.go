@@ -204,15 +204,15 @@ func TestMerged(t *testing.T) {
 	assert.False(t, found.Rows[0].Cells[0].Joined)
 }
 
-// TestSpoilt: what a spreadsheet has made of a code is told from the code.
-func TestSpoilt(t *testing.T) {
+// TestMangled: what a spreadsheet has made of a code is told from the code.
+func TestMangled(t *testing.T) {
 	t.Parallel()
 	for text, why := range map[string]string{
 		"3月2日": "日期", "2026/3/2": "日期", "2-Mar": "日期", "Mar-02": "日期", "9.90102E+17": "科学计数", "1.37E+10": "科学计数",
 		"990102197001010000": "截断", "990102197001010015": "", "1-1-101": "", "13800000000": "", "1.0": "", "3-2": "",
 	} {
-		assert.Contains(t, table.Cell{Text: text}.Spoilt(), why, text)
-		assert.Equal(t, why == "", table.Cell{Text: text}.Spoilt() == "", text)
+		assert.Contains(t, table.Cell{Text: text}.Mangled(), why, text)
+		assert.Equal(t, why == "", table.Cell{Text: text}.Mangled() == "", text)
 	}
 	assert.Equal(t, "101", table.Cell{Text: "101.0"}.Whole())
 	found := read(t, "a.xlsx", book(t, func(f *excelize.File) {

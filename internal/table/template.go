@@ -8,7 +8,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// Guide says how people fill in a column.
+// Guide describes one column of a template.
 type Guide struct {
 	Head     string
 	Required bool
@@ -17,11 +17,11 @@ type Guide struct {
 	Example  string
 }
 
-// helpSheet is the second sheet of a template. The first one is read.
+// helpSheet is the name of a form's second sheet. Only the first is imported.
 const helpSheet = "填写说明"
 
-// Template is an empty table to fill in and import, as "xlsx" or "csv". The .xlsx keeps what is typed as text, so that no fraction becomes
-// a date, offers the words of columns that allow only some, and explains every column on its second sheet.
+// Template returns an empty table to fill in and import, as "xlsx" or "csv". The .xlsx is a Form with drop-down lists
+// and an explanation of every column.
 func Template(spec Spec, guides []Guide, format string) ([]byte, error) {
 	switch format {
 	case "xlsx":

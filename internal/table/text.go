@@ -39,7 +39,7 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		}
 		cells := make([]Cell, len(fields))
 		for i, f := range fields {
-			cells[i].Text = tidy(f)
+			cells[i].Text = trimValue(f)
 			cells[i].Fault = faulty(cells[i].Text)
 		}
 		if !slices.ContainsFunc(cells, func(c Cell) bool { return c != Cell{} }) {
@@ -98,7 +98,7 @@ func fromUTF16(content []byte) (string, bool) {
 	return string(utf16.Decode(units)), true
 }
 
-// mostlyUTF8 tells of a text in UTF-8 of which a few bytes are broken: as GB18030 it would be nonsense from end to end.
+// mostlyUTF8 reports whether content is UTF-8 with a few broken bytes. Decoded as GB18030, all of it would be garbled.
 func mostlyUTF8(content []byte) bool {
 	good, broken := 0, 0
 	for len(content) > 0 {
@@ -127,8 +127,8 @@ func declared(text string) (mark rune, rest string, ok bool) {
 	return mark, rest, size > 0 && len(first) == 4+size
 }
 
-// separator finds what stands between the columns: the mark with which the first lines show most of the headings, and of those that show
-// as many the one that parts them into most fields.
+// separator detects the field separator: the one with which the first lines show the most known headings, and among
+// equals the one that gives the most fields.
 func separator(text string, known names) rune {
 	best, most := ',', 0
 	for _, mark := range separators {
@@ -141,7 +141,7 @@ func separator(text string, known names) rune {
 			}
 			cells := make([]Cell, len(record))
 			for i := range record {
-				cells[i].Text = tidy(record[i])
+				cells[i].Text = trimValue(record[i])
 			}
 			heads = max(heads, len(known.match(cells)))
 			fields += len(record) - 1

@@ -31,16 +31,15 @@ func unescape(text string) string {
 	})
 }
 
-// tidy takes off what stands around a value for the sake of a spreadsheet or by accident: spaces, tabs and line breaks, the apostrophe
-// of a text, ="…".
-func tidy(text string) string {
+// trimValue strips padding from a value: spaces, tabs and line breaks, a leading apostrophe, ="…".
+func trimValue(text string) string {
 	if strings.Contains(text, "&nbsp;") { // of a list that was copied from a page
 		text = strings.ReplaceAll(text, "&nbsp;", " ")
 	}
 	text = strings.TrimFunc(text, blank)
 	if inner, ok := strings.CutPrefix(text, `="`); ok {
 		if inner, ok = strings.CutSuffix(inner, `"`); ok && !strings.Contains(inner, `"`) {
-			return tidy(inner)
+			return trimValue(inner)
 		}
 	}
 	if inner, ok := strings.CutPrefix(text, "'"); ok {
@@ -52,14 +51,14 @@ func tidy(text string) string {
 	return text
 }
 
-// faultText is what a spreadsheet writes in place of a result that it does not have, or of a number for which the column is too narrow.
+// faultText matches a spreadsheet's error values, and the hashes that it shows in a column that is too narrow.
 var faultText = regexp.MustCompile(`^#(N/A|VALUE!|REF!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{2,})$`)
 
 func faulty(text string) bool { return strings.HasPrefix(text, "#") && faultText.MatchString(text) }
 
 func blank(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' }
 
-// Shorten makes a text fit for a message: short, and without characters that a person cannot see.
+// Shorten truncates a text for a message and removes invisible characters.
 func Shorten(text string) string {
 	const most = 60
 	text = strings.Map(func(r rune) rune {
@@ -74,7 +73,7 @@ func Shorten(text string) string {
 	return text
 }
 
-// Invisible tells of characters that a person cannot see: controls, and formats such as those that turn the direction of writing.
+// Invisible reports whether a rune is a control or format character, such as a direction override.
 func Invisible(r rune) bool {
 	return unicode.Is(unicode.Cc, r) || unicode.Is(unicode.Cf, r) || unicode.Is(unicode.Zl, r) || unicode.Is(unicode.Zp, r) ||
 		unicode.Is(unicode.Co, r) || r == unicode.ReplacementChar
@@ -91,9 +90,9 @@ var (
 	wholeWithPoint = regexp.MustCompile(`^([0-9]{1,15})\.0+$`)
 )
 
-// Spoilt says in Chinese why a cell that should hold a code or a number of many digits no longer holds what was typed. Empty: nothing
-// speaks against it. A .csv that a spreadsheet has opened and saved tells of it by its text alone.
-func (c Cell) Spoilt() string {
+// Mangled returns in Chinese how a spreadsheet has mangled a code or a long number, such as into a date or scientific
+// notation, or "" if there is no sign of that. In a .csv only the text shows it.
+func (c Cell) Mangled() string {
 	const mend = "，请将这一列设为文本后重新填写"
 	narrow := norm.NFKC.String(c.Text)
 	text := strings.ToUpper(narrow)
@@ -112,7 +111,7 @@ func (c Cell) Spoilt() string {
 	return ""
 }
 
-// isDay tells of a day with its year in front.
+// isDay reports whether a text is a date that begins with the year.
 func isDay(text string) bool {
 	if len(text) < len("2006-1-2") || !strings.Contains("-/.", text[4:5]) { // most cells end here: failing to parse is slow
 		return false
@@ -125,7 +124,7 @@ func isDay(text string) bool {
 	return false
 }
 
-// Whole is the text of a cell that holds a code or a count, without the .0 that some programs put behind a whole number.
+// Whole returns the text of a code or a count without the .0 that some programs append to an integer.
 func (c Cell) Whole() string {
 	if m := wholeWithPoint.FindStringSubmatch(c.Text); m != nil {
 		return m[1]
@@ -133,5 +132,5 @@ func (c Cell) Whole() string {
 	return c.Text
 }
 
-// Lost tells whether characters of a text were lost when it was saved: what stands for them is a question mark or a box.
+// Lost reports whether characters were lost when the file was saved, leaving a question mark or a box.
 func (c Cell) Lost() bool { return strings.ContainsAny(c.Text, "?？□■〓\uFFFD") }

@@ -15,7 +15,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Bounds of an .xlsx file that are no matter of taste: what lies beyond them is an attack or no table.
+// Hard limits of an .xlsx file. No real table exceeds them.
 const (
 	maxParts   = 1000      // files in the archive
 	maxDepth   = 32        // of elements
@@ -139,7 +139,7 @@ func (b *workbook) part(name string, visit func(open []string, token xml.Token) 
 		return err
 	}
 	defer reader.Close()
-	decoder := xml.NewDecoder(&meter{from: reader, book: b})
+	decoder := xml.NewDecoder(&countingReader{from: reader, book: b})
 	var open []string
 	for {
 		token, err := decoder.Token()
@@ -163,14 +163,15 @@ func (b *workbook) part(name string, visit func(open []string, token xml.Token) 
 	}
 }
 
-// meter counts what is unpacked, and stops at what would make the parser hold much more than it read: one element of megabytes.
-type meter struct {
+// countingReader counts the unpacked bytes. It stops at an element of megabytes, for which the parser would allocate far more
+// than it has read.
+type countingReader struct {
 	from io.Reader
 	book *workbook
 	run  int // bytes since the last <, which no attribute may hold
 }
 
-func (m *meter) Read(p []byte) (int, error) {
+func (m *countingReader) Read(p []byte) (int, error) {
 	n, err := m.from.Read(p)
 	m.book.unpacked += int64(n)
 	if m.book.unpacked > m.book.spec.Limits.Unpacked {
@@ -251,7 +252,7 @@ func (b *workbook) readShared(name string) error {
 				if len(b.shared) == maxShared {
 					return errSize
 				}
-				b.shared = append(b.shared, tidy(unescape(text.String())))
+				b.shared = append(b.shared, trimValue(unescape(text.String())))
 				text.Reset()
 			}
 		}

@@ -206,9 +206,9 @@ func TestBomb(t *testing.T) {
 func TestMeter(t *testing.T) {
 	t.Parallel()
 	book := &workbook{spec: rolls(Limits{Unpacked: 100})}
-	_, err := io.Copy(io.Discard, &meter{from: strings.NewReader(strings.Repeat("<", 100)), book: book})
+	_, err := io.Copy(io.Discard, &countingReader{from: strings.NewReader(strings.Repeat("<", 100)), book: book})
 	require.NoError(t, err)
-	_, err = io.Copy(io.Discard, &meter{from: strings.NewReader("<"), book: book})
+	_, err = io.Copy(io.Discard, &countingReader{from: strings.NewReader("<"), book: book})
 	assert.ErrorIs(t, err, errSize)
 }
 

@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// maxSpread is how many cells merged ones may fill: of a file of a few bytes one merged cell could otherwise make millions.
-const maxSpread = 2 << 20
+// maxMergedCells limits how many cells merged ranges may fill: one range in a tiny file could otherwise produce millions.
+const maxMergedCells = 2 << 20
 
 // sheetReader is the state of reading one sheet.
 type sheetReader struct {
 	book   *workbook
 	lines  []line
-	merged []area
+	merged []mergedRange
 	row    int
 	hidden bool
 	cells  []Cell
@@ -27,8 +27,8 @@ type sheetReader struct {
 	text   strings.Builder
 }
 
-// area is a merged cell; its value stands in its first one.
-type area struct{ top, left, bottom, right int }
+// mergedRange is a range of merged cells; the first one holds the value.
+type mergedRange struct{ top, left, bottom, right int }
 
 func (b *workbook) readSheet(name string) ([]line, error) {
 	s := &sheetReader{book: b}
@@ -48,7 +48,7 @@ func (b *workbook) readSheet(name string) ([]line, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.lines, s.spread()
+	return s.lines, s.fillMerged()
 }
 
 func (s *sheetReader) start(open []string, t xml.StartElement) error {
@@ -88,7 +88,7 @@ func (s *sheetReader) start(open []string, t xml.StartElement) error {
 			return errShape
 		}
 		if left < s.book.spec.Limits.Columns {
-			s.merged = append(s.merged, area{top: top, left: left, bottom: bottom, right: min(right, s.book.spec.Limits.Columns-1)})
+			s.merged = append(s.merged, mergedRange{top: top, left: left, bottom: bottom, right: min(right, s.book.spec.Limits.Columns-1)})
 		}
 	}
 	return nil
@@ -131,7 +131,7 @@ func (s *sheetReader) endCell() error {
 	case "e":
 		s.now.Text, s.now.Fault = text, true
 	default:
-		s.now.Text = tidy(unescape(text))
+		s.now.Text = trimValue(unescape(text))
 	}
 	s.now.Fault = s.now.Fault || faulty(s.now.Text)
 	if s.now.Formula && s.kind == "str" && s.stored && s.now.Text == "" {
@@ -150,11 +150,11 @@ func (s *sheetReader) endCell() error {
 	return nil
 }
 
-// spread gives every part of a merged cell its value, as far as there are rows: that is what a person sees.
-func (s *sheetReader) spread() error {
-	slices.SortFunc(s.merged, func(a, b area) int { return cmp.Compare(a.top, b.top) })
+// fillMerged copies the value of each merged range to its cells in the existing rows, as the spreadsheet displays it.
+func (s *sheetReader) fillMerged() error {
+	slices.SortFunc(s.merged, func(a, b mergedRange) int { return cmp.Compare(a.top, b.top) })
 	type value struct {
-		area
+		mergedRange
 		cell Cell
 	}
 	var open []value
@@ -167,7 +167,7 @@ func (s *sheetReader) spread() error {
 			if m.top < l.number || m.left >= len(l.cells) || l.cells[m.left] == (Cell{}) {
 				continue // empty
 			}
-			v := value{area: m, cell: l.cells[m.left]}
+			v := value{mergedRange: m, cell: l.cells[m.left]}
 			v.cell.Joined = true
 			if open = append(open, v); len(open) > s.book.spec.Limits.Columns {
 				return errShape // they overlap, which no spreadsheet allows
@@ -184,7 +184,7 @@ func (s *sheetReader) spread() error {
 				if l.cells[at] == (Cell{}) {
 					l.cells[at] = v.cell
 				}
-				if s.book.spread++; s.book.spread > maxSpread {
+				if s.book.spread++; s.book.spread > maxMergedCells {
 					return errSize
 				}
 			}

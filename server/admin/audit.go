@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// AuditQuery selects deeds.
+// AuditQuery filters audit entries.
 type AuditQuery struct {
 	Person string `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
 	Thing  string `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
@@ -28,10 +28,10 @@ type auditPageInput struct {
 	rest.Paging
 }
 
-// signInsShown is how many of the own sign-ins a person is shown.
+// signInsShown is how many of their own sign-ins users are shown.
 const signInsShown = 50
 
-// filter reads what is asked for, within the area of the auditor.
+// filter converts the query to a filter within the auditor's area.
 func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
 	f := record.AuditFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: record.AuditKind(in.Kind)}
 	if in.From != "" {
@@ -65,7 +65,7 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 	return rest.Answer(page), err
 }
 
-// maxExported is how many lines one workbook holds: it is made in memory.
+// maxExported limits the rows of an exported workbook, which is built in memory.
 const maxExported = 50_000
 
 func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, error) {
@@ -94,7 +94,7 @@ func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, 
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), nil
 }
 
-// changesOf says in one cell what is otherwise than before.
+// changesOf formats the changes of an entry for one cell.
 func changesOf(d record.AuditEntry) string {
 	var all []string
 	for _, c := range d.Changes {
@@ -112,7 +112,7 @@ func (s *Service) verifyAuditLog(ctx context.Context, _ *rest.None) (*rest.Reply
 	return rest.Answer(cases.VerificationOf(found)), err
 }
 
-// ownSignIns shows everybody who has signed in, or tried to, with the own account.
+// ownSignIns lists the successful and failed sign-ins of the caller's account.
 func (s *Service) ownSignIns(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.AuditEntry], error) {
 	page, err := s.Audit.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditSignIn, Of: access.From(ctx).User.ID, Limit: signInsShown})
 	return rest.Answer(page.Items), err

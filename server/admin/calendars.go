@@ -39,7 +39,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(view), nil
 }
 
-// readCalendar reads the arrangement of a year from what an administrator pasted. Nothing is stored.
+// readCalendar parses a year's holidays from pasted text. Nothing is stored.
 func (s *Service) readCalendar(_ context.Context, in *rest.Body[CalendarText]) (*rest.Reply[calendar.Transcript], error) {
 	got, err := calendar.Transcribe([]byte(in.Body.Text))
 	if err != nil {
@@ -48,7 +48,7 @@ func (s *Service) readCalendar(_ context.Context, in *rest.Body[CalendarText]) (
 	return rest.Answer(got), nil
 }
 
-// nextVersion numbers the transcriptions of a year: 2027-1, 2027-2.
+// nextVersion returns the next version of a year's table: 2027-1, 2027-2.
 func nextVersion(cal *calendar.Calendar, year int) string {
 	n := 1
 	for _, t := range cal.Years() {
@@ -90,7 +90,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), nil
 }
 
-// checkYear refuses a table that is not whole. One without a version gets the next.
+// checkYear refuses an incomplete table, and gives one without a version the next version.
 func checkYear(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)
@@ -121,7 +121,7 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 	return s.listCalendars(ctx, nil)
 }
 
-// calendarChanges lists the running deadlines that the calendar in force would set to another day than the one that holds.
+// calendarChanges lists the running deadlines that the current calendar would move.
 func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -131,10 +131,10 @@ func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Repl
 	return rest.Answer(v), err
 }
 
-// maxShown is how many changes of deadlines an answer lists; the rest are counted.
+// maxShown is how many changed deadlines a response lists; the rest are only counted.
 const maxShown = 500
 
-// changes are the running deadlines of the scope that a calendar would set to another day.
+// changes returns the running deadlines in the caller's scope that a calendar would move.
 func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (CalendarChanges, error) {
 	v := CalendarChanges{Off: []string{}, Work: []string{}, Deadlines: []DeadlineChange{}}
 	running, err := s.Reader.RunningDeadlines(ctx, access.From(ctx).Scope)
@@ -158,15 +158,15 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 	return v, nil
 }
 
-// redateAtOnce is how many cases are told at the same time, and redateBudget how long the administrator waits. The rest are on record as
-// his commands: housekeeping sends them.
+// redateAtOnce is how many cases are updated concurrently, and redateBudget how long the request waits. The remaining
+// commands are stored, and housekeeping delivers them.
 const (
 	redateAtOnce = 8
 	redateBudget = 20 * time.Second
 )
 
-// redate has running deadlines reckoned by the calendar in force: those of the cases chosen, or all that would move. Each case gets a
-// command of the administrator's, whose reason stands in its record.
+// redate recomputes running deadlines with the current calendar, for the chosen cases or for all that would move. Each
+// case gets a command from the administrator, whose reason goes into its history.
 func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
 	if strings.TrimSpace(in.Body.Reason) == "" {
 		return nil, rest.Invalid("opinion.required", "请写明重算的理由，它会记入每件办件。")
@@ -242,5 +242,5 @@ func (s *Service) storeRedating(ctx context.Context, number, reason string) (rec
 	return stored, err
 }
 
-// maxRedated is how many cases one request gives new deadlines.
+// maxRedated limits the cases of one redate request.
 const maxRedated = 1000

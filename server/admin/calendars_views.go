@@ -23,7 +23,7 @@ type CalendarChanges struct {
 	Total     int              `json:"total" doc:"how many there are"`
 }
 
-// DeadlineChange is a running deadline that a calendar would set to another day.
+// DeadlineChange is a running deadline that a calendar would move.
 type DeadlineChange struct {
 	Case        string `json:"case"`
 	CaseTitle   string `json:"case_title"`
@@ -35,7 +35,7 @@ type DeadlineChange struct {
 	Passed      bool   `json:"passed" doc:"would have passed already"`
 }
 
-// Redating is what has come of an order to reckon deadlines anew.
+// Redating is the result of recomputing deadlines.
 type Redating struct {
 	Done    int             `json:"done"`
 	Pending int             `json:"pending" doc:"cases that did not answer in time: they are asked again every minute"`
@@ -43,7 +43,7 @@ type Redating struct {
 	Refused []RedateRefusal `json:"refused"`
 }
 
-// RedateRefusal is a case that did not reckon its deadlines anew, and why.
+// RedateRefusal is a case whose deadlines were not recomputed, with the reason.
 type RedateRefusal struct {
 	Case string `json:"case"`
 	Why  string `json:"why"`

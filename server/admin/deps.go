@@ -38,20 +38,20 @@ func New(d Deps) *Service {
 	return &Service{Deps: d}
 }
 
-// Module returns what the service adds to the program.
+// Module returns the service's routes.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "admin", Routes: s.routes()}
 }
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns the calendar of a version; the empty version is the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
-	// FindPeople finds those who can take something on, and says how many more there are.
+	// FindPeople searches for users who can be given a task, and returns how many more match.
 	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
 	Post(ctx context.Context, id string) (record.Post, error)
-	// RunningDeadlines gives those that run in the open cases of a scope.
+	// RunningDeadlines returns the running deadlines of the open cases in a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
@@ -61,7 +61,7 @@ type Reader interface {
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 
-// People changes accounts, posts, units and calendars. The caller gives the ids of posts.
+// People writes accounts, posts, units and calendars. The caller supplies the IDs of posts.
 type People interface {
 	AddUnit(ctx context.Context, u record.Unit) error
 	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
@@ -76,12 +76,12 @@ type People interface {
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
 	AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error)
-	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	// WriteAudit records an event that changes no data. The actor comes from the context.
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 	VerifyAuditLog(ctx context.Context) (record.Verification, error)
 }
 
-// Proposals keeps the changes that wait for a second person.
+// Proposals stores the changes that need a second person's approval.
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
 }

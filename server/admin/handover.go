@@ -14,14 +14,14 @@ import (
 	"gongzhi/server/rest"
 )
 
-// OpenWork is what somebody who leaves hands over (交接).
+// OpenWork is what a departing user has to hand over (交接).
 type OpenWork struct {
 	Posts []record.Post      `json:"posts"`
 	Stays []record.Post      `json:"stays" doc:"posts that are not handed over: those of the three officers, and those of other areas"`
 	Tasks []cases.HandedTask `json:"tasks"`
 }
 
-// Handover names who takes over.
+// Handover names the successor.
 type Handover struct {
 	To     string `json:"to" minLength:"1" maxLength:"64"`
 	Reason string `json:"reason" maxLength:"500"`
@@ -38,7 +38,7 @@ func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[Op
 }
 
 func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err error) {
-	u, err := s.governed(ctx, login)
+	u, err := s.userInArea(ctx, login)
 	if err != nil {
 		return w, err
 	}
@@ -69,14 +69,14 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	}
 }
 
-// handOver gives the posts of somebody who leaves to another person, all or none, and then each task that he holds by name. What is left
-// can be handed over again.
+// handOver gives a departing user's posts to a successor atomically, then each task assigned to that user by name. If
+// tasks are left, it can be called again.
 func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[OpenWork], error) {
 	w, err := s.workOf(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	to, err := s.governed(ctx, in.Body.To)
+	to, err := s.userInArea(ctx, in.Body.To)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// UnitPath names a unit.
+// UnitPath is the path parameter of a unit code.
 type UnitPath struct {
 	Code string `path:"code" maxLength:"32"`
 }
@@ -25,14 +25,14 @@ type peopleInput struct {
 	Limit  int               `query:"limit" minimum:"1" maximum:"50" default:"20"`
 }
 
-// NewUser opens an account.
+// NewUser is the body that creates an account.
 type NewUser struct {
 	ID       string `json:"id" minLength:"2" maxLength:"64" pattern:"^[a-z0-9][a-z0-9._-]*$"`
 	Name     string `json:"name" minLength:"1" maxLength:"50"`
 	Password string `json:"password" minLength:"1" maxLength:"256"`
 }
 
-// UserChange changes an account; what is left out stays.
+// UserChange is a partial update of an account.
 type UserChange struct {
 	Name     *string `json:"name,omitempty" minLength:"1" maxLength:"50"`
 	Disabled *bool   `json:"disabled,omitempty"`
@@ -44,7 +44,7 @@ type userChangeInput struct {
 	Body UserChange
 }
 
-// NewPost gives a post to a user for a term.
+// NewPost is the body that gives a user a post for a term.
 type NewPost struct {
 	User string         `json:"user" minLength:"1" maxLength:"64"`
 	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
@@ -53,7 +53,7 @@ type NewPost struct {
 	To   string         `json:"to,omitempty" format:"date"`
 }
 
-// NewUnit adds a unit to the tree.
+// NewUnit is the body that adds a unit to the tree.
 type NewUnit struct {
 	Code   string          `json:"code" minLength:"1" maxLength:"32" pattern:"^[A-Za-z0-9-]+$"`
 	Name   string          `json:"name" minLength:"1" maxLength:"80"`
@@ -61,7 +61,7 @@ type NewUnit struct {
 	Parent string          `json:"parent,omitempty" maxLength:"32"`
 }
 
-// UnitChange renames a unit, or takes it out of use and back; what is left out stays.
+// UnitChange is a partial update of a unit: its name, or whether it is disabled.
 type UnitChange struct {
 	Name     *string `json:"name,omitempty" minLength:"1" maxLength:"80"`
 	Disabled *bool   `json:"disabled,omitempty"`
@@ -77,12 +77,13 @@ type yearInput struct {
 	Body calendar.YearTable
 }
 
-// CalendarText is the arrangement of a year as somebody has it: the notice, the usual public form, or our own.
+// CalendarText is a year's holidays as text: the official notice, the common public data format, or this project's
+// format.
 type CalendarText struct {
 	Text string `json:"text" minLength:"1" maxLength:"65536" text:"lines"`
 }
 
-// RedateOrder has running deadlines reckoned by the calendar in force.
+// RedateOrder is the body that recomputes running deadlines with the current calendar.
 type RedateOrder struct {
 	Cases  []string `json:"cases" maxItems:"1000" required:"false" doc:"numbers of the cases chosen"`
 	All    bool     `json:"all,omitempty" doc:"all whose deadlines would move"`

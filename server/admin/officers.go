@@ -14,14 +14,14 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Officers says how the posts stand that exclude each other (三员分立): 系统管理, 运行监控 and 审计.
+// Officers is the state of the three separated posts (三员分立): 系统管理, 运行监控 and 审计.
 type Officers struct {
 	Apart bool     `json:"apart" doc:"all three have been given here: from then on each of them needs a second person"`
 	Notes []string `json:"notes" doc:"what to mend, and what one office alone gives up"`
 }
 
-// needsSecond tells whether a post is given only once a second person has confirmed it.
-func (s *Service) needsSecond(ctx context.Context, p record.Post) (bool, error) {
+// needsApproval reports whether granting a post needs a second person's approval.
+func (s *Service) needsApproval(ctx context.Context, p record.Post) (bool, error) {
 	if !slices.Contains(procedure.Separated(), p.Role) {
 		return false, nil
 	}
@@ -32,9 +32,9 @@ func (s *Service) needsSecond(ctx context.Context, p record.Post) (bool, error) 
 	return s.Access.DutiesSeparated(ctx, record.AreaOf(units[p.Unit]))
 }
 
-// watchedPost is the post for which an account is not one administrator's alone; nil: there is none. His own account everybody looks after
-// himself.
-func (s *Service) watchedPost(ctx context.Context, u record.User) (*record.Post, error) {
+// protectedPost returns the post because of which changes to an account need a second person's approval, or nil if there
+// is none. Changes to the caller's own account never do.
+func (s *Service) protectedPost(ctx context.Context, u record.User) (*record.Post, error) {
 	if u.ID == access.From(ctx).User.ID {
 		return nil, nil
 	}
@@ -42,16 +42,16 @@ func (s *Service) watchedPost(ctx context.Context, u record.User) (*record.Post,
 		if p.To != "" && p.To < s.Clock.Today() {
 			continue
 		}
-		if waits, err := s.needsSecond(ctx, p); err != nil || waits {
+		if waits, err := s.needsApproval(ctx, p); err != nil || waits {
 			return &p, err
 		}
 	}
 	return nil, nil
 }
 
-// proposePost keeps a post until a second person has looked at it.
+// proposePost stores a new post as a proposal for a second person.
 func (s *Service) proposePost(ctx context.Context, p *record.Post) error {
-	u, err := s.governed(ctx, p.User)
+	u, err := s.userInArea(ctx, p.User)
 	if err != nil {
 		return err
 	}
@@ -60,19 +60,19 @@ func (s *Service) proposePost(ctx context.Context, p *record.Post) error {
 		term += "，至 " + p.To
 	}
 	p.Waits = true
-	return s.proposeWatched(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: term, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
+	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: term, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
 		record.Watched{Post: p})
 }
 
-// proposeAccount keeps a change of an officer's account until a second person has looked at it; label says what it is.
+// proposeAccount stores a change to an officer's account as a proposal for a second person; label describes it.
 func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
 	w.User = u.ID
-	return s.proposeWatched(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
+	return s.propose(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
 }
 
-// proposeWatched shows a proposal to those who see the post that it is about.
-func (s *Service) proposeWatched(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
+// propose stores a proposal, visible to those who see the post that it concerns.
+func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
@@ -86,7 +86,7 @@ func (s *Service) proposeWatched(ctx context.Context, about record.Post, p ops.P
 	return s.Proposals.Propose(ctx, p)
 }
 
-// officers tells how the three posts stand where the session's post stands.
+// officers returns the state of the three separated posts in the caller's area.
 func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Officers], error) {
 	today := calendar.DateOf(s.Clock.Now())
 	area := access.From(ctx).Area
@@ -137,5 +137,5 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 	return rest.Answer(v), nil
 }
 
-// warnDays is how long before its end the last administrator's term is warned of.
+// warnDays is how many days before the last administrator's term ends a warning appears.
 const warnDays = 60

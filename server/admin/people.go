@@ -30,7 +30,7 @@ func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]P
 	return rest.Answer(people), nil
 }
 
-// findPeople finds whom something can be given to.
+// findPeople searches for users who can be given a task.
 func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[FoundPeople], error) {
 	users, more, err := s.Reader.FindPeople(ctx, record.PeopleFilter{
 		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: access.From(ctx).Active.Unit, Limit: in.Limit,
@@ -63,8 +63,8 @@ func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]
 	return rest.Answer(people), nil
 }
 
-// governed finds an account of the area of the session's administrator. Any other does not exist for him.
-func (s *Service) governed(ctx context.Context, login string) (record.User, error) {
+// userInArea returns an account in the administrator's area. Any other is reported as not found.
+func (s *Service) userInArea(ctx context.Context, login string) (record.User, error) {
 	users, err := s.Reader.Users(ctx, record.UserFilter{ID: login, Area: access.From(ctx).Area, Day: s.Clock.Today()})
 	if err != nil {
 		return record.User{}, err
@@ -75,8 +75,9 @@ func (s *Service) governed(ctx context.Context, login string) (record.User, erro
 	return users[0], nil
 }
 
-// wholly refuses to change an account that acts in another area too: whoever has its password acts there.
-func (s *Service) wholly(ctx context.Context, u record.User) error {
+// requireWhollyInArea refuses to change an account that also has posts outside the administrator's area: whoever sets its password
+// could act there.
+func (s *Service) requireWhollyInArea(ctx context.Context, u record.User) error {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
@@ -110,11 +111,11 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 }
 
 func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Reply[Person], error) {
-	u, err := s.governed(ctx, in.ID)
+	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.wholly(ctx, u); err != nil {
+	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	if in.Body.Disabled != nil && *in.Body.Disabled && u.ID == access.From(ctx).User.ID {
@@ -140,7 +141,7 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		if err != nil {
 			return nil, err
 		}
-		post, err := s.watchedPost(ctx, u)
+		post, err := s.protectedPost(ctx, u)
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +169,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.To != "" && in.Body.To < in.Body.From {
 		return nil, rest.Invalid("post.term", "任期的结束日期早于开始日期。")
 	}
-	if _, err := s.governed(ctx, in.Body.User); err != nil {
+	if _, err := s.userInArea(ctx, in.Body.User); err != nil {
 		return nil, err
 	}
 	unit, err := s.Access.GovernedUnit(ctx, in.Body.Unit)
@@ -186,7 +187,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		ID: rest.NewID(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
 	}
-	if waits, err := s.needsSecond(ctx, p); err != nil || waits {
+	if waits, err := s.needsApproval(ctx, p); err != nil || waits {
 		if err == nil {
 			err = s.proposePost(ctx, &p)
 		}
@@ -211,24 +212,24 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, err
 	return &rest.Done{}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }
 
-// person is an account as others see it.
+// person converts an account to its public view.
 func person(u record.User) Person {
 	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
 }
 
-// resetFactor helps somebody whose telephone is lost. Whoever has it now is signed out.
+// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions.
 func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
-	u, err := s.governed(ctx, in.ID)
+	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.wholly(ctx, u); err != nil {
+	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
-	post, err := s.watchedPost(ctx, u)
+	post, err := s.protectedPost(ctx, u)
 	if err != nil {
 		return nil, err
 	}

@@ -22,7 +22,8 @@ type PackText struct {
 	Text string `json:"text" minLength:"1" maxLength:"200000"`
 }
 
-// PackChanges is what a rule pack would change. Packs come with the program, and a case keeps the figures with which it was filed.
+// PackChanges is what a rule pack would change. Packs ship with the program, and a case keeps the figures with which it
+// was filed.
 type PackChanges struct {
 	Name    string         `json:"name"`
 	Was     string         `json:"was" doc:"the version in force"`
@@ -32,7 +33,7 @@ type PackChanges struct {
 	More    bool           `json:"more,omitempty" doc:"only the newest 200 running cases were compared"`
 }
 
-// FigureChange is one figure, in words.
+// FigureChange is one changed figure, as text.
 type FigureChange struct {
 	Title string `json:"title"`
 	Was   string `json:"was"`
@@ -84,14 +85,14 @@ func figureChanges(old, next rules.Pack) (changes []FigureChange) {
 	all := maps.Clone(next.Figures)
 	maps.Copy(all, old.Figures)
 	for _, key := range slices.Sorted(maps.Keys(all)) {
-		if was, is := figureWords(old.Figures[key]), figureWords(next.Figures[key]); was != is {
+		if was, is := formatFigure(old.Figures[key]), formatFigure(next.Figures[key]); was != is {
 			changes = append(changes, FigureChange{all[key].Title, was, is, all[key].Fixed})
 		}
 	}
 	return changes
 }
 
-func figureWords(f rules.Figure) string {
+func formatFigure(f rules.Figure) string {
 	switch f.Unit {
 	case "":
 		return "没有这一项"

@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// StaffReport is what a table of units, people and posts would add.
+// StaffReport is what a spreadsheet of units, people and posts would add.
 type StaffReport struct {
 	Units       []record.Unit      `json:"units"`
 	People      []StaffPerson      `json:"people" doc:"who gets a post"`
@@ -28,7 +28,7 @@ type StaffReport struct {
 	Fingerprint string             `json:"fingerprint" doc:"of what would be added; the import names it"`
 }
 
-// StaffPerson is somebody with the posts that he gets.
+// StaffPerson is a user with the posts that the import adds.
 type StaffPerson struct {
 	User     string        `json:"user"`
 	Name     string        `json:"name"`
@@ -55,8 +55,8 @@ func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	return rest.Answer(v), err
 }
 
-// importStaff adds what the administrator has seen in the report. Its answer is not kept, for the passwords' sake; sent again, it finds
-// everything there and adds nothing.
+// importStaff adds what the administrator has seen in the report. The response holds passwords and is therefore not
+// stored for a retry; a retry finds everything in place and adds nothing.
 func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, change, err := s.readStaff(ctx, in)
 	switch {
@@ -91,7 +91,8 @@ func FirstPasswords(change *record.Staffing) (passwords map[string]string, err e
 	return passwords, nil
 }
 
-// firstPasswordText is typed from paper once: four groups, without the letters that look like digits.
+// firstPasswordText returns an initial password that is easy to type from paper: four groups, without the letters that
+// look like digits.
 func firstPasswordText() string {
 	t := strings.NewReplacer("l", "8", "o", "9").Replace(strings.ToLower(rand.Text()))
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]

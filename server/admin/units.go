@@ -31,7 +31,8 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
-// Place finds where a new unit stands in the tree, or says why it cannot.
+// Place returns a new unit with its position in the tree. It refuses a code that is taken, a blank name and an invalid
+// parent.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
 		return record.Unit{}, procedure.Errorf(procedure.Conflict, "unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
@@ -58,8 +59,8 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	return u, nil
 }
 
-// changeUnit renames a unit, or takes it out of use and back. A unit out of use takes no new cases, tasks and posts; what runs
-// goes on. What is on record keeps the name of its time.
+// changeUnit renames, disables or enables a unit. A disabled unit takes no new cases, tasks or posts; running ones go
+// on. Existing records keep the old name.
 func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Reply[record.Unit], error) {
 	units, err := s.Reader.Units(ctx)
 	if err != nil {
@@ -79,15 +80,15 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	if in.Body.Disabled != nil {
 		u.Disabled = *in.Body.Disabled
 	}
-	if err := standsIn(u, units); err != nil {
+	if err := checkEnabledParents(u, units); err != nil {
 		return nil, err
 	}
 	defer s.Access.Forget()
 	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{Name: in.Body.Name, Disabled: in.Body.Disabled})
 }
 
-// standsIn proves that no unit in use stands below one that is not.
-func standsIn(u record.Unit, units []record.Unit) error {
+// checkEnabledParents refuses a change that would leave an enabled unit below a disabled one.
+func checkEnabledParents(u record.Unit, units []record.Unit) error {
 	for _, other := range units {
 		switch {
 		case u.Disabled && other.Parent == u.Code && !other.Disabled:

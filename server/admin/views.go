@@ -2,7 +2,7 @@ package admin
 
 import "gongzhi/internal/record"
 
-// Person is somebody in a unit.
+// Person is an account with its posts, as other users see it.
 type Person struct {
 	User     string        `json:"user"`
 	Name     string        `json:"name"`
@@ -11,7 +11,7 @@ type Person struct {
 	Waits    bool          `json:"waits,omitempty" doc:"the change holds once a second person has confirmed it (复核)"`
 }
 
-// FoundPeople are the first of those who were looked for, colleagues of one's own unit before the others.
+// FoundPeople is the first page of a search for users, with colleagues of the caller's unit first.
 type FoundPeople struct {
 	People []Person `json:"people" doc:"with the posts that they hold today"`
 	More   int      `json:"more" doc:"how many more there are"`

@@ -21,8 +21,8 @@ func (s *Service) listDelegations(ctx context.Context, _ *rest.None) (*rest.Repl
 	return rest.Answer(Delegations{Given: given, Received: received}), err
 }
 
-// longestDelegation is how long one may be represented without saying so again.
-const longestDelegation = 366
+// maxDelegationDays is the maximum length of a delegation, in days.
+const maxDelegationDays = 366
 
 func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegation]) (*rest.Reply[record.Delegation], error) {
 	who := access.From(ctx)
@@ -39,7 +39,7 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 		return nil, rest.Invalid("delegation.self", "不能委托给自己。")
 	case end.Before(begin), end.Before(today):
 		return nil, rest.Invalid("delegation.term", "委托的结束日期不能早于开始日期或今天。")
-	case begin.DaysUntil(end) > longestDelegation:
+	case begin.DaysUntil(end) > maxDelegationDays:
 		return nil, rest.Invalid("delegation.long", "一次委托最长一年。")
 	}
 	for _, kind := range in.Body.Kinds {

@@ -1,4 +1,5 @@
-// Package auth signs officials in and keeps their sessions: passwords, lockout, second factors, single sign-on and delegations.
+// Package auth authenticates officials and manages sessions: passwords, lockout, second factors, single sign-on and
+// delegations. The supplier pages use its sessions and password checks too.
 package auth
 
 import (
@@ -33,7 +34,7 @@ type Deps struct {
 	Proxies  rest.Proxies
 	Logger   *slog.Logger
 
-	// PlainHTTP allows sessions over HTTP without TLS from other machines than this one.
+	// PlainHTTP allows sessions over unencrypted HTTP from remote machines.
 	PlainHTTP bool
 	// HashParams is the cost of a password hash; nil: the default. Only tests lower it.
 	HashParams *argon2id.Params
@@ -41,9 +42,9 @@ type Deps struct {
 	Demo bool
 	// DemoPassword is printed on the login page of a demonstration.
 	DemoPassword string
-	// DemoTries are the people whom the login page offers first, with what to try as each of them.
+	// DemoTries maps the logins that the demo login page offers first to what to try as each of them.
 	DemoTries map[string]string
-	// DemoBusy tells whether the past of the demonstration is still being played; nil: it has none.
+	// DemoBusy reports whether the demo's past cases are still being generated; nil: it has none.
 	DemoBusy func() bool
 }
 
@@ -51,21 +52,21 @@ type Deps struct {
 type Service struct {
 	Deps
 	features []module.Module
-	gate     gate
+	hasher   hasher
 	pause    func(context.Context, time.Duration) error
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, gate: newGate(cmp.Or(d.HashParams, hashParams())), pause: wait}
+	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: wait}
 }
 
-// Module returns what the service adds to the program. The menu of a session includes the entries of features.
+// Module returns the service's routes and pages. features supply their menu entries.
 func (s *Service) Module(features []module.Module) module.Module {
 	s.features = features
 	m := module.Module{Name: "auth", Routes: s.routes()}
 	if s.SSO != nil {
-		m.Pages = []rest.Page{{Name: "sso", Prefix: ssoLogoutPath, Handler: http.HandlerFunc(s.leftSSO)}}
+		m.Pages = []rest.Page{{Name: "sso", Prefix: ssoLogoutPath, Handler: http.HandlerFunc(s.backChannelLogout)}}
 	}
 	return m
 }
@@ -79,7 +80,7 @@ type Reader interface {
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 }
 
-// People changes one's own account and delegations.
+// People writes a user's own account and delegations.
 type People interface {
 	RevokeDelegation(ctx context.Context, id string, at time.Time) error
 	SaveDelegation(ctx context.Context, d record.Delegation) error
@@ -89,56 +90,58 @@ type People interface {
 
 // AuditLog is the audit log (管理记录).
 type AuditLog interface {
-	// WriteAudit writes a line about what changes nothing: somebody signed in, or was refused. Who it was comes with the context.
+	// WriteAudit records an event that changes no data, such as a sign-in. The actor comes from the context.
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }
 
-// Logins counts attempts at passwords across processes. A key is an opaque digest of account, or of account and address.
+// Logins stores sign-in state that all servers share: attempt counters, second factors, SSO identities, password
+// history and settings. A counter's key is an opaque digest of the account, or of account and address.
 type Logins interface {
-	// LoginAttempt counts an attempt before the password is looked at. n is its number among those of which none came later
-	// than within after the one before; 0 when limit of them have been counted: then it may not be made, and last is the
-	// moment of the last one.
+	// LoginAttempt counts an attempt before the password is checked. n is its number in the current run of attempts,
+	// which ends after a gap of within. Once limit attempts are counted, n is 0, the attempt must be refused, and last
+	// is the time of the last counted one.
 	LoginAttempt(ctx context.Context, key string, at time.Time, within time.Duration, limit int) (n int, last time.Time, err error)
-	// DropLoginAttempt takes an attempt back whose password nobody looked at.
+	// DropLoginAttempt uncounts an attempt whose password was not checked.
 	DropLoginAttempt(ctx context.Context, key string) error
-	// ClearLoginAttempts forgets the attempts under keys.
+	// ClearLoginAttempts resets counters.
 	ClearLoginAttempts(ctx context.Context, keys ...string) error
 
 	Factors
 
-	// Identified gives the account of a subject of an identity provider, or none; without a subject, all of it that have a session.
+	// Identified returns the account bound to a subject of an identity provider, if any. Without a subject it returns
+	// all of the provider's accounts that have a session.
 	Identified(ctx context.Context, issuer, subject string) ([]string, error)
-	// BindIdentity binds an account to a subject, and makes it if it is new.
+	// BindIdentity binds an account to a subject, and creates the account if isNew is set.
 	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
 
-	// FormerPasswords gives the hashes of somebody's passwords before the present one, the last one first.
+	// FormerPasswords returns the hashes of a user's previous passwords, newest first.
 	FormerPasswords(ctx context.Context, user string, limit int) ([]string, error)
-	// Setting is what is kept under a name; ok is false where nothing is.
+	// Setting returns a stored setting; ok is false if it is not set.
 	Setting(ctx context.Context, name string) (value string, ok bool, err error)
 	SaveSetting(ctx context.Context, name, value string) error
 }
 
-// Factors keeps the second factors of people, sealed.
+// Factors stores users' second factors, encrypted.
 type Factors interface {
-	// Factor gives somebody's second factor; the zero one where there is none.
+	// Factor returns a user's second factor, or the zero value if there is none.
 	Factor(ctx context.Context, user string) (record.Factor, error)
 	PrepareFactor(ctx context.Context, user, secret string) error
-	// StartFactor puts the prepared secret in use. done is false when another one has been prepared since.
+	// StartFactor activates the prepared secret. done is false if another one has been prepared since.
 	StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error)
 	SetRecoveries(ctx context.Context, user string, recoveries []string) error
-	// TakeStep accepts the code of a step of time, unless it or a later one was accepted before.
+	// TakeStep consumes a TOTP time step. It returns false if that step or a later one was already used.
 	TakeStep(ctx context.Context, user string, step int64) (bool, error)
-	// TakeRecovery accepts a recovery code once.
+	// TakeRecovery consumes a recovery code.
 	TakeRecovery(ctx context.Context, user, code string) (bool, error)
 	DropFactor(ctx context.Context, user string) error
 }
 
-// Sessions is where sessions are kept, under a hash of their token.
+// Sessions stores sessions under a hash of their token.
 type Sessions interface {
 	scs.CtxStore
-	// Keep is CommitCtx with whose session it is; empty: nobody's who has an account.
+	// Keep is CommitCtx with the session's user; user is empty if the session is not an official's.
 	Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error
-	// Of gives the data of somebody's sessions by their names, under which End ends them.
+	// Of returns the data of a user's sessions by name, as End takes it.
 	Of(ctx context.Context, user string) (map[string][]byte, error)
 	End(ctx context.Context, names ...string) error
 }

@@ -24,7 +24,7 @@ const (
 	SessionLife  = sessionLife
 	SeenEvery    = lastUsedPrecision
 	Slowest      = slowest
-	VouchedFor   = vouchedFor
+	VouchedFor   = ssoCodeTimeout
 )
 
 var (
@@ -38,9 +38,9 @@ func (s *Service) AcceptCode(ctx context.Context, user string, f record.Factor, 
 	return s.acceptCode(ctx, user, f, code)
 }
 func (s *Service) SetPause(pause func(context.Context, time.Duration) error) { s.pause = pause }
-func (s *Service) HashSlots() chan struct{}                                  { return s.gate.slots }
+func (s *Service) HashSlots() chan struct{}                                  { return s.hasher.slots }
 func (s *Service) SetCompare(compare func(password, hash string) (bool, error)) {
-	s.gate.compare = compare
+	s.hasher.compare = compare
 }
 
 func (h StoredSession) Values() map[string]any { return h.values }

@@ -2,7 +2,7 @@ package auth
 
 import "gongzhi/procedure"
 
-// LoginInput opens a session.
+// LoginInput is the body of a sign-in.
 type LoginInput struct {
 	Login    string `json:"login" minLength:"1" maxLength:"64"`
 	Password string `json:"password" minLength:"1" maxLength:"256"`
@@ -15,24 +15,24 @@ type FactorCode struct {
 	Code string `json:"code" minLength:"6" maxLength:"32"`
 }
 
-// ProofInput shows again who one is: the code of whoever has a second factor, the password of everybody else.
+// ProofInput is the body of a re-authentication: a code if the user has a second factor, otherwise the password.
 type ProofInput struct {
 	Code     string `json:"code,omitempty" maxLength:"32"`
 	Password string `json:"password,omitempty" maxLength:"256"`
 }
 
-// PostInput chooses the post one acts in.
+// PostInput selects the active post.
 type PostInput struct {
 	Post string `json:"post" minLength:"1" maxLength:"80"`
 }
 
-// PasswordInput changes one's password.
+// PasswordInput is the body of a password change.
 type PasswordInput struct {
 	Old string `json:"old" minLength:"1" maxLength:"256"`
 	New string `json:"new" minLength:"1" maxLength:"256"`
 }
 
-// NewDelegation lets another person act for oneself (委托授权).
+// NewDelegation is the body that lets another user act for the caller (委托授权).
 type NewDelegation struct {
 	To    string           `json:"to" minLength:"1" maxLength:"64"`
 	Kinds []procedure.Kind `json:"kinds" maxItems:"50" required:"false" doc:"empty: every procedure"`

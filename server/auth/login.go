@@ -24,10 +24,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// The lockout: 5 attempts of one account from one address without a right password close that pair for 15 minutes. Attempts
-// at an account from anywhere only slow its logins down, so that nobody can lock an office out from outside. An attempt is
-// counted before its password is looked at: guesses side by side would all be let in otherwise. Attempts count against a password, not
-// only against an account: after a reset by the administrator the new one is let in at once.
+// Lockout. After 5 wrong passwords for one account from one address, that pair is locked for 15 minutes. Attempts on an
+// account from any address only slow its sign-ins down, so that an outsider cannot lock an office out. An attempt is
+// counted before the password is checked; otherwise concurrent guesses would all get through. Counters are keyed by the
+// password hash too, so that a password reset by an administrator works at once.
 const (
 	maxAttempts = 5
 	LockFor     = 15 * time.Minute
@@ -47,13 +47,14 @@ func HashPassword(password string) (string, error) {
 	return argon2id.CreateHash(password, hashParams())
 }
 
-// HashPublished hashes a password that stands on the login page, as that of a demonstration does: there is nothing to protect, and signing in
-// is quick.
+// HashPublished hashes a password at minimal cost. Use it only where a slow hash protects nothing: for a published demo
+// password, or a random one that is too long to guess.
 func HashPublished(password string) (string, error) {
 	return argon2id.CreateHash(password, &argon2id.Params{Memory: 64, Iterations: 1, Parallelism: 1, SaltLength: 16, KeyLength: 32})
 }
 
-// CheckPassword refuses a password that is too weak for an official: 12 signs of three kinds (等保 L3, CES1-01).
+// CheckPassword refuses a weak password. It requires 12 characters of three classes (等保 L3, CES1-01), without the
+// login in it.
 func CheckPassword(login, password string) error {
 	kinds := map[string]bool{}
 	for _, r := range password {
@@ -77,15 +78,15 @@ func CheckPassword(login, password string) error {
 	return nil
 }
 
-// gate hashes passwords, a few at a time.
-type gate struct {
+// hasher limits how many passwords are hashed at the same time.
+type hasher struct {
 	params  *argon2id.Params
 	slots   chan struct{}
 	decoy   func() string // a hash that no password has: an unknown account takes as long as a known one
 	compare func(password, hash string) (bool, error)
 }
 
-func newGate(params *argon2id.Params) gate {
+func newHasher(params *argon2id.Params) hasher {
 	decoy := sync.OnceValue(func() string {
 		hash, err := argon2id.CreateHash(rest.NewID(), params)
 		if err != nil {
@@ -93,11 +94,11 @@ func newGate(params *argon2id.Params) gate {
 		}
 		return hash
 	})
-	return gate{params: params, slots: make(chan struct{}, hashers), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
+	return hasher{params: params, slots: make(chan struct{}, hashers), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
 }
 
 // matches compares a password with a hash. The empty hash matches nothing, in the same time.
-func (g gate) matches(ctx context.Context, password, hash string) (bool, error) {
+func (g hasher) matches(ctx context.Context, password, hash string) (bool, error) {
 	select {
 	case g.slots <- struct{}{}:
 		defer func() { <-g.slots }()
@@ -133,17 +134,17 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 	}
 	if !ok {
 		s.Logger.InfoContext(ctx, "login", "ok", false)
-		return nil, cmp.Or(s.noteFailedSignIn(ctx, user), error(errLogin))
+		return nil, cmp.Or(s.auditFailedSignIn(ctx, user), error(errLogin))
 	}
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
 }
 
-// signIn opens the session of somebody whose password was right, or for whom the identity provider vouches. kept names what it takes over
-// from the session before.
+// signIn starts the session of a user whom a password or the identity provider has authenticated. kept names the values
+// that it carries over from the previous session.
 func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
 	if err := s.secondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
-			err = cmp.Or(s.noteFailedSignIn(ctx, user), err)
+			err = cmp.Or(s.auditFailedSignIn(ctx, user), err)
 		}
 		return nil, err
 	}
@@ -155,7 +156,7 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 	if who == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post", "您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
 	}
-	if err := s.noteSignIn(ctx, who); err != nil {
+	if err := s.auditSignIn(ctx, who); err != nil {
 		return nil, err
 	}
 	if shown := personal.Told(personal.Official, notice); shown.Version > 0 {
@@ -163,17 +164,18 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 			return nil, err
 		}
 	}
-	if who.First, err = s.first(ctx, who.User, who.Posts, slices.Contains(kept, keySSOToken)); err != nil {
+	if who.First, err = s.pendingSetup(ctx, who.User, who.Posts, slices.Contains(kept, keySSOToken)); err != nil {
 		return nil, err
 	}
-	if err := s.open(ctx, who, kept...); err != nil {
+	if err := s.startOfficialSession(ctx, who, kept...); err != nil {
 		return nil, err
 	}
 	s.Logger.InfoContext(ctx, "login", "ok", true)
 	return s.meOf(ctx, who)
 }
 
-// attemptKey names a counter without keeping a name, an address or the hash of a password.
+// attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or password hash is
+// stored.
 func attemptKey(login, addr, hash string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s:%s:%s", len(login), login, addr, hash))
 	return hex.EncodeToString(sum[:])
@@ -186,16 +188,16 @@ func (s *Service) Throttle(ctx context.Context, action, address string, pause ti
 	return n > 0, err
 }
 
-// IsPassword compares a password with the hash of an account. The attempt is counted first, and forgotten when the password is
-// right, or when it has not been looked at.
+// IsPassword reports whether a password matches an account's hash, subject to the lockout. The attempt is counted
+// first. The counters are reset if the password is right, and the attempt is uncounted if it could not be checked.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
 	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
-	if err := s.count(ctx, account, pair, math.MaxInt32); err != nil {
+	if err := s.countAttempt(ctx, account, pair, math.MaxInt32); err != nil {
 		return false, err
 	}
-	ok, err := s.gate.matches(ctx, password, hash)
+	ok, err := s.hasher.matches(ctx, password, hash)
 	if err != nil {
-		return false, errors.Join(err, s.uncount(ctx, account, pair))
+		return false, errors.Join(err, s.uncountAttempt(ctx, account, pair))
 	}
 	if !ok {
 		return false, nil
@@ -203,8 +205,9 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-// count counts an attempt. It refuses a locked pair, slows an account down that is being guessed at, and refuses it after so many.
-func (s *Service) count(ctx context.Context, account, pair string, most int) error {
+// countAttempt counts an attempt. It refuses a locked pair, delays an account that is being guessed at, and locks the account
+// after limit attempts.
+func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
 	n, last, err := s.Logins.LoginAttempt(ctx, pair, now, LockFor, maxAttempts)
 	if err != nil {
@@ -213,7 +216,7 @@ func (s *Service) count(ctx context.Context, account, pair string, most int) err
 	if n == 0 {
 		return locked(last.Add(LockFor).Sub(now))
 	}
-	if n, last, err = s.Logins.LoginAttempt(ctx, account, now, LockFor, most); err != nil {
+	if n, last, err = s.Logins.LoginAttempt(ctx, account, now, LockFor, limit); err != nil {
 		return err
 	}
 	if n == 0 {
@@ -223,7 +226,7 @@ func (s *Service) count(ctx context.Context, account, pair string, most int) err
 		return nil
 	}
 	if err := s.pause(ctx, min(time.Duration(n-slowAfter)*slowStep, slowest)); err != nil {
-		return errors.Join(err, s.uncount(ctx, account, pair))
+		return errors.Join(err, s.uncountAttempt(ctx, account, pair))
 	}
 	return nil
 }
@@ -233,8 +236,8 @@ func locked(left time.Duration) error {
 		RetryIn(int(left.Seconds()) + 1)
 }
 
-// uncount takes an attempt back although its request may have ended.
-func (s *Service) uncount(ctx context.Context, account, pair string) error {
+// uncountAttempt uncounts an attempt, even if its request has been cancelled.
+func (s *Service) uncountAttempt(ctx context.Context, account, pair string) error {
 	ctx = context.WithoutCancel(ctx)
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
 }
@@ -274,7 +277,7 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	if in.Body.New == in.Body.Old {
 		return nil, rest.Invalid("password.same", "新密码不能与原密码相同。")
 	}
-	if n, was, err := s.wasPassword(ctx, who.User.ID, in.Body.New); err != nil || was {
+	if n, was, err := s.isFormerPassword(ctx, who.User.ID, in.Body.New); err != nil || was {
 		if err == nil {
 			err = rest.Invalid("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
 		}
@@ -298,14 +301,15 @@ func (s *Service) setPassword(ctx context.Context, who *access.Principal, passwo
 		return nil, err
 	}
 	m.Put(ctx, keyFingerprint, access.Fingerprint(hash))
-	return &rest.Done{}, s.settle(ctx)
+	return &rest.Done{}, s.updatePendingSetup(ctx)
 }
 
+// Hash hashes a password for the store. It waits while too many others are being hashed.
 func (s *Service) Hash(ctx context.Context, password string) (string, error) {
 	select {
-	case s.gate.slots <- struct{}{}:
-		defer func() { <-s.gate.slots }()
-		return argon2id.CreateHash(password, s.gate.params)
+	case s.hasher.slots <- struct{}{}:
+		defer func() { <-s.hasher.slots }()
+		return argon2id.CreateHash(password, s.hasher.params)
 	case <-ctx.Done():
 		return "", ctx.Err()
 	}

@@ -34,7 +34,7 @@ func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[
 	return rest.Answer(me), nil
 }
 
-// menu lists what a role may open: the entries of the console's left side.
+// menu lists the console's menu entries for a role.
 func (s *Service) menu(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
 	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) {
@@ -94,7 +94,7 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Role.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
 		a.Busy = s.DemoBusy != nil && s.DemoBusy()
 		if a.Try != "" {
-			if a.Waiting, err = s.waitingFor(ctx, u.ID, post); err != nil {
+			if a.Waiting, err = s.countOpenTasks(ctx, u.ID, post); err != nil {
 				return nil, err
 			}
 		}
@@ -103,8 +103,8 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	return rest.Answer(accounts), nil
 }
 
-// waitingFor counts the open tasks of somebody in one of the posts.
-func (s *Service) waitingFor(ctx context.Context, user string, post record.Post) (int, error) {
+// countOpenTasks counts a user's open tasks in one post.
+func (s *Service) countOpenTasks(ctx context.Context, user string, post record.Post) (int, error) {
 	who, err := s.Access.Principal(ctx, user, access.PostID(post.ID))
 	if who == nil {
 		return 0, err
@@ -113,7 +113,7 @@ func (s *Service) waitingFor(ctx context.Context, user string, post record.Post)
 	return counts.Todo, err
 }
 
-// signInNotice tells officials what becomes of their data, before they sign in.
+// signInNotice returns the privacy notice that officials see before they sign in.
 func (s *Service) signInNotice(context.Context, *rest.None) (*rest.Reply[personal.Notice], error) {
 	return rest.Answer(personal.Newest(personal.Official)), nil
 }

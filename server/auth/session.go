@@ -17,16 +17,16 @@ import (
 // baseKey holds the context of a request as it was before its session was loaded.
 type baseKey struct{}
 
-// Cookies and life of sessions.
+// Cookie names and session lifetimes.
 const (
 	SecureCookie      = "__Host-gongzhi"
 	PlainCookie       = "gongzhi" // HTTP without TLS: a demonstration on this machine
 	sessionIdle       = 30 * time.Minute
 	sessionLife       = 12 * time.Hour
-	lastUsedPrecision = time.Minute // how exactly the last use is kept: one write a minute, not one a request
+	lastUsedPrecision = time.Minute // one write a minute, not one a request
 )
 
-// The values of a session.
+// Keys of session values. They are stored, so they must not change.
 const (
 	keyUser        = "user"
 	keyPost        = "post"
@@ -34,19 +34,19 @@ const (
 	keyLastUsed    = "seen"
 	keyFingerprint = "print"
 
-	keyID     = "id"     // by which its owner knows it
-	keyFrom   = "from"   // the address
-	keyAgent  = "agent"  // what the browser says it is
-	keyProved = "proved" // when he last showed again who he is
-	keyFirst  = "first"  // what he has to do before anything else
+	keyID     = "id"     // shown to its owner
+	keyFrom   = "from"   // the client address
+	keyAgent  = "agent"  // the User-Agent header
+	keyProved = "proved" // time of the last re-authentication
+	keyFirst  = "first"  // the pending setup step
 )
 
 type (
 	managerKey    struct{}
-	unattendedKey struct{} // set on requests that machines make: they do not keep a session alive
+	unattendedKey struct{} // set on background requests, which do not keep a session alive
 )
 
-// Unattended is the header of requests that a page makes by itself while nobody touches it.
+// Unattended is the header that marks background requests, which do not keep a session alive.
 const Unattended = "X-Gongzhi-Unattended"
 
 func (s *Service) newManager(name string, secure bool) *scs.SessionManager {
@@ -59,7 +59,8 @@ func (s *Service) newManager(name string, secure bool) *scs.SessionManager {
 	return m
 }
 
-// WithSession loads the session of a request: under the __Host- name over TLS, under the plain name otherwise.
+// WithSession is middleware that loads and saves the session. It uses the cookie secureName (__Host-) over TLS, and
+// plainName otherwise.
 func (s *Service) WithSession(secureName, plainName string, next http.Handler) http.Handler {
 	branch := func(m *scs.SessionManager) http.Handler {
 		saved := m.LoadAndSave(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -67,7 +68,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 		}))
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if has, err := r.Cookie(m.Cookie.Name); err == nil {
-				news := newCookies{w, has, r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
+				news := cookieFilter{w, has, r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
 				defer news.drop() // of an answer without a body
 				w = news
 			}
@@ -84,16 +85,16 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 	})
 }
 
-// newCookies leaves out a cookie that the browser has sent itself, and takes it away only from somebody who leaves. The session manager does
-// both whenever it notes that somebody is still there, or that a session is over: an answer that comes late would change the session of
-// whoever has signed in meanwhile. A cookie of no session does no harm.
-type newCookies struct {
+// cookieFilter filters Set-Cookie headers. It drops a cookie that the browser has just sent, and drops a deletion unless
+// the user signs out. The session manager sets both whenever it touches or ends a session, and a late response would
+// then overwrite the cookie of whoever has signed in since. A stale cookie is harmless.
+type cookieFilter struct {
 	http.ResponseWriter
 	has    *http.Cookie
 	leaves bool
 }
 
-func (w newCookies) drop() {
+func (w cookieFilter) drop() {
 	if set := w.Header()["Set-Cookie"]; len(set) > 0 {
 		w.Header()["Set-Cookie"] = slices.DeleteFunc(set, func(c string) bool {
 			return strings.HasPrefix(c, w.has.Name+"="+w.has.Value+";") || !w.leaves && strings.HasPrefix(c, w.has.Name+"=;")
@@ -101,20 +102,21 @@ func (w newCookies) drop() {
 	}
 }
 
-func (w newCookies) WriteHeader(code int) {
+func (w cookieFilter) WriteHeader(code int) {
 	w.drop()
 	w.ResponseWriter.WriteHeader(code)
 }
 
-func (w newCookies) Write(b []byte) (int, error) {
+func (w cookieFilter) Write(b []byte) (int, error) {
 	w.drop()
 	return w.ResponseWriter.Write(b)
 }
 
 // Unwrap is for http.ResponseController.
-func (w newCookies) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// MayHaveSession refuses to open a session over plain HTTP from afar: its cookie could be read on the way.
+// MayHaveSession refuses to start a session over unencrypted HTTP from a remote machine, where the cookie could be
+// intercepted.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
 	if s.Proxies.OverTLS(r) || s.Demo || s.PlainHTTP || known && from.IsLoopback() {
@@ -152,11 +154,11 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 	return s.Access.WithHotlineScope(who), nil
 }
 
-// longestAgent is how much is kept of what a browser says it is.
-const longestAgent = 300
+// maxUserAgent is how many bytes of the User-Agent header are stored.
+const maxUserAgent = 300
 
-// open starts the session of an official.
-func (s *Service) open(ctx context.Context, who *access.Principal, kept ...string) error {
+// startOfficialSession starts the session of an official.
+func (s *Service) startOfficialSession(ctx context.Context, who *access.Principal, kept ...string) error {
 	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err
 	}
@@ -167,11 +169,12 @@ func (s *Service) open(ctx context.Context, who *access.Principal, kept ...strin
 	m.Put(ctx, keyID, rest.NewID())
 	m.Put(ctx, keyFrom, s.Proxies.Client(r))
 	agent := r.UserAgent()
-	m.Put(ctx, keyAgent, agent[:min(len(agent), longestAgent)])
+	m.Put(ctx, keyAgent, agent[:min(len(agent), maxUserAgent)])
 	return nil
 }
 
-// Refresh reads the session anew: a stream outlives the request that opened it, but not the session.
+// Refresh reloads the session and returns its principal, or nil if it has ended. Long-lived streams call it so that
+// they do not outlive their session.
 func (s *Service) Refresh(ctx context.Context) (*access.Principal, error) {
 	m := manager(ctx)
 	base, ok := ctx.Value(baseKey{}).(context.Context)
@@ -185,7 +188,7 @@ func (s *Service) Refresh(ctx context.Context) (*access.Principal, error) {
 	return s.Principal(context.WithValue(context.WithValue(fresh, managerKey{}, m), unattendedKey{}, true))
 }
 
-// WithoutActivity marks a request that a machine makes: it does not keep its session alive.
+// WithoutActivity marks a context as that of a background request, which does not keep its session alive.
 func WithoutActivity(ctx context.Context) context.Context {
 	return context.WithValue(ctx, unattendedKey{}, true)
 }

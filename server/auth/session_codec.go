@@ -8,8 +8,8 @@ import (
 	"github.com/alexedwards/scs/v2"
 )
 
-// sessionCodec is gob, and remembers what it has decoded: gob compiles its types anew each time, which costs more than reading the row
-// does. Whether a session still holds is asked of the database in every request all the same.
+// sessionCodec is the gob codec with a cache of decoded sessions: gob compiles its types on every call, which costs
+// more than reading the row. Every request still reads its session from the database.
 type sessionCodec struct {
 	scs.GobCodec
 
@@ -22,7 +22,7 @@ type decodedSession struct {
 	values   map[string]any // texts and numbers, which nobody can change in place
 }
 
-// maxKnownSessions bounds what is remembered: then all is forgotten.
+// maxKnownSessions limits the cache, which is emptied when full.
 const maxKnownSessions = 2_000
 
 // Decode implements scs.Codec.

@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ctxStore keeps scs to the methods that take a context, and has whose a session is kept with it.
+// ctxStore makes scs use the methods that take a context, and stores each session with its user.
 type ctxStore struct{ Sessions }
 
 // CommitCtx implements scs.CtxStore.
@@ -42,12 +42,12 @@ func readSession(name string, data []byte) (StoredSession, error) {
 
 func (h StoredSession) text(key string) string { v, _ := h.values[key].(string); return v }
 
-func (h StoredSession) moment(key string) time.Time {
+func (h StoredSession) timeOf(key string) time.Time {
 	v, _ := h.values[key].(int64)
 	return time.Unix(v, 0)
 }
 
-// sessionsOf are the sessions in which somebody is signed in, the last used one first.
+// sessionsOf returns a user's valid sessions, most recently used first.
 func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession, error) {
 	a, err := s.Access.Account(ctx, user)
 	if err != nil {
@@ -63,25 +63,25 @@ func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		if h.text(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.moment(keyLastUsed)) < sessionIdle {
+		if h.text(keyFingerprint) == a.Fingerprint && s.Clock.Engine().Sub(h.timeOf(keyLastUsed)) < sessionIdle {
 			all = append(all, h)
 		}
 	}
 	slices.SortFunc(all, func(a, b StoredSession) int {
-		return cmp.Or(b.moment(keyLastUsed).Compare(a.moment(keyLastUsed)), b.moment(keyStarted).Compare(a.moment(keyStarted)), strings.Compare(a.name, b.name))
+		return cmp.Or(b.timeOf(keyLastUsed).Compare(a.timeOf(keyLastUsed)), b.timeOf(keyStarted).Compare(a.timeOf(keyStarted)), strings.Compare(a.name, b.name))
 	})
 	return all, nil
 }
 
-// EndSessions ends those sessions of somebody that are meant.
-func (s *Service) EndSessions(ctx context.Context, user string, meant func(StoredSession) bool) error {
+// EndSessions ends the sessions of a user for which match returns true.
+func (s *Service) EndSessions(ctx context.Context, user string, match func(StoredSession) bool) error {
 	all, err := s.sessionsOf(ctx, user)
 	if err != nil {
 		return err
 	}
 	var names []string
 	for _, h := range all {
-		if meant(h) {
+		if match(h) {
 			names = append(names, h.name)
 		}
 	}
@@ -100,7 +100,7 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
 		clock := s.Clock.Mapping()
-		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.moment(keyStarted)), Seen: clock.Case(h.moment(keyLastUsed)),
+		views[i] = OwnSession{ID: h.text(keyID), Here: h.text(keyID) == here, Since: clock.Case(h.timeOf(keyStarted)), Seen: clock.Case(h.timeOf(keyLastUsed)),
 			From: h.text(keyFrom), Browser: browserOf(h.text(keyAgent))}
 	}
 	return rest.Answer(views), nil
@@ -109,9 +109,9 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	found := false
 	err := s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool {
-		meant := h.text(keyID) == in.ID
-		found = found || meant
-		return meant
+		match := h.text(keyID) == in.ID
+		found = found || match
+		return match
 	})
 	if err == nil && !found {
 		err = rest.ErrNotFound
@@ -124,7 +124,8 @@ func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Don
 	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.text(keyID) != here })
 }
 
-// The words by which browsers and systems are known, in the order in which to look: most browsers also name those that they descend from.
+// User-Agent tokens of browsers and systems, in matching order: most browsers also name the engines that they derive
+// from.
 var (
 	browsers = [][2]string{
 		{"wxwork", "企业微信"}, {"MicroMessenger", "微信"}, {"DingTalk", "钉钉"}, {"Lark", "飞书"}, {"Edg", "Edge"}, {"QQBrowser", "QQ 浏览器"},
@@ -137,7 +138,7 @@ var (
 	}
 )
 
-// browserOf says in plain words from what somebody has signed in, as far as it says so itself.
+// browserOf describes the browser and system of a User-Agent header in Chinese.
 func browserOf(agent string) string {
 	named := func(list [][2]string) string {
 		i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) })

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// The codes of a second factor (动态口令) are those of RFC 6238 as every authenticator shows them: SHA-1, six digits, a new one every 30
-// seconds. A clock may be one step off.
+// The second factor (动态口令) is TOTP (RFC 6238) with the defaults of authenticator apps: SHA-1, six digits, 30-second
+// steps. The clock may be one step off.
 const (
 	codeStep   = 30 // seconds
 	codeDrift  = 1  // steps
@@ -23,14 +23,14 @@ const (
 
 var secretText = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// newSecret is a secret in the letters in which people type it.
+// newSecret returns a random TOTP secret in base32.
 func newSecret() string {
 	b := make([]byte, secretSize)
 	_, _ = rand.Read(b) // never fails
 	return secretText.EncodeToString(b)
 }
 
-// codeAt is the code of a step of time.
+// codeAt returns the TOTP code of a time step.
 func codeAt(secret []byte, step int64) string {
 	mac := hmac.New(sha1.New, secret)
 	_, _ = mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step))) // never fails
@@ -39,7 +39,7 @@ func codeAt(secret []byte, step int64) string {
 	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[at:])&0x7fffffff%1_000_000)
 }
 
-// stepOf finds the step of time, about now, whose code it is.
+// stepOf finds the time step near now that a code belongs to.
 func stepOf(secret, code string, now time.Time) (step int64, ok bool) {
 	key, err := secretText.DecodeString(secret)
 	if err != nil || secret == "" {
@@ -54,14 +54,14 @@ func stepOf(secret, code string, now time.Time) (step int64, ok bool) {
 	return 0, false
 }
 
-// secretURL is what the QR code says to an authenticator.
+// secretURL returns the otpauth URL for an authenticator's QR code.
 func secretURL(login, secret string) string {
 	issuer := "共治"
 	return "otpauth://totp/" + url.PathEscape(issuer+":"+login) + "?" +
 		strings.ReplaceAll(url.Values{"secret": {secret}, "issuer": {issuer}}.Encode(), "+", "%20")
 }
 
-// Recovery codes open in place of a code, each once.
+// A recovery code replaces a TOTP code once.
 const (
 	recoveries   = 10
 	recoverySize = 10 // letters of five bits
@@ -75,7 +75,7 @@ func newRecoveries() []string {
 	return codes
 }
 
-// plainCode is a code without what people put between its signs.
-func plainCode(code string) string {
+// normaliseCode removes spaces and hyphens from a typed code and converts it to upper case.
+func normaliseCode(code string) string {
 	return strings.ToUpper(strings.NewReplacer(" ", "", "-", "").Replace(code))
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxCodes is how many wrong codes an account may be given in a row, from wherever: six digits are few. Recovery codes still open then.
+// maxCodes is how many wrong codes in a row lock an account from all addresses, because six digits are few. Recovery
+// codes still work then.
 const maxCodes = 100
 
 var (
@@ -20,7 +21,7 @@ var (
 	errFactorLost = procedure.Errorf(procedure.Conflict, "factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
 )
 
-// secondFactor lets in whoever has none, or gives a code of it.
+// secondFactor checks the code of a user who has a second factor. Other users pass.
 func (s *Service) secondFactor(ctx context.Context, user, code string) error {
 	f, err := s.Logins.Factor(ctx, user)
 	if err != nil || !f.On() {
@@ -32,12 +33,12 @@ func (s *Service) secondFactor(ctx context.Context, user, code string) error {
 	return s.acceptCode(ctx, user, f, code)
 }
 
-// acceptCode takes a code of a second factor, or a recovery code in its place, each once.
+// acceptCode consumes a TOTP code or a recovery code.
 func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, code string) error {
 	if f.Lost {
 		return errFactorLost
 	}
-	code = plainCode(code)
+	code = normaliseCode(code)
 	if len(code) == recoverySize { // too many to be guessed
 		ok, err := s.Logins.TakeRecovery(ctx, user, code)
 		if err == nil && !ok {
@@ -47,7 +48,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	}
 	since := strconv.FormatInt(f.Since.UnixMicro(), 10) // a new factor begins without attempts
 	account, pair := attemptKey(user, "", since), attemptKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
-	if err := s.count(ctx, account, pair, maxCodes); err != nil {
+	if err := s.countAttempt(ctx, account, pair, maxCodes); err != nil {
 		return err
 	}
 	step, ok := stepOf(f.Secret, code, s.Clock.Engine())
@@ -77,7 +78,7 @@ func (s *Service) myFactor(ctx context.Context, _ *rest.None) (*rest.Reply[Facto
 	return rest.Answer(v), err
 }
 
-// prepareFactor gives a new secret. It counts once startFactor has seen a code of it.
+// prepareFactor returns a new secret. It takes effect once startFactor has received a code for it.
 func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorOffer], error) {
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
@@ -92,7 +93,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	if err != nil {
 		return nil, err
 	}
-	step, ok := stepOf(f.Prepared, plainCode(in.Body.Code), s.Clock.Engine())
+	step, ok := stepOf(f.Prepared, normaliseCode(in.Body.Code), s.Clock.Engine())
 	codes := newRecoveries()
 	if ok {
 		ok, err = s.Logins.StartFactor(ctx, user, f.Prepared, step, codes)
@@ -103,7 +104,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	if !ok {
 		return nil, rest.Invalid("factor.code", "动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
 	}
-	return rest.Answer(Recoveries{Codes: codes}), s.settle(ctx)
+	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
 
 func (s *Service) renewRecoveries(ctx context.Context, _ *rest.None) (*rest.Reply[Recoveries], error) {

@@ -12,11 +12,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ProofLifetime is how long somebody who has signed in, or has proved again who he is, may do what cannot be undone.
+// ProofLifetime is how long after a sign-in or re-authentication irreversible actions are allowed.
 const ProofLifetime = 10 * time.Minute
 
-// RequireProof refuses what cannot be undone to a session whose person has not shown lately who he is: everybody with a second factor, and where
-// the rules say so everybody else. The console then asks for it (prove) and repeats the request as it was, under the same key.
+// RequireProof demands re-authentication before an irreversible action, unless the user authenticated within
+// ProofLifetime. It applies to users with a second factor, and to all others if the sign-in rules say so. The console
+// then calls prove and repeats the request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := manager(ctx)
 	at := max(m.GetInt64(ctx, keyStarted), m.GetInt64(ctx, keyProved))
@@ -33,13 +34,13 @@ func (s *Service) RequireProof(ctx context.Context) error {
 	if r, err := s.SignInRules(ctx); err != nil || !r.Again {
 		return err
 	}
-	if bySSO(ctx) { // he may have no password
+	if bySSO(ctx) { // the user may have no password
 		return rest.NewProblem(http.StatusForbidden, "proof.signin", "为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
 	}
 	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
 }
 
-// RequireProofForPost asks for a proof where a post of the three officers (三员) changes hands.
+// RequireProofForPost is RequireProof for a change to one of the three separated posts (三员). Other roles pass.
 func (s *Service) RequireProofForPost(ctx context.Context, role procedure.Role) error {
 	if !slices.Contains(procedure.Separated(), role) {
 		return nil
@@ -47,7 +48,7 @@ func (s *Service) RequireProofForPost(ctx context.Context, role procedure.Role) 
 	return s.RequireProof(ctx)
 }
 
-// prove takes the code of whoever has a second factor, and the password of everybody else.
+// prove re-authenticates the user: by code if there is a second factor, otherwise by password.
 func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.Done, error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
@@ -56,7 +57,7 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 	}
 	if f.On() {
 		if err := s.acceptCode(ctx, user, f, in.Body.Code); err != nil {
-			return nil, unproven(err)
+			return nil, asInvalidCode(err)
 		}
 	} else {
 		_, hash, err := s.Reader.UserByLogin(ctx, user)
@@ -75,8 +76,8 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 	return &rest.Done{}, nil
 }
 
-// unproven says that a code is wrong to somebody who is signed in, and stays so.
-func unproven(err error) error {
+// asInvalidCode turns a wrong code into a 422, because a 401 would sign the user out of the console.
+func asInvalidCode(err error) error {
 	if errors.Is(err, errCodeWrong) {
 		return rest.Invalid("factor.code", "%s", errCodeWrong.Detail)
 	}

@@ -13,16 +13,17 @@ import (
 	"gongzhi/server/rest"
 )
 
-// rulesSetting is where the rules are kept. Where there are none, nobody is asked for more than a password.
+// rulesSetting is the name of the setting that holds the sign-in rules. Without it only a password is required.
 const rulesSetting = "signin.rules"
 
-// keptRules are the rules with the moment from which passwords have an age.
-type keptRules struct {
+// storedRules are the stored sign-in rules. Since is the time from which password age is counted.
+type storedRules struct {
 	SignInRules
 	Since time.Time `json:"since"`
 }
 
-func (s *Service) SignInRules(ctx context.Context) (r keptRules, err error) {
+// SignInRules returns the sign-in rules in force.
+func (s *Service) SignInRules(ctx context.Context) (r storedRules, err error) {
 	text, ok, err := s.Logins.Setting(ctx, rulesSetting)
 	if err != nil || !ok {
 		return r, err
@@ -67,14 +68,16 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		Changes: []record.AuditChange{{Name: "登录规则", After: said}}})
 }
 
-// needsFactor tells whether somebody with these posts must have a second factor: the three officers can be made to use one.
+// needsFactor reports whether a user with these posts must have a second factor. The rules can require one of the three
+// separated posts.
 func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, error) {
 	r, err := s.SignInRules(ctx)
 	return r.Factor && slices.ContainsFunc(posts, func(p record.Post) bool { return slices.Contains(procedure.Separated(), p.Role) }), err
 }
 
-// first is what somebody who signs in has to do before anything else; empty: nothing. Whoever is signed in already is not interrupted.
-func (s *Service) first(ctx context.Context, user record.User, posts []record.Post, withoutPassword bool) (string, error) {
+// pendingSetup returns the setup step that a user must complete after signing in, or "" if there is none. Sessions that
+// already exist are not interrupted.
+func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []record.Post, withoutPassword bool) (string, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil {
 		return "", err
@@ -96,8 +99,8 @@ func (s *Service) first(ctx context.Context, user record.User, posts []record.Po
 	return access.FirstFactor, nil
 }
 
-// settle notes what is left to do first after somebody has done it.
-func (s *Service) settle(ctx context.Context) error {
+// updatePendingSetup updates the session's pending setup step after the user has completed one.
+func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if manager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil
 	}
@@ -106,15 +109,15 @@ func (s *Service) settle(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := s.first(ctx, a.User, a.Posts, bySSO(ctx))
+	first, err := s.pendingSetup(ctx, a.User, a.Posts, bySSO(ctx))
 	if err == nil {
 		manager(ctx).Put(ctx, keyFirst, first)
 	}
 	return err
 }
 
-// wasPassword tells whether somebody had a password among the last ones that the rules bar.
-func (s *Service) wasPassword(ctx context.Context, user, password string) (int, bool, error) {
+// isFormerPassword reports whether a password is among the previous ones that the rules forbid, and how many those are.
+func (s *Service) isFormerPassword(ctx context.Context, user, password string) (int, bool, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil || r.Former == 0 {
 		return 0, false, err
@@ -124,7 +127,7 @@ func (s *Service) wasPassword(ctx context.Context, user, password string) (int, 
 		return 0, false, err
 	}
 	for _, hash := range former {
-		if ok, err := s.gate.matches(ctx, password, hash); ok || err != nil {
+		if ok, err := s.hasher.matches(ctx, password, hash); ok || err != nil {
 			return r.Former, ok, err
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// IdentityProvider is the city's (统一身份认证): see sso.Provider.
+// IdentityProvider is the city's OpenID Connect provider (统一身份认证): see sso.Provider.
 type IdentityProvider interface {
 	Begin(a sso.Attempt) (string, error)
 	Finish(ctx context.Context, a sso.Attempt, state, code string) (sso.Identity, error)
@@ -23,18 +23,18 @@ type IdentityProvider interface {
 	Left(ctx context.Context, token string) (sso.Identity, error)
 }
 
-// SSOOffer says whether the login page offers the city's identity.
+// SSOOffer says whether the login page offers single sign-on.
 type SSOOffer struct {
 	On bool `json:"on"`
 }
 
-// SSOWay leads to the identity provider.
+// SSOWay is a redirect to the identity provider.
 type SSOWay struct {
 	URL    string `json:"url,omitempty" doc:"where the browser goes; after a sign-out it may be missing"`
 	Secret string `json:"secret,omitempty" doc:"kept by the page until the browser is back"`
 }
 
-// SSOInput is what the browser brings back.
+// SSOInput holds the parameters of the provider's redirect back.
 type SSOInput struct {
 	Secret string `json:"secret" minLength:"1" maxLength:"64"`
 	State  string `json:"state" maxLength:"256"`
@@ -44,10 +44,10 @@ type SSOInput struct {
 }
 
 const (
-	ssoLogoutPath = "/sso/logout"
-	vouchedFor    = 5 * time.Minute // the time to give the code of a second factor
+	ssoLogoutPath  = "/sso/logout"
+	ssoCodeTimeout = 5 * time.Minute // the time to give the code of a second factor
 
-	keyVouched    = "vouched" // the account, while that code is waited for
+	keySSOUser    = "vouched" // the account, while that code is waited for
 	keySSOToken   = "sso.token"
 	keySSOSession = "sso.session"
 )
@@ -58,32 +58,24 @@ var (
 	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 
-// bySSO tells whether the session was opened on the provider's word.
+// bySSO reports whether the session was started by single sign-on.
 func bySSO(ctx context.Context) bool { return manager(ctx).Exists(ctx, keySSOToken) }
 
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
 	return rest.Answer(SSOOffer{On: s.SSO != nil}), nil
 }
 
-// origin is where the browser is. The provider sends it back only to an address that is registered there.
-func (s *Service) origin(ctx context.Context) string {
-	r := rest.RequestOf(ctx)
-	if s.Proxies.OverTLS(r) {
-		return "https://" + r.Host
-	}
-	return "http://" + r.Host
-}
-
-// ssoAttempt: a sign-in counts as a proof for some minutes, so where the rules ask for proofs the provider has to ask as well.
+// ssoAttempt builds an authentication request. A sign-in counts as re-authentication for some minutes, so where the
+// rules require that, the provider must prompt the user too.
 func (s *Service) ssoAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, rest.ErrNotFound
 	}
 	rules, err := s.SignInRules(ctx)
-	return sso.Attempt{Secret: secret, Back: s.origin(ctx) + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
+	return sso.Attempt{Secret: secret, Back: s.Proxies.Origin(ctx, "") + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
 }
 
-// ssoRefusal tells the operator why, and the person what to do.
+// ssoRefusal logs a provider error for the operator and returns what the user should do.
 func (s *Service) ssoRefusal(ctx context.Context, err error) error {
 	s.Logger.WarnContext(ctx, "identity provider", "error", err)
 	if errors.Is(err, sso.ErrDown) {
@@ -104,55 +96,55 @@ func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 	return rest.Answer(SSOWay{URL: to, Secret: a.Secret}), nil
 }
 
-// finishSSO takes the provider's word in place of the password, and of nothing else.
+// finishSSO completes a single sign-on. It replaces the password only: a second factor is still required.
 func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
 	if in.Body.Code == "" {
-		if err := s.vouch(ctx, in.Body); err != nil {
+		if err := s.authenticateSSO(ctx, in.Body); err != nil {
 			return nil, err
 		}
 	}
 	m := manager(ctx)
-	if !m.Exists(ctx, keyVouched) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, keyStarted), 0)) > vouchedFor {
+	if !m.Exists(ctx, keySSOUser) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, keyStarted), 0)) > ssoCodeTimeout {
 		return nil, errSSOFailed
 	}
-	user, _, err := s.Reader.UserByLogin(ctx, m.GetString(ctx, keyVouched))
+	user, _, err := s.Reader.UserByLogin(ctx, m.GetString(ctx, keySSOUser))
 	if err != nil {
 		return nil, err
 	}
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice, keySSOToken, keySSOSession)
 }
 
-// vouch notes whom the provider names, in a new session that is nobody's yet.
-func (s *Service) vouch(ctx context.Context, in SSOInput) error {
+// authenticateSSO stores the account that the provider has authenticated in a new session that is not yet signed in.
+func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	a, err := s.ssoAttempt(ctx, in.Secret)
 	if err != nil {
 		return err
 	}
 	who, err := s.SSO.Finish(ctx, a, in.State, in.Grant)
-	if err == nil && a.Fresh && s.Clock.Engine().Sub(who.Asked) > vouchedFor {
+	if err == nil && a.Fresh && s.Clock.Engine().Sub(who.Asked) > ssoCodeTimeout {
 		err = errors.New("it has not asked the person again: max_age, auth_time")
 	}
 	if err != nil {
-		return cmp.Or(s.noteFailedSSO(ctx), s.ssoRefusal(ctx, err))
+		return cmp.Or(s.auditFailedSSO(ctx), s.ssoRefusal(ctx, err))
 	}
 	user, err := s.accountOf(ctx, who)
 	if err != nil {
-		return cmp.Or(s.noteFailedSSO(ctx), err)
+		return cmp.Or(s.auditFailedSSO(ctx), err)
 	}
 	m := manager(ctx)
 	err = errors.Join(m.Clear(ctx), m.RenewToken(ctx))
-	m.Put(ctx, keyVouched, user)
+	m.Put(ctx, keySSOUser, user)
 	m.Put(ctx, keyStarted, s.Clock.Engine().Unix())
 	m.Put(ctx, keySSOToken, who.Token)
 	m.Put(ctx, keySSOSession, who.Session)
 	return err
 }
 
-func (s *Service) noteFailedSSO(ctx context.Context) error {
+func (s *Service) auditFailedSSO(ctx context.Context) error {
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
 }
 
-// accountOf finds somebody's account: the first time by its name, from then on by his subject.
+// accountOf finds the account of an identity: by login the first time, by subject from then on.
 func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, error) {
 	bound, err := s.Logins.Identified(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {
@@ -187,14 +179,14 @@ func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 	if err != nil || token == "" || s.SSO == nil {
 		return rest.Answer(way), err
 	}
-	if way.URL, err = s.SSO.Leave(token, s.origin(ctx)+"/login"); err != nil {
+	if way.URL, err = s.SSO.Leave(token, s.Proxies.Origin(ctx, "")+"/login"); err != nil {
 		s.Logger.WarnContext(ctx, "identity provider", "error", err)
 	}
 	return rest.Answer(way), nil
 }
 
-// leftSSO hears from the provider that somebody has signed out there. The standard knows two answers.
-func (s *Service) leftSSO(w http.ResponseWriter, r *http.Request) {
+// backChannelLogout handles OpenID Connect back-channel logout, which allows only the statuses 200 and 400.
+func (s *Service) backChannelLogout(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(s.Clock.Wall().Add(rest.RequestTimeout)) // where there is a connection
 	r.Body = http.MaxBytesReader(w, r.Body, 64<<10)
 	w.Header().Set("Cache-Control", "no-store")

@@ -7,13 +7,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// UserRef is a person as a screen shows one.
+// UserRef is a user's ID and name.
 type UserRef struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
 }
 
-// Represented is a person for whom the session may act (代理).
+// Represented is a user for whom the session may act (代理).
 type Represented struct {
 	User  string           `json:"user"`
 	Name  string           `json:"name"`
@@ -21,7 +21,7 @@ type Represented struct {
 	Kinds []procedure.Kind `json:"kinds" doc:"empty: every procedure"`
 }
 
-// Me is the session: who one is, in which post, and what one may open.
+// Me describes the session: the user, the active post, and what the user may open.
 type Me struct {
 	User       UserRef       `json:"user"`
 	Posts      []record.Post `json:"posts"`
@@ -35,7 +35,7 @@ type Me struct {
 	Counts     record.Counts `json:"counts"`
 }
 
-// MeRights is what only some posts may do.
+// MeRights are the permissions that only some posts have.
 type MeRights struct {
 	Operate  bool `json:"operate" doc:"act on what stands still (运行监控)"`
 	KeepList bool `json:"keep_list" doc:"import the list of the own district"`
@@ -43,7 +43,7 @@ type MeRights struct {
 	Audit    bool `json:"audit" doc:"read the record of what is done outside of cases (管理记录)"`
 }
 
-// OwnSession is a session in which one is signed in.
+// OwnSession is one of the caller's sessions.
 type OwnSession struct {
 	ID      string    `json:"id"`
 	Here    bool      `json:"here" doc:"the one that asks"`
@@ -53,7 +53,7 @@ type OwnSession struct {
 	Browser string    `json:"browser"`
 }
 
-// FactorView is one's second factor (动态口令).
+// FactorView is the state of the caller's second factor (动态口令).
 type FactorView struct {
 	On         bool       `json:"on"`
 	Since      *time.Time `json:"since,omitempty"`
@@ -61,7 +61,7 @@ type FactorView struct {
 	Needed     bool       `json:"needed" doc:"one's posts must have one"`
 }
 
-// FactorOffer is a secret for an authenticator. It counts once a code of it has come.
+// FactorOffer is a new secret for an authenticator app. It takes effect once the user has entered a code for it.
 type FactorOffer struct {
 	Key string `json:"key" doc:"base32, to be typed"`
 	URL string `json:"url" doc:"for the QR code"`
@@ -72,17 +72,17 @@ type Recoveries struct {
 	Codes []string `json:"codes"`
 }
 
-// SignInRules are what the installation asks of passwords and second factors. They are input and output.
+// SignInRules is the installation's policy for passwords and second factors. It is both input and output.
 type SignInRules struct {
 	Factor bool `json:"factor" doc:"who operates, administers or audits must have a second factor"`
 	Days   int  `json:"days" minimum:"0" maximum:"3650" doc:"after how many days a password must be changed; 0: never"`
 	Former int  `json:"former" minimum:"0" maximum:"10" doc:"how many former passwords cannot be used again"`
-	// A program that was written before these two existed may have neither in its way: they begin switched off.
+	// These two are optional and off by default, so that older clients keep working.
 	Initial bool `json:"initial,omitempty" doc:"whoever gets a new account changes its password first"`
 	Again   bool `json:"again,omitempty" doc:"whoever has no second factor gives the password again before what cannot be undone"`
 }
 
-// DemoAccount is an invented account of the demonstration.
+// DemoAccount is a fictitious account of the demo.
 type DemoAccount struct {
 	Login    string `json:"login"`
 	Name     string `json:"name"`
@@ -94,7 +94,7 @@ type DemoAccount struct {
 	Busy     bool   `json:"busy,omitempty" doc:"the past of the demonstration is still being played in this person's name"`
 }
 
-// Delegations are those one gave and those one holds.
+// Delegations are the delegations that the caller has given and received.
 type Delegations struct {
 	Given    []record.Delegation `json:"given"`
 	Received []record.Delegation `json:"received"`

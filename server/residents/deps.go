@@ -28,7 +28,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	drawing sync.Mutex // a picture is decoded in memory: one at a time
+	decoding sync.Mutex // a picture is decoded in memory: one at a time
 }
 
 // New returns the service.
@@ -36,14 +36,14 @@ func New(d Deps) *Service {
 	return &Service{Deps: d}
 }
 
-// Module returns what the service adds to the program.
+// Module returns the service's routes.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "residents", Routes: s.routes()}
 }
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	// CaseDesk is a case with its tasks and stages, as of one moment.
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 }

@@ -20,17 +20,17 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Residents file public procedures (我要报事) without an account, and follow them with a code (查询码). Nothing but what they type says who
-// they are: neither their address on the network nor what their pictures know of them is kept.
+// Residents file public procedures (我要报事) without an account and follow them with a lookup code (查询码). Only what they type identifies
+// them: neither their IP address nor the metadata of their pictures is stored.
 
-// ResidentCodes keeps which code belongs to which filing.
+// ResidentCodes stores which lookup code belongs to which filing.
 type ResidentCodes interface {
 	KeepResidentCode(ctx context.Context, digest, command string, notice int) error
-	// ResidentCommand is the command that has filed the case of a code; empty: there is none.
+	// ResidentCommand returns the ID of the command that filed the case of a code, or "" if there is none.
 	ResidentCommand(ctx context.Context, digest string) (string, error)
 }
 
-// PublicForm is a procedure that residents file.
+// PublicForm is a procedure that residents can file.
 type PublicForm struct {
 	Kind        procedure.Kind    `json:"kind"`
 	Name        string            `json:"name"`
@@ -42,7 +42,7 @@ type PublicForm struct {
 	Notice      personal.Notice   `json:"notice"`
 }
 
-// PublicCommunity is one that a resident can choose.
+// PublicCommunity is a community that a resident can choose.
 type PublicCommunity struct {
 	Code   string `json:"code"`
 	Name   string `json:"name"`
@@ -54,11 +54,11 @@ type publicCaseInput struct {
 		Kind     string          `form:"kind" required:"true" maxLength:"64"`
 		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"JSON"`
 		Notice   int             `form:"notice" required:"false" doc:"the version that was shown"`
-		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
+		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at limit, of 5 MiB and 16 megapixels each"`
 	}]
 }
 
-// PublicReceipt is what a resident keeps.
+// PublicReceipt is the response to a resident's filing, with the lookup code.
 type PublicReceipt struct {
 	Number string `json:"number"`
 	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
@@ -69,7 +69,7 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 	if err != nil {
 		return nil, err
 	}
-	var reports, others []PublicForm // most come to report
+	var reports, others []PublicForm // limit come to report
 	for _, p := range s.Cases.Catalog() {
 		if !p.Public || p.Retired {
 			continue
@@ -96,18 +96,19 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 	return rest.Answer(append(reports, others...)), nil
 }
 
-// maxReports is how many cases come from one address before it has to pause. A carrier puts many phones behind one.
+// maxReports is how many filings one address may make before it must pause. It is high because carriers put many phones
+// behind one address.
 const maxReports = 60
 
-// asResident lets a request go on as one of a resident. Its key is his secret, and officials see the ids of commands: so the id is
-// made of it.
+// asResident returns a context whose caller is an anonymous resident. The idempotency key is the resident's secret and
+// officials see command IDs, so the call uses a key derived from it.
 func asResident(ctx context.Context, unit, digest string) context.Context {
 	by := procedure.ResidentOf(unit)
 	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
 	return access.NewContext(rest.WithCall(ctx, rest.Call{User: by.User, Key: "r-" + rest.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
 }
 
-// CodeOf derives the code with which a resident follows a case from the Idempotency-Key of its filing.
+// CodeOf derives a case's lookup code (查询码) from the Idempotency-Key of its filing.
 func CodeOf(key string) string {
 	sum := sha256.Sum256([]byte("code " + key))
 	return fmt.Sprintf("%016d", binary.BigEndian.Uint64(sum[:])%1e16)
@@ -144,7 +145,8 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	return rest.Answer(PublicReceipt{stored.Case, code}), nil
 }
 
-// storeReport checks and stores what a resident has sent. The filing is written last: without it, code and pictures lead nowhere.
+// storeReport validates and stores a resident's report. The filing is written last: until then the code and the
+// pictures are unreachable.
 func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form []byte, pictures [][]byte, code string, notice int) (*record.Command, error) {
 	if p.Retired {
 		return nil, cases.ErrRetired(p)
@@ -157,11 +159,11 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 	if err := s.Cases.Admissible(ctx, cases.FilingIntake{Intake: intake, Of: p}, form, who); err != nil {
 		return nil, err
 	}
-	if err := s.paced(ctx, "report", maxReports); err != nil {
+	if err := s.rateLimit(ctx, "report", maxReports); err != nil {
 		return nil, err
 	}
 	in := cases.CaseInput{Kind: p.Kind, Form: form}
-	if in.Files, err = s.keepPictures(ctx, pictures); err != nil {
+	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
 		return nil, err
 	}
 	told := personal.Told(personal.Reporter, notice)
@@ -171,10 +173,10 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 	return s.Cases.StoreFiling(ctx, intake, in, who, nil)
 }
 
-// paced refuses an address that has done something too often without a pause.
-func (s *Service) paced(ctx context.Context, what string, most int) error {
+// rateLimit rate-limits an action by client address.
+func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 	from, _ := record.AuditActorOf(ctx)
-	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, most)
+	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, limit)
 	if err == nil && !allowed {
 		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
 	}

@@ -16,12 +16,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ResidentCode is the code (查询码) of a case, as somebody types it.
+// ResidentCode is a lookup code (查询码) as typed.
 type ResidentCode struct {
 	Code string `json:"code" maxLength:"64"`
 }
 
-// ResidentAnswer is what a resident says himself where he would be asked (回访).
+// ResidentAnswer is a resident's own answer to a follow-up question (回访).
 type ResidentAnswer struct {
 	ResidentCode
 	Task    string           `json:"task" maxLength:"80"`
@@ -29,7 +29,8 @@ type ResidentAnswer struct {
 	Opinion string           `json:"opinion,omitempty" maxLength:"500" text:"lines"`
 }
 
-// Followed is a case as the resident who has filed it sees it: units, never persons, and only the opinions that are meant for him.
+// Followed is a case as the resident who filed it sees it: it names units but no persons, and has only the opinions
+// meant for the resident.
 type Followed struct {
 	Number   string         `json:"number"`
 	Name     string         `json:"name" doc:"of its procedure"`
@@ -41,14 +42,14 @@ type Followed struct {
 	Asks     []FollowedAsk  `json:"asks" doc:"what he can answer now"`
 }
 
-// FollowedStep is one thing that has been done.
+// FollowedStep is one completed step.
 type FollowedStep struct {
 	At   time.Time `json:"at"`
 	Text string    `json:"text"`
 	Note string    `json:"note,omitempty" doc:"what was written to him, or by him"`
 }
 
-// FollowedAsk is a button of his.
+// FollowedAsk is an answer that the resident can give now.
 type FollowedAsk struct {
 	Task    string           `json:"task"`
 	Answer  procedure.Answer `json:"answer"`
@@ -56,7 +57,7 @@ type FollowedAsk struct {
 	Opinion bool             `json:"opinion" doc:"he must say why"`
 }
 
-// After so many wrong codes an address has to pause; the pause is also that of filing.
+// An address must pause after maxWrongCodes wrong codes. The same pause applies to filing.
 const (
 	maxWrongCodes = 20
 	residentPause = 5 * time.Minute
@@ -64,8 +65,8 @@ const (
 
 var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
 
-// filedBy finds the filing of a code. There are too many codes to guess one: the pause only keeps those off who try.
-func (s *Service) filedBy(ctx context.Context, typed string) (record.Command, error) {
+// filingByCode finds the filing of a lookup code. Codes cannot be guessed; the rate limit only deters attempts.
+func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
 	code := strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || unicode.Is(unicode.Dash, r) {
 			return -1
@@ -77,13 +78,13 @@ func (s *Service) filedBy(ctx context.Context, typed string) (record.Command, er
 		return record.Command{}, err
 	}
 	if id == "" {
-		return record.Command{}, cmp.Or[error](s.paced(ctx, "code", maxWrongCodes), errWrongCode)
+		return record.Command{}, cmp.Or[error](s.rateLimit(ctx, "code", maxWrongCodes), errWrongCode)
 	}
 	return s.Reader.Command(ctx, id)
 }
 
 func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (*rest.Reply[Followed], error) {
-	filed, err := s.filedBy(ctx, in.Body.Code)
+	filed, err := s.filingByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +135,7 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	return rest.Answer(out), nil
 }
 
-// add tells of one task.
+// add adds one task to the view.
 func (f *Followed) add(t record.Task) {
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
@@ -165,7 +166,7 @@ func (f *Followed) add(t record.Task) {
 
 func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAnswer]) (*rest.Reply[Followed], error) {
 	b := in.Body
-	filed, err := s.filedBy(ctx, b.Code)
+	filed, err := s.filingByCode(ctx, b.Code)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// What a resident may attach. His page makes pictures smaller before it sends them.
+// Limits of a resident's pictures. The page scales pictures down before it uploads them.
 const (
 	maxPictures     = 3
 	maxPictureBytes = 5 << 20
@@ -22,7 +22,7 @@ const (
 
 var errPicture = rest.Invalid("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
 
-// readPictures refuses what is no picture, or too large, before anything is drawn.
+// readPictures reads uploaded pictures and checks their format and size without decoding the pixels.
 func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 	for _, f := range files {
 		defer f.Close()
@@ -47,10 +47,10 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 	return all, nil
 }
 
-// keepPictures stores pictures drawn anew: a camera writes into its files whose it is and where he lives.
-func (s *Service) keepPictures(ctx context.Context, pictures [][]byte) (ids []string, err error) {
+// storePictures re-encodes and stores pictures. Re-encoding removes metadata, such as the camera's owner and location.
+func (s *Service) storePictures(ctx context.Context, pictures [][]byte) (ids []string, err error) {
 	for i, content := range pictures {
-		if content, err = s.redrawn(content); err != nil {
+		if content, err = s.reencode(content); err != nil {
 			return nil, err
 		}
 		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("照片%d.jpg", i+1), "image/jpeg", content)
@@ -62,9 +62,9 @@ func (s *Service) keepPictures(ctx context.Context, pictures [][]byte) (ids []st
 	return ids, nil
 }
 
-func (s *Service) redrawn(content []byte) ([]byte, error) {
-	s.drawing.Lock()
-	defer s.drawing.Unlock()
+func (s *Service) reencode(content []byte) ([]byte, error) {
+	s.decoding.Lock()
+	defer s.decoding.Unlock()
 	picture, _, err := image.Decode(bytes.NewReader(content))
 	if err != nil {
 		return nil, errPicture

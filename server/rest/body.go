@@ -13,14 +13,14 @@ import (
 	"github.com/gin-gonic/gin"
 )
 
-// The largest bodies.
+// Size limits of request bodies.
 const (
-	MaxBody = 256 << 10 // an update of more could block its workflow
+	MaxBody = 256 << 10 // a larger Temporal update could block its workflow
 	MaxFile = 20 << 20
 )
 
-// ReadBody limits and checks the body of a write, and gives its canonical form. Files are limited here and read by their handler. now is
-// the time of the machine, for the deadlines of connections.
+// ReadBody limits and validates the body of a write and returns its canonical form. An upload is only limited here; its
+// handler reads it with Upload. now is wall-clock time, for connection deadlines.
 func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []byte, err error) {
 	if op.RequestBody == nil {
 		g.Request.Body = http.NoBody
@@ -34,10 +34,10 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type", "只接受 JSON 格式（application/json）。")
 	}
 	if media == "multipart/form-data" {
-		defer readWithin(g, now.Add(FileWithin))()
+		defer setReadDeadline(g, now.Add(FileWithin))()
 		return nil, limitUpload(g)
 	}
-	defer readWithin(g, now.Add(textWithin))()
+	defer setReadDeadline(g, now.Add(bodyTimeout))()
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
 	if err != nil {
 		var tooLarge *http.MaxBytesError
@@ -50,7 +50,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	return Strict(raw)
 }
 
-// Strict checks JSON as every body is checked, and gives its canonical form.
+// Strict validates JSON like a request body and returns its canonical form.
 func Strict(raw []byte) ([]byte, error) {
 	tree, err := parseStrict(raw)
 	if err != nil {
@@ -59,15 +59,15 @@ func Strict(raw []byte) ([]byte, error) {
 	return json.Marshal(tree) // sorted names, no white space, numbers as written
 }
 
-// The time in which a body must have arrived.
+// Read timeouts of request bodies.
 const (
-	textWithin = 20 * time.Second
-	FileWithin = 2 * time.Minute // 20 MiB over a slow line
+	bodyTimeout = 20 * time.Second
+	FileWithin  = 2 * time.Minute // 20 MiB over a slow line
 )
 
-// readWithin bounds the reading of a body, against callers who send it drop by drop. The function it returns lifts the bound:
-// left in place, it would end a request that is still being worked on.
-func readWithin(g *gin.Context, end time.Time) (lift func()) {
+// setReadDeadline sets a read deadline, against clients that send a body very slowly. The returned function clears the
+// deadline, which would otherwise cancel a request that is still being handled.
+func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
 	c := http.NewResponseController(g.Writer)
 	if err := c.SetReadDeadline(end); err != nil {
 		return func() {} // not a network connection
@@ -94,8 +94,8 @@ func limitUpload(g *gin.Context) error {
 // ErrFileTooLarge refuses a file of more than MaxFile.
 var ErrFileTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 20 MiB，请压缩或拆分后上传。")
 
-// DropUpload removes what an upload has left in the system's folder for temporary files. The HTTP server does that only for the
-// request it made itself, and the one that carries the span is a copy.
+// DropUpload removes an upload's temporary files. net/http does so only for the request that it created, and the
+// request that carries the trace span is a copy.
 func DropUpload(g *gin.Context) {
 	if form := g.Request.MultipartForm; form != nil {
 		_ = form.RemoveAll() // nothing of the request depends on it

@@ -6,18 +6,18 @@ import (
 	"github.com/klauspost/compress/gzhttp"
 )
 
-// Compression tells something about a text by its length. Who can read the length of an answer on the line, and can have the victim's
-// browser ask again and again with guesses of his own in the answer, finds a secret beside them letter by letter (BREACH). So nothing
-// is compressed in which the two can meet:
+// Compressed length leaks content (BREACH). An attacker who sees response sizes on the network, and can make the victim's browser repeat
+// a request with guesses that appear in the response, recovers a secret in it character by character. So no response is compressed that
+// can hold both a secret and a guess:
 //
-//   - Files of the console and the public pages of votes hold no secret, and are the same for everybody.
-//   - Of the API only answers to GET are compressed. What hands over a secret answers to POST: sessions, letters with personal codes, a
-//     vote opened by its code with the receipts. The one secret that a GET shows, to its owner, is the address of his own robot, and
-//     nobody else writes anything into that answer.
-//   - Over TLS only requests are answered so that the browser says come from our own pages. What another site has a browser ask for,
-//     by a link or a window, is sent as it is; whatever else it embeds comes without the session anyway (SameSite=Lax).
+//   - The console's files and the public pages of polls hold no secret and are the same for everybody.
+//   - Of the API only responses to GET are compressed. Secrets are returned by POST: sessions, letters with personal codes, and a poll
+//     opened by its code with the receipts. The one secret that a GET returns, to its owner, is the URL of the user's own chat robot, and
+//     nobody else can write into that response.
+//   - Over TLS only same-origin requests are compressed. A navigation from another site is answered uncompressed, and anything else that
+//     it embeds comes without the session (SameSite=Lax).
 
-// Compressed sends pages and JSON with gzip where the browser takes it.
+// Compressed wraps a handler so that HTML and JSON are sent with gzip where the client accepts it.
 func Compressed(next http.Handler) http.Handler {
 	wrap, err := gzhttp.NewWrapper(gzhttp.EnableZstd(false), gzhttp.ContentTypes([]string{"text/html", "application/json", "application/problem+json"}))
 	if err != nil {
@@ -26,7 +26,7 @@ func Compressed(next http.Handler) http.Handler {
 	return wrap(next)
 }
 
-// MayCompress tells whether an answer of the API may be compressed.
+// MayCompress reports whether the API response to a request may be compressed.
 func (p Proxies) MayCompress(r *http.Request) bool {
 	site := r.Header.Get("Sec-Fetch-Site") // browsers send it over TLS alone
 	return r.Method == http.MethodGet && (site == "same-origin" || site == "" && !p.OverTLS(r))

@@ -7,7 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Config is how an API with a document reads and writes: JSON to the letter, problems in Chinese, lists that are never null.
+// Config returns the huma configuration of the API: strict JSON, errors in Chinese, and lists that are never null.
 func Config(doc *huma.OpenAPI) huma.Config {
 	return huma.Config{
 		OpenAPI:                      doc,
@@ -18,11 +18,11 @@ func Config(doc *huma.OpenAPI) huma.Config {
 	}
 }
 
-// RequestsOnly is a registry that leaves out the schemas of replies. Requests are judged by theirs; those of replies are only for the
-// document, and are most of the work of registering routes.
+// RequestsOnly is a schema registry that skips response schemas. Request schemas validate input; response schemas serve
+// only the OpenAPI document and take most of the time of registering routes.
 type RequestsOnly struct{ huma.Registry }
 
-// Schema implements huma.Registry. The hint for a body begins with the name of the type that has it.
+// Schema implements huma.Registry. The hint for a body begins with the name of the type that contains it.
 func (r RequestsOnly) Schema(t reflect.Type, allowRef bool, hint string) *huma.Schema {
 	if strings.HasPrefix(hint, "Reply[") || strings.HasPrefix(hint, "StatusReply[") {
 		return &huma.Schema{}
@@ -30,13 +30,14 @@ func (r RequestsOnly) Schema(t reflect.Type, allowRef bool, hint string) *huma.S
 	return r.Registry.Schema(t, allowRef, hint)
 }
 
-// ProblemResponse is how the document describes an answer that is a problem.
+// ProblemResponse returns the OpenAPI description of an error response.
 func ProblemResponse(doc *huma.OpenAPI) *huma.Response {
 	schema := doc.Components.Schemas.Schema(reflect.TypeFor[Problem](), true, "Problem")
 	return &huma.Response{Description: "出错", Content: map[string]*huma.MediaType{ProblemType: {Schema: schema}}}
 }
 
-// FinishDocument makes a document say what the API does: lists are never null, and huma's own error model is not used.
+// FinishDocument adjusts an OpenAPI document to the API's behaviour: lists are not nullable, and huma's own error model
+// is removed.
 func FinishDocument(doc *huma.OpenAPI) {
 	schemas := doc.Components.Schemas.Map()
 	delete(schemas, "ErrorModel")

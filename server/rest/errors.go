@@ -22,8 +22,8 @@ import (
 // ProblemType is the media type of a problem.
 const ProblemType = "application/problem+json"
 
-// Problem is the body of every error (RFC 9457): a stable code, and a Chinese sentence that says what happened, what is kept
-// and what to do.
+// Problem is the body of every error response (RFC 9457). It has a stable code and a Chinese sentence that says what
+// happened, what was saved and what to do.
 type Problem struct {
 	Type      string         `json:"type"`
 	Title     string         `json:"title"`
@@ -37,7 +37,7 @@ type Problem struct {
 	retryAfter string
 }
 
-// ProblemError is one wrong field. Path is a path in the input, such as form.start.
+// ProblemError describes one invalid field. Path is its path in the input, such as form.start.
 type ProblemError struct {
 	Path    string `json:"path"`
 	Code    string `json:"code"`
@@ -46,13 +46,13 @@ type ProblemError struct {
 
 func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
 
-// GetStatus is the HTTP status.
+// GetStatus returns the HTTP status.
 func (p *Problem) GetStatus() int { return p.Status }
 
-// ContentType is that of a problem.
+// ContentType implements huma.ContentTypeFilter.
 func (p *Problem) ContentType(string) string { return ProblemType }
 
-// GetHeaders are headers that belong to the problem.
+// GetHeaders returns the response headers of the problem.
 func (p *Problem) GetHeaders() http.Header {
 	h := http.Header{}
 	if p.retryAfter != "" {
@@ -61,13 +61,13 @@ func (p *Problem) GetHeaders() http.Header {
 	return h
 }
 
-// RetryIn says after how many seconds the caller may come again.
+// RetryIn sets the Retry-After header, in seconds.
 func (p *Problem) RetryIn(seconds int) *Problem {
 	p.retryAfter = strconv.Itoa(seconds)
 	return p
 }
 
-// NewProblem makes a problem.
+// NewProblem returns a problem with the standard title of its status.
 func NewProblem(status int, code, detail string) *Problem {
 	return &Problem{Type: "urn:gongzhi:" + code, Title: titles[status], Status: status, Code: code, Detail: detail}
 }
@@ -81,21 +81,22 @@ var titles = map[int]string{
 	http.StatusTooManyRequests: "操作过于频繁", http.StatusInternalServerError: "系统故障", http.StatusServiceUnavailable: "服务暂不可用",
 }
 
-// statuses is the one map from the kinds of refusal to HTTP.
+// statuses maps each kind of refusal to its HTTP status.
 var statuses = map[procedure.Refusal]int{
 	procedure.Invalid: http.StatusUnprocessableEntity, procedure.Conflict: http.StatusConflict,
 	procedure.Forbidden: http.StatusForbidden, procedure.NotFound: http.StatusNotFound,
 }
 
-// StatusOf is the status of a kind of refusal; 0 for a kind that nobody knows.
+// StatusOf returns the HTTP status of a kind of refusal, or 0 for an unknown kind.
 func StatusOf(kind procedure.Refusal) int { return statuses[kind] }
 
-// Invalid refuses input that is wrong.
+// Invalid returns a refusal of invalid input (422).
 func Invalid(code, format string, args ...any) *procedure.Error {
 	return procedure.Errorf(procedure.Invalid, code, format, args...)
 }
 
-// Explain turns any error into what the caller may see. A fault is logged under a reference and hides its cause.
+// Explain converts any error to the problem that the caller may see. An internal error is logged under a reference
+// number and its cause is hidden.
 func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 	var p *Problem
 	if errors.As(err, &p) {
@@ -121,15 +122,14 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 	return Fault(ctx, log, err)
 }
 
-// diskFull knows the words of PostgreSQL (disk_full), of SQLite (SQLITE_FULL) and of the system.
+// diskFull recognises the disk-full errors of PostgreSQL (disk_full), SQLite (SQLITE_FULL) and the operating system.
 func diskFull(err error) bool {
 	var postgres interface{ SQLState() string }
 	var sqlite interface{ Code() int }
 	return errors.As(err, &postgres) && postgres.SQLState() == "53100" || errors.As(err, &sqlite) && sqlite.Code() == 13 || errors.Is(err, syscall.ENOSPC)
 }
 
-// unreachable tells whether a database could not be asked, as while it starts again: that passes by itself, and nothing is wrong with
-// the request or the program.
+// unreachable reports whether an error is a transient failure to reach the database, such as during a restart.
 func unreachable(err error) bool {
 	var said interface{ SQLState() string }
 	if errors.As(err, &said) { // PostgreSQL: the operator has ended it (57P), the connection is no more (08)
@@ -141,12 +141,12 @@ func unreachable(err error) bool {
 
 type referenceKey struct{}
 
-// WithReference gives a request the number under which it stands in the log.
-func WithReference(ctx context.Context) context.Context {
+// withReference gives a request the reference number under which it is logged.
+func withReference(ctx context.Context) context.Context {
 	return context.WithValue(ctx, referenceKey{}, newReference())
 }
 
-// Reference is the number of a request; empty where there is none.
+// Reference returns the reference number of a request, or "" if it has none.
 func Reference(ctx context.Context) string {
 	number, _ := ctx.Value(referenceKey{}).(string)
 	return number
@@ -158,7 +158,7 @@ func newReference() string {
 	return hex.EncodeToString(b)
 }
 
-// Fault logs what went wrong, and is all that the caller is told of it.
+// Fault logs an internal error and returns a 500 problem that reveals only the reference number.
 func Fault(ctx context.Context, log *slog.Logger, err error) *Problem {
 	reference := cmp.Or(Reference(ctx), newReference())
 	level := slog.LevelError
@@ -171,7 +171,7 @@ func Fault(ctx context.Context, log *slog.Logger, err error) *Problem {
 	return p
 }
 
-// Write sends a problem outside huma.
+// Write sends the problem from a handler that does not go through huma.
 func (p *Problem) Write(w http.ResponseWriter) {
 	for name, values := range p.GetHeaders() {
 		w.Header()[name] = values

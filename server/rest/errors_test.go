@@ -28,7 +28,7 @@ func TestExplain(t *testing.T) {
 	p := Explain(t.Context(), slog.New(slog.DiscardHandler), fmt.Errorf("read: %w", err))
 	require.Equal(t, http.StatusUnprocessableEntity, p.Status)
 	require.True(t, chinese(p.Detail), p.Detail)
-	p = Explain(WithReference(t.Context()), slog.New(slog.DiscardHandler), errors.New("disk"))
+	p = Explain(withReference(t.Context()), slog.New(slog.DiscardHandler), errors.New("disk"))
 	require.Equal(t, http.StatusInternalServerError, p.Status)
 	require.Len(t, p.Reference, 12)
 	require.NotContains(t, p.Detail, "disk")

@@ -10,7 +10,8 @@ import (
 
 var errFileName = procedure.Errorf(procedure.Invalid, "file.name", "文件名无效，请改名后重新上传。")
 
-// FileName cleans the name a browser sent: no folders, nothing invisible, not endless.
+// FileName strips the folders from a file name sent by a browser. It refuses a name that is empty, hidden, too long or
+// contains control characters.
 func FileName(raw string) (string, error) {
 	name := strings.TrimSpace(path.Base(strings.ReplaceAll(raw, `\`, "/")))
 	const longest = 120
@@ -25,7 +26,8 @@ func FileName(raw string) (string, error) {
 	return name, nil
 }
 
-// Disposition names a download: plain ASCII for old browsers, the real name after RFC 5987.
+// Disposition returns the Content-Disposition header of a download: an ASCII name for old browsers, and the real name
+// as in RFC 5987.
 func Disposition(name string) string {
 	ascii := strings.Map(func(r rune) rune {
 		if r < 0x20 || r > 0x7e || r == '"' || r == '\\' || r == '%' {

@@ -10,14 +10,15 @@ import (
 	"github.com/gabriel-vasile/mimetype"
 )
 
-// The containers in which office programs write: what a content looks like from outside.
+// Generic media types that content sniffing reports for office files.
 const (
 	typeOLE  = "application/x-ole-storage"
 	typeZIP  = "application/zip"
 	typeText = "text/plain"
 )
 
-// accepted says which contents belong to which extension. SVG and HTML can carry script and are in no row.
+// accepted maps each allowed extension to the media types that its content may have. SVG and HTML can carry script and
+// are not allowed.
 var accepted = map[string][]string{
 	".pdf":  {"application/pdf"},
 	".ofd":  {typeZIP},
@@ -35,19 +36,21 @@ var accepted = map[string][]string{
 	".txt":  {typeText},
 }
 
-// inside names a part that an archive with this extension has: one of the forms is a zip like many others.
-var inside = map[string]string{
+// requiredEntry maps an extension to an entry that its zip archive must contain, since sniffing cannot tell these formats from
+// any other zip.
+var requiredEntry = map[string]string{
 	".ofd": "OFD.xml", // GB/T 33190, the entry of the document
 	".wps": "word/document.xml",
 	".et":  "xl/workbook.xml",
 }
 
-// typeOFD is how a document of GB/T 33190 is sent.
+// typeOFD is the media type of a GB/T 33190 document.
 const typeOFD = "application/ofd"
 
 var errFileType = Invalid("file.type", "不接受这种文件。可上传：pdf、ofd、png、jpg、heic、webp、docx、xlsx、doc、xls、wps、et、txt。")
 
-// FileType sniffs a content and refuses one that its extension does not promise.
+// FileType returns the media type of a file by sniffing its content. It refuses an extension that is not allowed, and
+// content that does not match the extension.
 func FileType(name string, content []byte) (string, error) {
 	extension := strings.ToLower(path.Ext(name))
 	types, known := accepted[extension]
@@ -61,7 +64,7 @@ func FileType(name string, content []byte) (string, error) {
 			return t, nil
 		case !found.Is(t):
 			continue
-		case t == typeZIP && !hasPart(content, inside[extension]):
+		case t == typeZIP && !hasPart(content, requiredEntry[extension]):
 			continue
 		case extension == ".ofd":
 			return typeOFD, nil
@@ -71,8 +74,8 @@ func FileType(name string, content []byte) (string, error) {
 	return "", Invalid("file.mismatch", "文件「%s」的内容与扩展名不符，可能已损坏或被改名。", name)
 }
 
-// isText tells whether a content is text, whatever is written in it: a table with commas, JSON. Pages and drawings are not: browsers run
-// what is in them.
+// isText reports whether content is plain text of any kind, such as CSV or JSON. HTML and SVG are not, because browsers
+// run script in them.
 func isText(found *mimetype.MIME) bool {
 	for ; found != nil; found = found.Parent() {
 		if slices.ContainsFunc([]string{"text/html", "image/svg+xml", "application/xhtml+xml"}, found.Is) {
@@ -85,11 +88,11 @@ func isText(found *mimetype.MIME) bool {
 	return false
 }
 
-// hasPart tells whether an archive has a part.
+// hasPart reports whether a zip archive has an entry.
 func hasPart(content []byte, part string) bool {
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	return err == nil && slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.TrimPrefix(f.Name, "/") == part })
 }
 
-// DOCX is the media type of a text of Word.
+// DOCX is the media type of a Word document.
 const DOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"

@@ -12,24 +12,26 @@ import (
 	"github.com/gin-gonic/gin"
 )
 
-// Form is what the form of a page sends. Its files are held in memory: nothing of them is written to the disk of this machine.
+// Form is a form submitted by a server-rendered page. Its files are held in memory and never written to disk.
 type Form struct {
 	url.Values
 	Files []FormFile
 }
 
-// FormFile is a file of a form.
+// FormFile is an uploaded file in memory.
 type FormFile struct {
 	Name    string
 	Content []byte
 }
 
-// maxDrained is how much of a body that is too large is taken in all the same: a browser shows the answer only once it has sent everything.
+// maxDrained is how much of an oversized body is read and discarded: a browser shows the response only once it has sent
+// everything.
 const maxDrained = 10 * MaxFile
 
-// ReadForm reads the form of a page, with files of so many bytes together. now is the time of the machine, for the deadlines of connections.
+// ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. now is
+// wall-clock time, for connection deadlines.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
-	defer readWithin(g, now.Add(FileWithin))()
+	defer setReadDeadline(g, now.Add(FileWithin))()
 	const overhead = 64 << 10
 	body := g.Request.Body
 	g.Request.Body = http.MaxBytesReader(nil, body, files+overhead)
@@ -38,7 +40,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	}
 	var tooLarge *http.MaxBytesError
 	if errors.As(err, &tooLarge) {
-		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // whoever goes away hears no answer
+		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // the client may have disconnected
 		if files == 0 {
 			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
 		}
@@ -84,10 +86,10 @@ func (f *Form) add(part *multipart.Part) error {
 	return nil
 }
 
-// Line is a text of one line as it was typed; Text may have several.
+// Line returns a single-line field, trimmed.
 func (f Form) Line(name string) string { return strings.TrimSpace(f.Get(name)) }
 
-// Text is a text as it was typed. Browsers send the ends of its lines as two characters.
+// Text returns a multi-line field, trimmed and with CRLF converted to LF.
 func (f Form) Text(name string) string {
 	return strings.TrimSpace(strings.ReplaceAll(f.Get(name), "\r\n", "\n"))
 }

@@ -5,7 +5,7 @@ import (
 	"encoding/hex"
 )
 
-// SubKey makes the key of a part of a request.
+// SubKey derives the idempotency key of one part of a request.
 func SubKey(key, part string) string {
 	sum := sha256.Sum256([]byte(key + "\n" + part))
 	return hex.EncodeToString(sum[:16])

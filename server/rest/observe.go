@@ -9,8 +9,8 @@ import (
 	"gongzhi/internal/telemetry"
 )
 
-// Observation is what becomes known of a request while it is answered. The log, the measures and the trace are made of it and of nothing
-// else: no query, no body, no person, no address.
+// Observation collects what is recorded about a request. Logs, metrics and traces use nothing else: no query, body,
+// user or address.
 type Observation struct {
 	Route string
 	Case  string
@@ -19,7 +19,7 @@ type Observation struct {
 
 type observationKey struct{}
 
-// ObservationOf is what is known of the request of a context.
+// ObservationOf returns the observation of a request's context.
 func ObservationOf(ctx context.Context) *Observation {
 	if k, ok := ctx.Value(observationKey{}).(*Observation); ok {
 		return k
@@ -27,13 +27,14 @@ func ObservationOf(ctx context.Context) *Observation {
 	return &Observation{}
 }
 
-// NoteCase notes the case of a request: from now on, not at its end, for what begins below its span takes the case from it.
+// NoteCase records the case of a request. It sets the span attribute at once, because child spans copy it when they
+// start.
 func NoteCase(ctx context.Context, number string) {
 	ObservationOf(ctx).Case = number
 	trace.SpanFromContext(ctx).SetAttributes(telemetry.Case.String(number))
 }
 
-// requestHandler adds to each line of the log which request it belongs to, and which trace.
+// requestHandler adds the request's reference and trace ID to each log record.
 type requestHandler struct{ slog.Handler }
 
 // Handle implements slog.Handler.
@@ -60,11 +61,11 @@ func (h requestHandler) WithGroup(name string) slog.Handler {
 	return requestHandler{h.Handler.WithGroup(name)}
 }
 
-// Observe returns a context in which what becomes known of a request is noted.
+// Observe starts the observation of a request and gives it a reference number.
 func Observe(ctx context.Context, route string) (context.Context, *Observation) {
 	k := &Observation{Route: route}
-	return context.WithValue(WithReference(ctx), observationKey{}, k), k
+	return context.WithValue(withReference(ctx), observationKey{}, k), k
 }
 
-// Logger adds the request's reference and trace to each line that is logged with its context.
+// Logger wraps a logger so that each record logged with a request's context has its reference and trace ID.
 func Logger(log *slog.Logger) *slog.Logger { return slog.New(requestHandler{log.Handler()}) }

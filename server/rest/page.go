@@ -8,18 +8,18 @@ import (
 	"github.com/gin-gonic/gin"
 )
 
-// Page is a part of the site that the server renders itself, outside of the API and the console.
+// Page is a part of the site that the server renders itself, outside the API and the console.
 type Page struct {
-	// Name stands for its requests in logs and metrics.
+	// Name labels its requests in logs and metrics.
 	Name string
-	// Prefix is its path, with everything below.
+	// Prefix is its path; it also serves everything below.
 	Prefix string
-	// Claims picks its requests where several pages share a prefix. A page without it gets the rest.
+	// Claims selects its requests where several pages share a prefix. A page without it gets the rest.
 	Claims  func(*http.Request) bool
 	Handler http.Handler
 }
 
-// Covers tells whether a path lies at or below the page's prefix.
+// Covers reports whether a path is at or below the page's prefix.
 func (p Page) Covers(path string) bool {
 	return path == p.Prefix || strings.HasPrefix(path, strings.TrimSuffix(p.Prefix, "/")+"/")
 }
@@ -35,7 +35,7 @@ func PublicPages(proxies Proxies, serve gin.HandlerFunc, claims func(*http.Reque
 	}))}
 }
 
-// NoStore forbids caches to keep the answers of a handler.
+// NoStore wraps a handler so that its responses are not cached.
 func NoStore(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
@@ -43,7 +43,7 @@ func NoStore(next http.Handler) http.Handler {
 	})
 }
 
-// NewGin returns a router without routes, which believes the forwarding headers of these proxies alone.
+// NewGin returns a router without routes that trusts the forwarding headers of these proxies only.
 func NewGin(proxies Proxies) *gin.Engine {
 	engine := gin.New(func(e *gin.Engine) {
 		e.UseRawPath, e.UnescapePathValues = true, true // a task id holds an escaped slash
@@ -55,7 +55,7 @@ func NewGin(proxies Proxies) *gin.Engine {
 		trusted = append(trusted, network.String())
 	}
 	_ = engine.SetTrustedProxies(trusted) // they are parsed already
-	engine.Use(WithGin)
+	engine.Use(withGin)
 	return engine
 }
 

@@ -2,7 +2,7 @@ package rest
 
 import "gongzhi/procedure"
 
-// Who says who may call a route at all.
+// Who is the audience of a route.
 type Who string
 
 // The audiences of a route.
@@ -12,7 +12,7 @@ const (
 	InRole   Who = "in_role"   // a session whose active post has one of the policy's roles
 )
 
-// Object says what a handler must prove about the thing it is asked for, before it shows or changes it.
+// Object is the object-level check that a handler must make before it shows or changes something.
 type Object string
 
 // The object rules. A thing that fails Visible does not exist for the caller (404).
@@ -32,15 +32,15 @@ const (
 	PersonalCode Object = "personal_code" // the body holds the personal code of a voter, or that of a case which a resident has filed
 )
 
-// Policy is the rule of one route.
+// Policy is the access rule of one route.
 type Policy struct {
-	Who    Who
-	Roles  []procedure.Role // of InRole
-	Object Object
-	Early  bool // also for whoever has to change his password or set up his second factor first
+	Who         Who
+	Roles       []procedure.Role // of InRole
+	Object      Object
+	BeforeSetup bool // also for a user who must first change the password or set up a second factor
 }
 
-// Declared tells whether the policy says anything. A route whose policy does not cannot be registered.
+// Declared reports whether the policy is complete and consistent. A route with any other policy cannot be registered.
 func (p Policy) Declared() bool {
 	switch p.Who {
 	case Public, SignedIn:

@@ -9,7 +9,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// EndTime writes an end that no longer counts as people say it: 00:00 of a day is 24:00 of the day before.
+// EndTime formats an exclusive end time in Chinese. Midnight is written as 24:00 of the day before.
 func EndTime(t time.Time) string {
 	if day := calendar.DateOf(t); t.Equal(day.Start()) {
 		return day.AddDays(-1).Long() + " 24:00"
@@ -17,10 +17,10 @@ func EndTime(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-// PublicPath is where the pages stand that residents read without an account and without a script.
+// PublicPath is the prefix of the pages that residents read without an account and without script.
 const PublicPath = "/gs/"
 
-// Origin is the address under which residents reach the platform: the configured one, or that of the request.
+// Origin returns the URL under which residents reach the platform: the configured one, or else that of the request.
 func (p Proxies) Origin(ctx context.Context, configured string) string {
 	if configured != "" {
 		return strings.TrimSuffix(configured, "/")
@@ -32,5 +32,5 @@ func (p Proxies) Origin(ctx context.Context, configured string) string {
 	return "http://" + r.Host
 }
 
-// PublicPage is the path of the public page of a case.
+// PublicPage returns the path of the public page of a case.
 func PublicPage(number string) string { return PublicPath + url.PathEscape(number) }

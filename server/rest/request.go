@@ -15,8 +15,8 @@ import (
 
 type ginKey struct{}
 
-// WithGin makes the Gin context, and through it the request, known to handlers that need the connection.
-func WithGin(g *gin.Context) {
+// withGin is middleware that puts the Gin context into the request's context, for RequestOf and Proxies.Client.
+func withGin(g *gin.Context) {
 	g.Request = g.Request.WithContext(context.WithValue(g.Request.Context(), ginKey{}, g))
 }
 
@@ -25,16 +25,16 @@ func ginOf(ctx context.Context) *gin.Context {
 	return g
 }
 
-// RequestOf is the request that a handler answers.
+// RequestOf returns the HTTP request of a handler's context.
 func RequestOf(ctx context.Context) *http.Request { return ginOf(ctx).Request }
 
-// NewID is an id that nobody can guess and no two share.
+// NewID returns a random, unguessable ID.
 func NewID() string { return rand.Text() }
 
-// Proxies are the addresses and networks whose X-Forwarded headers are believed.
+// Proxies are the addresses and networks whose X-Forwarded headers are trusted.
 type Proxies []netip.Prefix
 
-// ReadProxies reads addresses and networks.
+// ReadProxies parses a list of IP addresses and CIDR networks.
 func ReadProxies(list []string) (Proxies, error) {
 	var out Proxies
 	for _, text := range list {
@@ -51,14 +51,14 @@ func ReadProxies(list []string) (Proxies, error) {
 	return out, nil
 }
 
-// OverTLS tells whether the browser speaks TLS, with us or with a trusted proxy before us.
+// OverTLS reports whether the client uses TLS, directly or through a trusted proxy.
 func (p Proxies) OverTLS(r *http.Request) bool {
-	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" && p.sent(r)
+	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" && p.forwarded(r)
 }
 
-// Client is the address of whoever asks, behind the proxies.
+// Client returns the client's IP address, looking through trusted proxies.
 func (p Proxies) Client(r *http.Request) string {
-	if p.sent(r) {
+	if p.forwarded(r) {
 		if g := ginOf(r.Context()); g != nil {
 			return g.ClientIP()
 		}
@@ -67,20 +67,20 @@ func (p Proxies) Client(r *http.Request) string {
 	return a.String()
 }
 
-// Unnamed tells whether a request was forwarded by a proxy on this machine that is none of these. One elsewhere is noticed by itself:
-// nobody can sign in through it.
+// Unnamed reports whether a request was forwarded by a local proxy that is not configured as trusted, and returns its
+// address. A remote one needs no warning: nobody can sign in through it.
 func (p Proxies) Unnamed(r *http.Request) (netip.Addr, bool) {
 	from, _ := Peer(r)
-	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.sent(r)
+	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.forwarded(r)
 }
 
-// sent tells whether a request comes from one of the proxies.
-func (p Proxies) sent(r *http.Request) bool {
+// forwarded reports whether a request comes from one of the proxies.
+func (p Proxies) forwarded(r *http.Request) bool {
 	from, ok := Peer(r)
 	return ok && slices.ContainsFunc(p, func(n netip.Prefix) bool { return n.Contains(from) })
 }
 
-// Peer is the address at the other end of the connection.
+// Peer returns the remote address of the connection.
 func Peer(r *http.Request) (netip.Addr, bool) {
 	host, _, err := net.SplitHostPort(r.RemoteAddr)
 	if err != nil {
@@ -90,13 +90,13 @@ func Peer(r *http.Request) (netip.Addr, bool) {
 	return a.Unmap(), err == nil
 }
 
-// UnnamedProxy remembers the first proxy on this machine that forwards requests and is missing from the settings.
+// UnnamedProxy remembers the first local proxy that forwards requests without being configured as trusted.
 type UnnamedProxy struct{ address atomic.Value }
 
-// Note records an address, and tells whether it is the first.
+// Note records an address and reports whether it is the first.
 func (u *UnnamedProxy) Note(address string) bool { return u.address.CompareAndSwap(nil, address) }
 
-// Address is empty until one is noted.
+// Address returns the recorded address, or "" if there is none.
 func (u *UnnamedProxy) Address() string {
 	address, _ := u.address.Load().(string)
 	return address

@@ -1,5 +1,5 @@
-// Package rest is the craft of an HTTP API in JSON, whatever the API is about: handlers that are typed in and typed out, strict input,
-// writes that may be repeated, problems in Chinese, files, compression, and where a request comes from.
+// Package rest is the HTTP toolkit of the JSON API, independent of the domain: typed handlers and routes, strict input
+// parsing, idempotent writes, RFC 9457 errors in Chinese, uploads and downloads, compression, and trusted proxies.
 package rest
 
 import (
@@ -9,23 +9,23 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Prefix is where the API stands.
+// Prefix is the base path of the API.
 const Prefix = "/api/v1"
 
-// API is where handlers are registered.
+// API is the huma API with the dependencies that bound handlers need.
 type API struct {
 	huma.API
 	Idempotency Idempotency
-	Log         *slog.Logger // of faults, whose causes nobody else is told
+	Log         *slog.Logger // for internal errors, whose causes the client does not see
 }
 
-// Handler is one operation: typed in, typed out.
+// Handler implements one operation, with typed input and output.
 type Handler[I, O any] func(ctx context.Context, in *I) (*O, error)
 
-// Binder registers one handler, with its types, under an operation.
+// Binder registers one handler under an operation.
 type Binder func(a *API, op huma.Operation)
 
-// Bind makes a line of a table of routes out of a handler that reads, or that minds the request's key itself.
+// Bind binds a handler that only reads, or that handles the idempotency key itself. Its errors go through Explain.
 func Bind[I, O any](h Handler[I, O]) Binder {
 	return func(a *API, op huma.Operation) {
 		huma.Register(a.API, op, func(ctx context.Context, in *I) (*O, error) {

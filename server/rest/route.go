@@ -8,7 +8,7 @@ type Route struct {
 	ID           string // operationId
 	Policy       Policy
 	Summary      string
-	// Description says what the name and the types do not. What all routes have in common stands in docs/api.md.
+	// Description adds what the summary and the types do not say. What all routes have in common is in docs/api.md.
 	Description string
 	Bind        Binder
 
@@ -41,18 +41,18 @@ func Delete(path, id string, p Policy, summary string, b Binder) Route {
 // Described sets the description.
 func (r Route) Described(text string) Route { r.Description = text; return r }
 
-// WithoutKey exempts a route from the Idempotency-Key: it signs in or out, never writes, has the same effect however often it is called, or
-// returns a secret, which must not be stored for a repeat.
+// WithoutKey exempts a route from the Idempotency-Key. Use it for a route that signs in or out, never writes, is
+// idempotent by nature, or returns a secret, which must not be stored for a retry.
 func (r Route) WithoutKey() Route { r.KeyExempt = true; return r }
 
-// WithSecretBody marks a body that holds a password: its digest must not be stored.
+// WithSecretBody marks a body that holds a password, whose digest must not be stored.
 func (r Route) WithSecretBody() Route { r.SecretBody = true; return r }
 
-// Creating makes 201 the status of success.
+// Creating sets the success status to 201.
 func (r Route) Creating() Route { r.Status = http.StatusCreated; return r }
 
-// MayBePending documents the answer 202: the command is stored, and not yet known to be done.
+// MayBePending documents the response 202: the command is stored but not yet known to be done.
 func (r Route) MayBePending() Route { r.Pending = true; return r }
 
-// NeedsKey tells whether a request must have an Idempotency-Key.
+// NeedsKey reports whether a request must have an Idempotency-Key.
 func (r Route) NeedsKey() bool { return r.Method != http.MethodGet && !r.KeyExempt }

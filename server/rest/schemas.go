@@ -8,16 +8,16 @@ import (
 
 // Schemas says how a module's types appear in the OpenAPI document.
 type Schemas struct {
-	// Prefixes keep types of the same name apart: those of a package, given by its path, carry the prefix in their names.
+	// Prefixes maps a package path to the prefix of its schema names, to keep types of the same name apart.
 	Prefixes map[string]string
-	// Aliases have a type described, and checked in requests, by the schema of another.
+	// Aliases describe and validate a type by the schema of another.
 	Aliases []Alias
 }
 
-// Alias is a type with the type that provides its schema.
+// Alias pairs a type with the type that provides its schema.
 type Alias struct{ Type, Schema reflect.Type }
 
-// AliasOf has T described by S.
+// AliasOf returns the alias that describes T by the schema of S.
 func AliasOf[T any, S huma.SchemaProvider]() Alias {
 	return Alias{reflect.TypeFor[T](), reflect.TypeFor[S]()}
 }
@@ -25,7 +25,7 @@ func AliasOf[T any, S huma.SchemaProvider]() Alias {
 // PackageOf returns the path of a type's package.
 func PackageOf[T any]() string { return reflect.TypeFor[T]().PkgPath() }
 
-// OneOf is the schema of a string with a fixed set of values. A field that takes fewer says so in a tag of its own.
+// OneOf returns the schema of a string enum. A field that takes fewer values narrows it with its own tag.
 func OneOf[T ~string](values []T) *huma.Schema {
 	s := &huma.Schema{Type: huma.TypeString, Enum: make([]any, len(values))}
 	for i, v := range values {

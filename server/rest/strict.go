@@ -63,7 +63,7 @@ var strictFormat = huma.Format{
 			return err
 		}
 		if generic, ok := v.(*any); ok {
-			*generic = plain(tree)
+			*generic = forValidator(tree)
 			return nil
 		}
 		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", ""); err != nil {
@@ -76,15 +76,15 @@ var strictFormat = huma.Format{
 	},
 }
 
-// ReadJSON reads JSON that came in as a text, such as a field of a form, as strictly as a body.
-func ReadJSON(text string, into any) error {
+// readJSON decodes JSON from a string, such as a form field, as strictly as a request body.
+func readJSON(text string, into any) error {
 	if err := strictFormat.Unmarshal([]byte(text), into); err != nil {
 		return malformed(err)
 	}
 	return nil
 }
 
-// OneLine refuses a text of a field of a form that is more than one line, or holds what nobody sees.
+// OneLine refuses a form field that has line breaks or control characters.
 func OneLine(field, text string) error {
 	if err := cleanText(field, text, false); err != nil {
 		return malformed(err)
@@ -92,7 +92,7 @@ func OneLine(field, text string) error {
 	return nil
 }
 
-// malformed is the answer to a body that cannot be read.
+// malformed converts a strictError to a problem.
 func malformed(err error) error {
 	code, text := strictMessage(err.Error())
 	if code == "" {
@@ -171,12 +171,12 @@ func (p *parser) object(path string, depth int) (any, error) {
 			return nil, err
 		}
 		if _, twice := object[name]; twice {
-			return nil, &strictError{"input.duplicate", below(path, name), "字段重复出现"}
+			return nil, &strictError{"input.duplicate", childPath(path, name), "字段重复出现"}
 		}
 		if p.names++; p.names > maxNames {
 			return nil, &strictError{"input.too_large", "", "字段过多"}
 		}
-		v, err := p.value(below(path, name), depth+1)
+		v, err := p.value(childPath(path, name), depth+1)
 		if err != nil {
 			return nil, err
 		}
@@ -192,7 +192,7 @@ func (p *parser) end(path string) error {
 	return nil
 }
 
-func below(path, name string) string {
+func childPath(path, name string) string {
 	const longest = 60 // of a name in a message
 	if r := []rune(name); len(r) > longest {
 		name = string(r[:longest]) + "…"
@@ -219,16 +219,16 @@ func cleanText(path, s string, lines bool) error {
 	return nil
 }
 
-// plain turns numbers into what huma's validator knows. Only the validator sees these: the typed value is read from the text.
-func plain(tree any) any {
+// forValidator turns numbers into what huma's validator knows. Only the validator sees these: the typed value is read from the text.
+func forValidator(tree any) any {
 	switch v := tree.(type) {
 	case map[string]any:
 		for name := range v {
-			v[name] = plain(v[name])
+			v[name] = forValidator(v[name])
 		}
 	case []any:
 		for i := range v {
-			v[i] = plain(v[i])
+			v[i] = forValidator(v[i])
 		}
 	case json.Number:
 		if n, err := v.Int64(); err == nil {
@@ -280,9 +280,9 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 		for name := range v {
 			f, known := fields[name]
 			if !known {
-				return &strictError{"input.unknown", below(path, name), "不认识的字段（字段名区分大小写）"}
+				return &strictError{"input.unknown", childPath(path, name), "不认识的字段（字段名区分大小写）"}
 			}
-			if err := checkShape(v[name], f.Type, below(path, name), f.Tag); err != nil {
+			if err := checkShape(v[name], f.Type, childPath(path, name), f.Tag); err != nil {
 				return err
 			}
 		}

@@ -29,21 +29,21 @@ type StatusReply[T any] struct {
 // Done is an empty output (204).
 type Done struct{}
 
-// Answer is an output of one value.
+// Answer wraps a value in a Reply.
 func Answer[T any](v T) *Reply[T] { return &Reply[T]{Body: v} }
 
-// Paging is a page of a list.
+// Paging holds the query parameters of cursor pagination.
 type Paging struct {
 	After string `query:"after" maxLength:"200" doc:"cursor of the previous page"`
 	Limit int    `query:"limit" minimum:"1" maximum:"200" default:"50"`
 }
 
-// IDPath names a thing by its id.
+// IDPath is the path parameter of an ID.
 type IDPath struct {
 	ID string `path:"id" maxLength:"80"`
 }
 
-// Stream is an output that is written while it is sent: a file, or server-sent events.
+// Stream is a streamed output: a file, or server-sent events.
 type Stream struct {
 	Body func(huma.Context)
 }
@@ -51,7 +51,7 @@ type Stream struct {
 // XLSX is the media type of a workbook.
 const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-// File is a file to save under a name.
+// File returns a download with a file name and a media type.
 func File(name, kind string, content []byte) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
 		hc.SetHeader("Content-Type", kind)
@@ -62,7 +62,7 @@ func File(name, kind string, content []byte) *Stream {
 	}}
 }
 
-// ReplyOf wraps the result of a service call.
+// ReplyOf wraps the result of a service call in a Reply.
 func ReplyOf[T any](body *T, err error) (*Reply[T], error) {
 	if err != nil {
 		return nil, err

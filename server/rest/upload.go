@@ -56,6 +56,6 @@ func ParseAnswers(field string) (map[string]string, error) {
 	if field == "" {
 		return answers, nil
 	}
-	err := ReadJSON(field, &answers)
+	err := readJSON(field, &answers)
 	return answers, err
 }

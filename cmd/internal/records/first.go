@@ -53,7 +53,7 @@ var howTo = map[string]string{
 
 // check refuses what the API would refuse.
 func check(in any) error {
-	wrong, err := rest.Misfits(in)
+	wrong, err := rest.FieldErrors(in)
 	if err != nil || len(wrong) == 0 {
 		return err
 	}

@@ -135,7 +135,7 @@ func cutHomes(rows []table.Row) {
 		texts[i] = row.Cells[colRoom].Text
 	}
 	for i, at := range identity.ReadAddresses(texts) {
-		if c := rows[i].Cells; at.Room != "" && at.Bare == 0 && c[colRoom].Unfit(columns[colRoom].max) == "" && c[colRoom].Spoilt() == "" {
+		if c := rows[i].Cells; at.Room != "" && at.Bare == 0 && c[colRoom].Unfit(columns[colRoom].max) == "" && c[colRoom].Mangled() == "" {
 			c[colBuilding].Text, c[colStair].Text, c[colRoom].Text = at.Building, at.Stair, at.Door()
 		}
 	}
@@ -166,8 +166,8 @@ func (r *reader) text(d *draft, col int) string {
 	}
 	switch {
 	case why != "":
-	case cell.Reckoned() != "":
-		why = cell.Reckoned()
+	case cell.FormulaRisk() != "":
+		why = cell.FormulaRisk()
 	case text == "" && (c.Required || col == colWish && r.has[col]):
 		why = "没有填写"
 	case text == "" || day:
@@ -177,7 +177,7 @@ func (r *reader) text(d *draft, col int) string {
 		why = table.LostText
 	case col == colID && !cell.Number && identity.HasNumber(cell.Text): // whether its last places were lost, its check tells
 	case col != colBorn && col != colSince:
-		why = cell.Spoilt()
+		why = cell.Mangled()
 	}
 	if why != "" {
 		r.blame(d, col, cell.Text, "%s", why)

@@ -227,8 +227,8 @@ func unsafe(c column, raw table.Cell) string {
 		return why
 	case raw.Number && c.field == fieldShares && (raw.Date || !storedShares.MatchString(raw.Text)):
 		return "以数字存放，分数可能被当作了日期，请将这一列设为文本后重新填写"
-	case raw.Reckoned() != "" && (c.field != fieldFloor || !wholeFloor.MatchString(raw.Text)):
-		return raw.Reckoned()
+	case raw.FormulaRisk() != "" && (c.field != fieldFloor || !wholeFloor.MatchString(raw.Text)):
+		return raw.FormulaRisk()
 	}
 	switch c.field {
 	case fieldHandover:
@@ -251,7 +251,7 @@ func unsafe(c column, raw table.Cell) string {
 			return table.LostText
 		}
 	}
-	return raw.Spoilt()
+	return raw.Mangled()
 }
 
 // hyphens are the dashes that stand for the hyphen of a code.

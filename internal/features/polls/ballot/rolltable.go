@@ -63,7 +63,7 @@ func tableOf(c rules.Counting, limits Limits) table.Spec {
 		case fieldBuilding:
 			wanted.PerSheet, wanted.Instead = true, []string{whereabouts.head}
 		case fieldAddress:
-			wanted.Spare, wanted.Told = true, wholeAddress
+			wanted.Fallback, wanted.Detect = true, wholeAddress
 		}
 		spec.Columns = append(spec.Columns, wanted)
 	}

@@ -15,7 +15,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// KeyHeader is under which a client sends the same value when it repeats a write.
+// KeyHeader is the header of the idempotency key, which a client sends unchanged when it retries a write.
 const KeyHeader = "Idempotency-Key"
 
 var keyPattern = regexp.MustCompile(`^[A-Za-z0-9_-]{16,64}$`)
@@ -25,7 +25,7 @@ var (
 	errKeyInvalid = procedure.Errorf(procedure.Invalid, "idempotency.invalid", "Idempotency-Key 应为 UUID，或 16–64 个字母、数字、下划线、连字符。")
 )
 
-// Key is the key of a write.
+// Key returns the idempotency key of a request. It refuses a missing or malformed one.
 func Key(r *http.Request) (string, error) {
 	switch key := strings.Trim(r.Header.Get(KeyHeader), `"`); { // the draft of the IETF puts it in quotes
 	case key == "":
@@ -37,7 +37,7 @@ func Key(r *http.Request) (string, error) {
 	}
 }
 
-// KeyParam describes the key in the document.
+// KeyParam returns the OpenAPI parameter of the idempotency key.
 func KeyParam() *huma.Param {
 	return &huma.Param{
 		Name: KeyHeader, In: "header", Required: true,
@@ -46,40 +46,40 @@ func KeyParam() *huma.Param {
 	}
 }
 
-// Call is what makes a write the same as another.
+// Call identifies a write for idempotency.
 type Call struct {
-	User   string // who asks; empty without a session
+	User   string // the caller; empty without a session
 	Key    string
-	Digest string // of what is asked for
+	Digest string // of the request
 }
 
 type callKey struct{}
 
-// WithCall makes a call known to the handler.
+// WithCall returns a context that carries a call.
 func WithCall(ctx context.Context, c Call) context.Context {
 	return context.WithValue(ctx, callKey{}, c)
 }
 
-// CallOf is the call of a request.
+// CallOf returns the call of a request's context.
 func CallOf(ctx context.Context) Call {
 	c, _ := ctx.Value(callKey{}).(Call)
 	return c
 }
 
-// Idempotency keeps the answers of writes under their keys.
+// Idempotency stores the responses of writes under their idempotency keys.
 type Idempotency interface {
-	// ReserveKey reserves a key of a user. fresh is true for whoever must do the work now: the first one, or the next one when a
-	// reservation has stood for a minute without an answer. A finished key gives its stored answer. Another digest is
-	// refused with idempotency.conflict, an unfinished one with idempotency.running.
+	// ReserveKey reserves a user's key. fresh is true if the caller must do the work: it is the first, or an earlier
+	// reservation has had no response for a minute. A finished key returns its stored response. A different digest is
+	// refused with idempotency.conflict, an unfinished key with idempotency.running.
 	ReserveKey(ctx context.Context, user, key, digest string) (answer []byte, fresh bool, err error)
-	// FinishKey stores the answer.
+	// FinishKey stores the response.
 	FinishKey(ctx context.Context, user, key string, answer []byte) error
-	// ReleaseKey gives the key back after a refusal or a fault, so that the same key may be tried again.
+	// ReleaseKey frees the key after an error, so that the request can be retried with it.
 	ReleaseKey(ctx context.Context, user, key string) error
 }
 
-// Once makes a line of a table of routes out of a handler that writes. The answer is stored under the request's key, and a repeated
-// request gets the stored answer.
+// Once binds a handler that writes and makes it idempotent. The response is stored under the request's key, and a retry
+// gets the stored response.
 func Once[I, O any](h Handler[I, O]) Binder {
 	return func(a *API, op huma.Operation) {
 		Bind(func(ctx context.Context, in *I) (*O, error) { return runOnce(ctx, a.Idempotency, in, h) })(a, op)
@@ -113,7 +113,7 @@ func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[
 	return out, onces.FinishKey(context.WithoutCancel(ctx), c.User, c.Key, raw)
 }
 
-// Digest identifies a request by its parts, so that the same key with another request is noticed.
+// Digest hashes the parts of a request, so that a key reused for another request is detected.
 func Digest(parts ...any) string {
 	h := sha256.New()
 	for _, p := range parts {

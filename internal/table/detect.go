@@ -2,8 +2,9 @@ package table
 
 import "slices"
 
-// unfilled takes required columns off the headings that nobody has filled in, as in a template, where another one may make up for them.
-func (f *finder) unfilled(s *sheet, top int, headings map[int][]int) map[int][]int {
+// dropEmptyColumns removes and returns the headings of required columns that are entirely empty, as in a template, where
+// another column may replace them.
+func (f *finder) dropEmptyColumns(s *sheet, top int, headings map[int][]int) map[int][]int {
 	taken := map[int][]int{}
 	for i, cells := range headings {
 		c := f.spec.Columns[i]
@@ -18,11 +19,11 @@ func (f *finder) unfilled(s *sheet, top int, headings map[int][]int) map[int][]i
 	return taken
 }
 
-// told finds a column that would make up for a missing one and stands there under another heading: what is in it tells.
-func (f *finder) told(s *sheet, top int, headings map[int][]int) {
+// detectByContent finds, by its content, a column that can replace a missing one but has another heading.
+func (f *finder) detectByContent(s *sheet, top int, headings map[int][]int) {
 	for i, c := range f.spec.Columns {
 		wanted := func(lacking int) bool { return slices.Contains(f.spec.Columns[lacking].Instead, c.Head) }
-		if _, there := headings[i]; there || c.Told == nil || !slices.ContainsFunc(f.lacking(headings), wanted) {
+		if _, there := headings[i]; there || c.Detect == nil || !slices.ContainsFunc(f.missingColumns(headings), wanted) {
 			continue
 		}
 		for at, head := range s.rows[top].cells {
@@ -31,7 +32,7 @@ func (f *finder) told(s *sheet, top int, headings map[int][]int) {
 			if known {
 				called = f.spec.Columns[name.column].Head
 			}
-			if head.Text == "" || !mostly(s.rows[top+1:], at, func(text string) bool { return c.Told(called, text) }) {
+			if head.Text == "" || !mostly(s.rows[top+1:], at, func(text string) bool { return c.Detect(called, text) }) {
 				continue
 			}
 			if known {
@@ -46,7 +47,7 @@ func (f *finder) told(s *sheet, top int, headings map[int][]int) {
 	}
 }
 
-// mostly tells whether more than half of what stands in a column, as far as a person would look, is such a text.
+// mostly reports whether more than half of the first values of a column satisfy is.
 func mostly(rows []line, column int, is func(string) bool) bool {
 	const looked = 50
 	yes, all := 0, 0

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Unfit says in Chinese why nothing can be taken from a cell, whatever its column; empty: something can. most is for how many characters
-// there is room.
+// Unfit returns in Chinese why a cell is unusable in any column, or "" if it is usable. The parameter is the maximum
+// length in characters.
 func (c Cell) Unfit(most int) string {
 	switch {
 	case c.Fault:
@@ -28,21 +28,22 @@ func (c Cell) Unfit(most int) string {
 	return ""
 }
 
-// LostText is what to say of a name or a code of which characters were lost: see Cell.Lost.
+// LostText is the error message for a name or code that has lost characters: see Cell.Lost.
 const LostText = "有问号或者空框，可能是保存时丢失了生僻字，请改存为 .xlsx 或“CSV UTF-8”后补上"
 
-// nothingMark is what people write into a cell of which there is nothing to say.
-var nothingMark = regexp.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
+// placeholder matches the placeholders that people write into a cell without a value.
+var placeholder = regexp.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 
-// Nothing tells of the marks for nothing: without this, the guardian of many would be one person named 无.
+// Nothing reports whether a text is a placeholder for "no value", such as 无 or a dash. Otherwise one person named 无
+// would be the guardian of many.
 func Nothing(text string) bool {
-	return len(text) < 20 && nothingMark.MatchString(strings.TrimSpace(norm.NFKC.String(text)))
+	return len(text) < 20 && placeholder.MatchString(strings.TrimSpace(norm.NFKC.String(text)))
 }
 
-// dittos say that a cell has what the one above it has. A double prime is two of them once its width is folded.
+// dittos are the ditto marks. Width folding turns a double prime into two primes.
 var dittos = []string{"同上", "同前", "同上行", "同上一行", "同上户", "同上一户", "如上", "上同", "〃", "′′", `"`, "“", "”", "〞", "〝"}
 
-// Ditto tells of a text that stands for the one above it.
+// Ditto reports whether a text is a ditto mark, such as 同上.
 func Ditto(text string) bool {
 	if len(text) > 30 || !strings.ContainsAny(text, "上前〃″′\"“”〞〝＂") {
 		return false
@@ -51,8 +52,8 @@ func Ditto(text string) bool {
 	return slices.Contains(dittos, text)
 }
 
-// CopyDown puts the value from above where a cell says 同上, once the person who brought the file says that it is meant so: rows may have been
-// sorted since. What has nothing above it stays, and is Unfit. heads are those of the columns.
+// CopyDown replaces ditto marks with the value above, once the user confirms it: the rows may have been sorted since. A
+// ditto mark with nothing above it stays and is Unfit. heads are the column headings.
 func (i *Interview) CopyDown(rows []Row, heads []string) {
 	for n := 1; n < len(rows); n++ {
 		row, before := rows[n], rows[n-1]

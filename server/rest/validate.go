@@ -8,9 +8,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Misfits judges what a command of an administrator brings by the rules of the API, whose input it is. It returns what is wrong by the
-// names of the fields.
-func Misfits(in any) (map[string]string, error) {
+// FieldErrors validates a value against the API's schema of its type, for command-line tools that bypass the API. It
+// returns Chinese messages by field name.
+func FieldErrors(in any) (map[string]string, error) {
 	text, err := json.Marshal(in)
 	if err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// What stands among the rows of a table without being one.
+// Patterns of rows that are not data: totals, units and signatures.
 var (
 	total      = regexp.MustCompile(`(?i)^(.{0,12}(合计|总计|小计|共计|累计)([:：0-9共].*)?|(sub)?total:?)$`)
 	onlyTotal  = regexp.MustCompile(`^(合计|总计|小计|共计|累计)[:：]?$`)
@@ -15,15 +15,15 @@ var (
 	signature  = regexp.MustCompile(`^(制表|填表|填报|制单|审核|复核|审批|经办|负责人|签字|签名|签章|盖章|打印|日期|(附|备)?注[:：0-9]|(附|备)注$|说明[:：]|第[0-9一二三四五六七八九十]+页|共[0-9]+页)`)
 )
 
-// What is counted, and not noted row by row.
+// Skipped rows that are counted rather than noted one by one.
 const (
 	repeatedHeadings = "headings"
 	nothing          = "nothing" // in the columns that are read: a number in front of each row, and no more
 )
 
-// besides tells what a row is that is none of the table, in Chinese; empty: it is one. Only a row that lacks what every row must have is
-// taken for something else.
-func (f *finder) besides(s *found, l line) string {
+// skipReason returns in Chinese why a row is not data, or "" if it is. Only a row that lacks a required value, or is
+// plainly a total, is skipped.
+func (f *finder) skipReason(s *matchedSheet, l line) string {
 	if s.isHeading(l) {
 		return repeatedHeadings
 	}
@@ -70,8 +70,8 @@ func (f *finder) besides(s *found, l line) string {
 	return ""
 }
 
-// isHeading tells of the headings on a later page: no cell says anything else than they do.
-func (s *found) isHeading(l line) bool {
+// isHeading reports whether a row repeats the headings, as on a later page.
+func (s *matchedSheet) isHeading(l line) bool {
 	head := s.rows[s.top].cells
 	alike := 0
 	for at, c := range l.cells {
@@ -86,8 +86,8 @@ func (s *found) isHeading(l line) bool {
 	return alike > 1
 }
 
-// isTitle tells of a row above the headings that stands on a later page too.
-func (s *found) isTitle(l line) bool {
+// isTitle reports whether a row repeats one above the headings, as on a later page.
+func (s *matchedSheet) isTitle(l line) bool {
 	return slices.ContainsFunc(s.rows[:s.top], func(above line) bool {
 		return slices.EqualFunc(above.cells, l.cells, func(a, b Cell) bool { return a.Text == b.Text })
 	})

@@ -28,7 +28,7 @@ type people struct {
 	kinds kinds
 }
 
-// StartCase implements cases.Commands: the store wants the prefix of the number, which the catalogue knows.
+// StartCase implements cases.Commands. It adds the prefix of the case number from the catalogue.
 func (p people) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{
@@ -36,7 +36,7 @@ func (p people) StartCase(ctx context.Context, f cases.Filed) (record.Command, b
 	})
 }
 
-// SaveCalendarYear implements admin.People. Open cases then reckon their provisional deadlines anew.
+// SaveCalendarYear implements admin.People. Open cases then recompute their provisional deadlines.
 func (p people) SaveCalendarYear(ctx context.Context, table calendar.YearTable) error {
 	if _, err := p.Store.SaveCalendarYear(ctx, table); err != nil {
 		return err

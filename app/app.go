@@ -1,4 +1,5 @@
-// Package app is the one place where the packages are joined: a program is a value with Run and Close that tests start too.
+// Package app wires the packages into a program: it reads the settings, opens the database and the engine, and builds the modules listed
+// in modules.go. Commands and tests both start it with New.
 package app
 
 import (
@@ -20,10 +21,10 @@ import (
 	"gongzhi/store"
 )
 
-// SweepsNamespace is the namespace of the housekeeping beside that of the cases: how long histories are kept is said for a namespace.
+// SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
 func SweepsNamespace(namespace string) string { return namespace + "-sweeps" }
 
-// Parts says what a program consists of.
+// Parts selects the components of a program.
 type Parts struct {
 	Server bool // API and console
 	Worker bool // cases and housekeeping
@@ -35,7 +36,7 @@ type Parts struct {
 	Procedures []Procedure
 }
 
-// Demo makes a program a demonstration: virtual time, known passwords. It is refused everywhere else.
+// Demo configures a demonstration: virtual time and known passwords. A production program refuses its database.
 type Demo struct {
 	Now      time.Time // where virtual time begins
 	Speed    int64
@@ -46,7 +47,7 @@ type Demo struct {
 	Seed func(ctx context.Context, s *store.Store) error
 }
 
-// App is a running program. Close ends it in the reverse order of its making.
+// App is a running program.
 type App struct {
 	Addr    string // of the API, once it runs
 	Metrics string // where its measures are, if it has any
@@ -70,7 +71,7 @@ func (a *App) onClose(name string, f func(context.Context) error) {
 	a.ending = append(a.ending, resource{name, f})
 }
 
-// New makes and starts a program. When it fails nothing is left running.
+// New builds and starts a program. When it fails, nothing is left running.
 func New(ctx context.Context, cfg Config, p Parts) (*App, error) {
 	if err := cfg.Check(p.Server, p.Worker); err != nil {
 		return nil, err

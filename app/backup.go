@@ -18,7 +18,7 @@ import (
 	"gongzhi/store/dump"
 )
 
-// WriteBackup writes a zip file that only its owner reads. It gets its name when it is whole.
+// WriteBackup writes a zip file that only its owner can read. It is renamed into place when complete.
 func WriteBackup(to string, fill func(create func(name string) (io.Writer, error)) error) error {
 	if _, err := os.Lstat(to); err == nil {
 		return fmt.Errorf("%s 已经存在，没有覆盖", to)
@@ -120,7 +120,7 @@ func copyFiles(ctx context.Context, bucket *blob.Bucket, create func(string) (io
 	}
 }
 
-// Restore fills the empty databases and the bucket of the settings from a backup, and verifies all that it has brought.
+// Restore loads a backup into the configured empty databases and bucket, and verifies the result.
 func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error {
 	archive, err := zip.OpenReader(from)
 	if err != nil {

@@ -36,7 +36,7 @@ type openCases interface {
 // teller signals cases.
 type teller func(ctx context.Context, numbers []string, signal string, payload any) error
 
-// Mapping is the clock as filings carry it.
+// Mapping returns the mapping from engine time to case time that filings carry.
 func (k *clock) Mapping() procedure.Clock {
 	if k.skipped != nil {
 		return procedure.Clock{Since: k.skipped.EngineNow(), At: k.skipped.CaseNow(), Speed: 1}

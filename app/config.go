@@ -17,7 +17,7 @@ import (
 	"gongzhi/server/auth"
 )
 
-// Config says what the program needs to know from outside. Load reads it from the environment; secrets may come from files.
+// Config holds the program's settings. Load reads them from the environment; secrets may come from files.
 type Config struct {
 	DatabaseURL       string // GONGZHI_DATABASE_URL: sqlite:/path or postgres://…
 	TemporalAddress   string // GONGZHI_TEMPORAL_ADDRESS
@@ -154,7 +154,7 @@ func Load(getenv func(string) string) (Config, error) {
 	return c, errors.Join(errs...)
 }
 
-// Check refuses what cannot work. need names the parts the program has: server, worker.
+// Check validates the settings for the parts that the program has.
 func (c Config) Check(server, worker bool) error {
 	var errs []error
 	if c.DatabaseURL == "" {

@@ -65,7 +65,7 @@ func tryBucket(ctx context.Context, b *blob.Bucket) error {
 // blobs keeps contents in a bucket: a folder or an S3-compatible store.
 type blobs struct{ bucket *blob.Bucket }
 
-// Put implements server.Blobs. In a folder the content and its name are on disk when it returns: fileblob sees to neither.
+// Put stores a file's content. In a folder it also syncs file and directory, which fileblob does not.
 func (b blobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
 	ctx, discard := context.WithCancel(ctx)
 	defer discard()
@@ -109,7 +109,7 @@ func (b blobs) Delete(ctx context.Context, key string) error {
 	return nil
 }
 
-// Open implements server.Blobs. A content that is not the one that was put there is handed to nobody.
+// Open returns a file's content, and refuses one that does not match its hash.
 func (b blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
 	content, err := b.bucket.ReadAll(ctx, key)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/ops"
 )
 
-// SkippedTime is a clock that its owner moves.
+// SkippedTime is a virtual clock that the caller advances.
 type SkippedTime interface {
 	// CaseNow is the time of cases.
 	CaseNow() time.Time
@@ -22,8 +22,8 @@ type SkippedTime interface {
 	EngineNow() time.Time
 }
 
-// InProcess is the program without listener, workers and background work. Whoever holds it sends the requests, runs the workflows with
-// their activities, and moves the time: the simulator does.
+// InProcess is the program without listener, workers and background work. The caller, such as the simulator, sends requests, runs workflows
+// and activities, and advances time.
 type InProcess struct {
 	*App
 	Handler http.Handler
@@ -35,7 +35,7 @@ type InProcess struct {
 	Detectors []ops.Detector
 }
 
-// NewInProcess joins the same packages as New does, on a Temporal client and a clock of the caller's. It leaves out the features named in without.
+// NewInProcess wires the same packages as New, on the caller's Temporal client and clock. It leaves out the features named in without.
 func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string) (_ *InProcess, err error) {
 	a := &App{log: log}
 	defer func() {

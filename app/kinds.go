@@ -14,7 +14,7 @@ import (
 	"gongzhi/workflows"
 )
 
-// Procedure is one that a program has beside those of the catalogue, with its order and the judge of its applications.
+// Procedure is a procedure added to the catalogue, with its workflow and its intake.
 type Procedure struct {
 	procedure.Procedure
 	Carry  workflows.Func

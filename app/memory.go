@@ -10,11 +10,11 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 )
 
-// SoftMemory is how much memory a program tries to keep to. A roll of a million lines that becomes voters leaves much behind for a
-// moment; near the limit it is swept up at once instead of when the heap has doubled. It is no wall: what is in use may exceed it.
+// SoftMemory is the soft memory limit of the Go runtime. Freezing a roll of a million lines makes much garbage; near the limit it is collected
+// at once instead of when the heap has doubled. Live data may exceed the limit.
 const SoftMemory = 768 << 20
 
-// MaxMemory is how far the limit gives way while there is more to do than fits.
+// MaxMemory is how far the soft limit may be raised under load.
 const MaxMemory = 3 << 30
 
 // A worker keeps the cases in memory that last moved, at some 50 KiB each: up to a third of the limit is for them. Were it all of
@@ -24,9 +24,8 @@ const (
 	maxCases = 10_000 // what the SDK keeps by itself
 )
 
-// KeepMemory sets the soft limit of this process, and what of it is for cases. The limit gives way while the program would do little
-// but sweep, as when thousands of cases move in one morning; one that GOMEMLIMIT sets does not. Until ctx ends, a program at rest
-// gives back what its work has left behind.
+// KeepMemory sets the process's soft memory limit and the share for cached cases. It raises the limit while garbage collection would dominate,
+// unless GOMEMLIMIT set it. Until ctx ends, an idle program returns free memory to the system.
 func KeepMemory(ctx context.Context) {
 	l := limit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {

@@ -21,7 +21,7 @@ type repairer struct {
 	features []module.Module // set by assemble
 }
 
-// Retry has the unfinished activities of a case tried again at once. The next sweep asks the engine whether they still fail.
+// Retry retries the unfinished activities of a case at once. The next sweep asks the engine whether they still fail.
 func (m repairer) Retry(ctx context.Context, number string, by record.Hand) error {
 	if err := m.Machine.Retry(ctx, number, by); err != nil {
 		return err
@@ -29,8 +29,8 @@ func (m repairer) Retry(ctx context.Context, number string, by record.Hand) erro
 	return m.store.DoubtFaults(ctx, number)
 }
 
-// Reconcile makes engine and record agree: what people see is folded anew from the record, and a case that has ended in the engine
-// without saying so is closed on record, in the name of whoever asked for it.
+// Reconcile makes engine and event log agree. It rebuilds the case's projections, and closes a case whose workflow ended without recording it,
+// in the name of whoever asked.
 func (m repairer) Reconcile(ctx context.Context, number string, by record.Hand) error {
 	err := m.store.Refold(ctx, number)
 	var refusal *procedure.Error

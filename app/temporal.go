@@ -12,7 +12,7 @@ import (
 	sdklog "go.temporal.io/sdk/log"
 )
 
-// TemporalAccess is how Temporal and the program know each other. Any of its fields turns TLS on.
+// TemporalAccess holds the credentials for Temporal. Any of its fields turns TLS on.
 type TemporalAccess struct {
 	TLS       string // GONGZHI_TEMPORAL_TLS: "yes"
 	CA        string // GONGZHI_TEMPORAL_CA: PEM; empty: whom the machine trusts

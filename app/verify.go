@@ -13,8 +13,8 @@ import (
 	"gongzhi/store"
 )
 
-// VerifyAll checks the record of every case, that of deeds, and the files of cases at an address, if one is given. It names all that is
-// wrong, not only the first.
+// VerifyAll verifies the event log of every case, the audit log, and the files at filesAt, if given. It reports every fault, not only the
+// first.
 func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt string) error {
 	wrong := 0
 	say := func(format string, args ...any) {

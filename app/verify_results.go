@@ -19,7 +19,7 @@ import (
 	"gongzhi/store"
 )
 
-// WrongResults is the number of cases whose record is whole, and whose result breaks a rule.
+// WrongResults is the number of cases whose event log is intact but whose result breaks a rule.
 type WrongResults int
 
 func (n WrongResults) Error() string {

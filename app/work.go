@@ -89,9 +89,8 @@ func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
 		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind}
 }
 
-// Pollers is how many workflow tasks of cases a worker asks for at once. With few, thousands of cases whose deadlines fall on the same
-// morning lie waiting to be asked for: what a worker has not taken within five seconds is replayed by another, for nothing, and what a
-// person does waits behind it. With enough the timers wait instead, each until its case can be worked on at once.
+// Pollers is how many workflow tasks of cases a worker polls for at once. With few, thousands of deadlines on one morning build a backlog: a
+// task not taken within five seconds is replayed on another worker, and users' actions wait behind it. With enough, timers wait instead.
 const Pollers = 32
 
 // rarely is the interval of schedules that are prompted when they have something to do.
@@ -139,7 +138,7 @@ func (a *App) arrive(ctx context.Context, cfg Config, c clients) error {
 	return nil
 }
 
-// TakeOver gives all work to the workers that are this program with these settings.
+// TakeOver routes all work to the workers of this program version.
 func TakeOver(ctx context.Context, cfg Config) error {
 	a := &App{log: slog.Default()}
 	for _, namespace := range []string{cfg.TemporalNamespace, SweepsNamespace(cfg.TemporalNamespace)} {

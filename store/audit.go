@@ -65,12 +65,12 @@ type auditChainRow struct {
 
 func (auditChainRow) TableName() string { return "deed_chain" }
 
-// WriteAudit writes a line about something that changes nothing here: somebody signed in, or was refused.
+// WriteAudit appends an audit entry for an action that changes no data, such as a sign-in or a refusal.
 func (s *Store) WriteAudit(ctx context.Context, d record.AuditEntry) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return audit(tx, d) })
 }
 
-// WriteDailyAudit writes a line unless the same person has done the same to the same thing on that day.
+// WriteDailyAudit appends an audit entry unless the same person did the same to the same object on that day.
 func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(ctx)
 	if !known {

@@ -12,7 +12,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// AuditEntries gives what was done outside of cases, the newest first.
+// AuditEntries lists the audit log, newest first.
 func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error) {
 	var page record.Page[record.AuditEntry]
 	q := r.db.Read(ctx).Order("seq DESC")
@@ -56,7 +56,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 	return page, err
 }
 
-// VerifyAuditLog computes the hash of every line of the record of deeds again, from where it begins to where it ends.
+// VerifyAuditLog recomputes and checks the hash chain of the audit log.
 func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error) {
 	v := record.Verification{Broken: []record.Break{}}
 	var moment []*sql.TxOptions // it may go on meanwhile; a transaction of SQLite is of one moment anyway

@@ -44,8 +44,7 @@ func (s *Store) SaveCalendarYear(ctx context.Context, table calendar.YearTable) 
 	return s.saveCalendar(ctx, strconv.Itoa(table.Year), func(current *calendar.Calendar) (*calendar.Calendar, error) { return current.With(table) })
 }
 
-// AddReleasedYears adds to a calendar that was saved the years that the program has learnt since: the saved one was made of those of
-// its day. What an administrator loaded stays as he loaded it.
+// AddReleasedYears adds to a saved calendar the years that newer releases bring. Years that an administrator loaded stay unchanged.
 func (s *Store) AddReleasedYears(ctx context.Context) error {
 	_, err := s.saveCalendar(ctx, "", func(current *calendar.Calendar) (*calendar.Calendar, error) {
 		for _, table := range calendar.Official().Years() {
@@ -124,8 +123,8 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 	return nil, db.NotFound(CodeCalendar, "没有版本为 %.40q 的工作日历", version)
 }
 
-// RunningDeadlines lists the deadlines that run in the open cases of a scope, in the order of the cases. One whose clock stands is
-// none of them: it is reckoned when the clock goes on.
+// RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they are recomputed when
+// they resume.
 func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record.RunningDeadline, error) {
 	c := seen(s, casesTable, "number")
 	var list []record.RunningDeadline

@@ -204,7 +204,7 @@ func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, e
 	return list, err
 }
 
-// OpenWaits returns the waits that go on in some cases, those that began first before others.
+// OpenWaits returns the open waits of some cases, oldest first.
 func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error) {
 	if len(numbers) == 0 {
 		return nil, nil
@@ -253,7 +253,7 @@ func bodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	return db.Convert(rows, func(row bodyRow) (V, error) { return db.Decode[V](row.Body) })
 }
 
-// Events returns the record of a case after an event, in order; limit 0 returns all.
+// Events returns the events of a case after a sequence number, in order; limit 0 returns all.
 func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error) {
 	if limit <= 0 {
 		limit = -1

@@ -27,7 +27,7 @@ type attachmentRow struct {
 
 func (attachmentRow) TableName() string { return "attachments" }
 
-// SaveAttachment keeps the description of an uploaded file, under a new id unless it has one. It belongs to no case until a command uses it.
+// SaveAttachment stores the metadata of an uploaded file, under a new id unless it has one. It belongs to no case until a command uses it.
 func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 	if err := db.CheckText(a.ID, a.Name, a.Type, a.ByName); err != nil {
 		return err

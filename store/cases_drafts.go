@@ -27,8 +27,8 @@ type draftRow struct {
 
 func (draftRow) TableName() string { return "drafts" }
 
-// SaveDraft keeps a form that is not sent yet. Version 0 makes a new one; any other must be the version last saved,
-// else CodeStale: somebody (or another window) saved in between. It returns the draft with its new version.
+// SaveDraft stores an unsent form. Version 0 makes a new one; any other must be the version last saved, else CodeStale: somebody (or another
+// window) saved in between. It returns the draft with its new version.
 func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
 	if err := db.CheckText(d.ID, d.Title, string(d.Form)); err != nil {
 		return record.Draft{}, err
@@ -109,8 +109,7 @@ func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, erro
 	return row.draft()
 }
 
-// KeepOpinion keeps as a draft what a person wrote with an action that was refused. What was kept of the same task before gives
-// way to it.
+// KeepOpinion saves the text of a refused action as a draft, replacing the task's earlier one.
 func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	all := record.Scope{{Everything: true}}
 	kase, err := s.Case(ctx, all, c.Case)

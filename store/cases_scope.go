@@ -182,7 +182,7 @@ func containing(q *gorm.DB, column, text string) *gorm.DB {
 	return db.Containing(q, column, record.Searched(text), text)
 }
 
-// Visible tells which of the cases a scope sees, for the feed.
+// Visible returns which of the cases a scope may see, for the change feed.
 func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) (map[string]bool, error) {
 	if len(numbers) == 0 {
 		return nil, nil

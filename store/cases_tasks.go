@@ -72,8 +72,8 @@ func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	return o, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due 或 opened", f.Sort)
 }
 
-// Tasks lists one box, a page at a time: 待办 are open tasks in the court of the scope, 已办 what its people answered,
-// 超期 the open tasks past their deadline in all cases that it sees.
+// Tasks lists one inbox, a page at a time: 待办 are the open tasks assigned to the scope, 已办 those that its people answered, 超期 the overdue
+// tasks of all cases that it sees.
 func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
 	o, err := taskOrderOf(f)

@@ -37,7 +37,7 @@ type definitionVersionRow struct {
 
 func (definitionVersionRow) TableName() string { return "definition_versions" }
 
-// Definitions are those of a district, in the order of their kinds.
+// Definitions returns a district's definitions, sorted by kind.
 func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Definition, error) {
 	var rows []definitionRow
 	if err := r.db.Read(ctx).Where("district = ?", district).Order("kind").Find(&rows).Error; err != nil {
@@ -54,7 +54,7 @@ func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Def
 	return all, nil
 }
 
-// DefinitionVersions are all that were published of a kind, the first one first.
+// DefinitionVersions returns all published versions of a kind, oldest first.
 func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error) {
 	var rows []definitionVersionRow
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {
@@ -80,8 +80,8 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	return all, nil
 }
 
-// SaveDefinition writes one in the place of the revision that it names; revision 0 is new. With it goes a version that is published, and
-// a line for the record unless that is empty. One that has neither draft nor version is removed.
+// SaveDefinition replaces the revision that the definition names; revision 0 creates it. The same transaction stores a published version and
+// an audit entry, if given. A definition with neither draft nor version is deleted.
 func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, entry record.AuditEntry) error {
 	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
 		return err

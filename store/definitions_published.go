@@ -33,7 +33,7 @@ func newPublished(compiled []procedure.Procedure) *published {
 // Catalog lists the procedures of the program, and behind them the newest version of each that a district has published.
 func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
 
-// ReadPublished takes up what has been published or retired since it was last called, also by other programs.
+// ReadPublished reloads the definitions that any process has published or retired since the last call.
 func (r *Reader) ReadPublished(ctx context.Context) error {
 	r.published.reading.Lock()
 	defer r.published.reading.Unlock()
@@ -67,7 +67,7 @@ func (r *Reader) ReadPublished(ctx context.Context) error {
 	return nil
 }
 
-// Published is one version of a definition; nil: there is none.
+// Published returns one version of a definition, or nil.
 func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error) {
 	known := func() *flow.Published {
 		if versions := r.published.last.Load().versions[kind]; version >= 1 && version <= len(versions) {
@@ -82,7 +82,7 @@ func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int
 	return known(), err
 }
 
-// Pinned is a filing with the text of its definition, as its workflow needs it. One of a procedure in Go stays as it is.
+// Pinned returns the filing with the text of its definition, as its workflow needs it. Filings of Go procedures are unchanged.
 func (r *Reader) Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
 	if f.Definition == "" {
 		return f, nil

@@ -19,7 +19,7 @@ type indicatorSheetRow struct {
 
 func (indicatorSheetRow) TableName() string { return "indicator_sheets" }
 
-// IndicatorSheet is the sheet of a district: its own, or the default.
+// IndicatorSheet returns a district's indicator sheet, or the default.
 func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error) {
 	var row indicatorSheetRow
 	if err := r.db.Read(ctx).Where("district = ?", district).Limit(1).Find(&row).Error; err != nil {
@@ -32,8 +32,7 @@ func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicator
 	return indicators.Sheet{Version: row.Version, Systems: systems}, err
 }
 
-// SaveIndicatorSheet puts a sheet in the place of the version that it names, and notes the changes as a deed. indicators.CodeMoved when
-// that version is not the present one.
+// SaveIndicatorSheet replaces the version that the sheet names and audits the changes; indicators.CodeMoved if that version is stale.
 func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error {
 	body, err := db.Encode(sheet.Systems)
 	if err != nil {

@@ -102,8 +102,8 @@ func numbered(version string, changes []procedure.ListChange) []procedure.ListCh
 // listCounter numbers the versions of a district's list among the counters of cases.
 const listCounter = "list"
 
-// AllocateListVersion gives the next version of a district's list and the version it builds on: 2026.3 after 2026.2.
-// The same key (case and step) always gets the same answer.
+// AllocateListVersion returns the next version of a district's list and its base: 2026.3 after 2026.2. The same key (case and step) always
+// gets the same answer.
 func (s *Store) AllocateListVersion(
 	ctx context.Context, district string, year int, key string,
 ) (version, base string, err error) {

@@ -11,13 +11,12 @@ import (
 	"gongzhi/store/db"
 )
 
-// ImportList keeps a version with all its items, such as the list a district begins with.
+// ImportList stores a version with all its items, such as a district's first list.
 func (s *Store) ImportList(ctx context.Context, v record.ListVersion) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return importList(tx, v) })
 }
 
-// BringList keeps a list that the office brings as the next version. It refuses with CodeListMoved when the list in force is no longer
-// the one that v was compared with (Base, empty for none).
+// BringList stores an imported list as the next version. It returns CodeListMoved if the list in force is no longer v.Base (empty for none).
 func (s *Store) BringList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		year := calendar.DateOf(v.Published).Year

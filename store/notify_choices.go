@@ -59,7 +59,7 @@ func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	return choices, nil
 }
 
-// NotifyChoice is how a user wants to be told.
+// NotifyChoice returns a user's notification preferences.
 func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, error) {
 	choices, err := choicesOf(r.db.Read(ctx), []string{user})
 	if err != nil {
@@ -68,7 +68,7 @@ func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, 
 	return r.vault.openChoice(user, choices[user])
 }
 
-// SaveNotifyChoice keeps how a user wants to be told.
+// SaveNotifyChoice stores a user's notification preferences.
 func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error {
 	if err := c.Check(); err != nil {
 		return err
@@ -83,7 +83,7 @@ func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choi
 	return nil
 }
 
-// NotifyTemplates gives the templates that an administrator has changed, or has put back: these have no words of their own.
+// NotifyTemplates returns the templates that an administrator has changed or reset. Reset ones have no text.
 func (r *Reader) NotifyTemplates(ctx context.Context) ([]notify.Edit, error) {
 	return editedTemplates(r.db.Read(ctx))
 }
@@ -106,8 +106,8 @@ func editedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 	return list, nil
 }
 
-// SaveNotifyTemplate changes the words of a kind of message from now on; what is made already keeps its words. Saving the words
-// that the program brings forgets the change: a later program may bring better ones.
+// SaveNotifyTemplate changes the text of future messages of a kind. Saving the default text removes the override, so later releases can update
+// it.
 func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error {
 	if _, err := t.Parse(); err != nil {
 		return err
@@ -155,7 +155,7 @@ func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	return words, nil
 }
 
-// NotifyWords gives the words of one kind of message.
+// NotifyWords returns the template of one kind of message.
 func (r *Reader) NotifyWords(ctx context.Context, k notify.Kind) (notify.Words, error) {
 	words, err := allWords(r.db.Read(ctx))
 	return words[k], err

@@ -96,8 +96,7 @@ func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
 	return n > 0, nil
 }
 
-// ClaimDeliveries gives deliveries that are to be sent now to one sender, until a moment of engine time: whoever has not settled
-// them by then has lost them. A delivery whose task was done in the meantime is dropped.
+// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]choiceDoc
@@ -158,7 +157,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	return list, nil
 }
 
-// SettleDeliveries writes how attempts ended. What the claim does not hold any more stays as it is.
+// SettleDeliveries stores the outcomes of attempts. Deliveries whose lease was lost are unchanged.
 func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		for part := range slices.Chunk(results, 100) {

@@ -17,8 +17,8 @@ import (
 // fanBatch is how many messages one transaction fans out.
 const fanBatch = 500
 
-// FanOut makes the deliveries of messages that wait in the outbox, at most 500 messages in one transaction: for whoever holds the
-// post today, and whoever looks after it. It is one at a time in all processes.
+// FanOut turns messages of the outbox into deliveries to today's holders of the post and their deputies, at most 500 messages in one
+// transaction. Only one process runs it at a time.
 func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
 	var out notify.Fanned
 	err := s.db.Script(ctx, func(c *db.Script) error {

@@ -76,7 +76,7 @@ func (o *outbox) write(c *db.Script) error {
 	return nil
 }
 
-// Tell puts messages into the outbox that no event causes. One whose source and holder are there already is passed over.
+// Tell queues messages that no event causes. It skips those whose source and holder are there already.
 func (s *Store) Tell(ctx context.Context, list []notify.Message) error {
 	return s.db.Script(ctx, func(c *db.Script) error { return Enqueue(c, list) })
 }

@@ -85,8 +85,8 @@ func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	return n, nil
 }
 
-// ReadMessage notes that a user has read a message, at a moment of case time. Reading it again changes nothing. CodeMessage when
-// the user has no such message.
+// ReadMessage marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
+// message.
 func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) error {
 	mine := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
@@ -108,8 +108,7 @@ func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) 
 	return nil
 }
 
-// ReadMessages notes that a user has read all messages up to one, which is the newest that the user has seen: what came in
-// meanwhile stays unread.
+// ReadMessages marks a user's messages as read, up to the newest that the user has seen.
 func (s *Store) ReadMessages(ctx context.Context, user, through string, at time.Time) error {
 	var row deliveryRow
 	tx := s.db.Write(ctx)
@@ -146,7 +145,7 @@ func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[stri
 	return users, last, nil
 }
 
-// LastMessage is the number of the newest delivery.
+// LastMessage returns the number of the newest delivery.
 func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 	var last int64
 	if err := r.db.Read(ctx).Raw("SELECT last FROM outbox_head WHERE id = 1").Row().Scan(&last); err != nil {
@@ -155,7 +154,7 @@ func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 	return last, nil
 }
 
-// NotifyBacklog is what waits, and what went wrong.
+// NotifyBacklog counts the pending and the failed deliveries.
 func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error) {
 	var b notify.Backlog
 	var ran sql.NullInt64
@@ -202,7 +201,7 @@ func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery,
 	return db.Convert(rows, deliveryRow.delivery)
 }
 
-// RetryDelivery sends a delivery of a case again that was given up. CodeDelivery when it was not.
+// RetryDelivery queues a failed delivery of a case again; CodeDelivery if it has not failed.
 func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.Time) error {
 	result := s.db.Write(ctx).Model(&deliveryRow{}).Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
 		Updates(map[string]any{"state": string(notify.Queued), "attempts": 0, "began": db.Never, "next_at": db.Micros(now), "reason": ""})

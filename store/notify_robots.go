@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// ReserveRobot takes places for messages to a robot, of which it takes so many in any minute. It gives how many of the wanted may go
-// now, and the engine time at which the next place is free. All programs share the places.
+// ReserveRobot takes slots of a chat robot's per-minute rate limit, which all processes share. It returns how many messages may go now, and
+// the engine time of the next free slot.
 func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error) {
 	id := s.vault.nameOf(address)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -52,7 +52,7 @@ func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMin
 	return granted, free, err
 }
 
-// NoteRobot keeps why a robot refused the last message; empty: it took it.
+// NoteRobot stores why a robot refused the last message; empty means that it accepted it.
 func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time.Time) error {
 	err := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
 		ON CONFLICT (id) DO UPDATE SET refusal = excluded.refusal, refused = excluded.refused WHERE robots.refusal <> excluded.refusal`,
@@ -63,7 +63,7 @@ func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time
 	return nil
 }
 
-// RobotRefusal is why a robot refused the last message; empty: it took it, or was never sent one.
+// RobotRefusal returns why a robot refused the last message, or "".
 func (r *Reader) RobotRefusal(ctx context.Context, address string) (string, error) {
 	refusal := ""
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error { return rows.Scan(&refusal) },

@@ -167,7 +167,7 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	return row, nil
 }
 
-// Fold implements ops.Keeper. A run that began before the one stored last is dropped: what it saw may not be true any more.
+// Fold implements ops.Keeper. A run that began before the last stored one is stale, and dropped.
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {
@@ -281,8 +281,7 @@ func digestOf(cases []ops.Affected) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// ActOnIncident does what somebody wants to do with an incident that an area sees; CodeIncident for a foreign one as for an unknown
-// one.
+// ActOnIncident applies a user's action to an incident that an area sees; CodeIncident if it is unknown or not visible.
 func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
 	a.At = db.Clean(a.At)
 	err := s.db.Script(ctx, func(c *db.Script) error {

@@ -72,10 +72,10 @@ func (r batchItemRow) item() (ops.BatchItem, error) {
 		Plan: r.Plan, Text: r.Text, At: db.Moment(r.At)}, nil
 }
 
-// CodeBatch refuses a batch that is not there, or that somebody else watches over.
+// CodeBatch is the error code for a batch that is unknown or belongs to another area.
 const CodeBatch = "batch.not_found"
 
-// SaveBatch keeps a batch with its cases. The same id again is the same batch.
+// SaveBatch stores a batch with its cases. It is idempotent by id.
 func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchItem) error {
 	b.At = db.Clean(b.At)
 	row, err := newBatchRow(b)
@@ -199,7 +199,7 @@ func (r *Reader) BatchItems(
 	return page, err
 }
 
-// ActOnBatch does what somebody wants to do with a batch of an area. Acts on one batch come one after the other.
+// ActOnBatch applies a user's action to a batch of an area. Actions on one batch are serialised.
 func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (b ops.Batch, err error) {
 	a.At = db.Clean(a.At)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -230,7 +230,7 @@ func batchAudit(what string, b ops.Batch) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: differing(nil, "理由", "", b.Reason)}
 }
 
-// RunningBatches are the ids of the batches that somebody has to carry out.
+// RunningBatches returns the ids of the batches that need a worker.
 func (r *Reader) RunningBatches(ctx context.Context) ([]string, error) {
 	var ids []string
 	err := r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id").Pluck("id", &ids).Error
@@ -240,8 +240,8 @@ func (r *Reader) RunningBatches(ctx context.Context) ([]string, error) {
 	return ids, nil
 }
 
-// NextItem is the case of a batch whose turn it is: the first one that is planned; when there are none any more, the one without an
-// answer that was asked longest ago. found is false when each has its result.
+// NextItem returns the next case of a batch: the first planned one, or else the unanswered one that was sent longest ago. found is false when
+// all have a result.
 func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, found bool, err error) {
 	for _, state := range []ops.ItemState{ops.ItemPlanned, ops.ItemSent} {
 		var rows []batchItemRow
@@ -257,7 +257,7 @@ func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, f
 	return item, false, nil
 }
 
-// SettleItem notes what has become of a case of a batch. A result stands: what comes later changes nothing.
+// SettleItem stores the result for a case of a batch. The first result is final.
 func (s *Store) SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error {
 	err := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
 		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)}).Error

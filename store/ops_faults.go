@@ -31,7 +31,7 @@ func (r faultRow) fault() (record.Fault, error) {
 // longestError is how much of an error is kept.
 const longestError = 2000
 
-// NoteFault keeps that an activity has failed once more. First is that of the first note.
+// NoteFault records another failure of an activity, and keeps the time of the first.
 func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 	text := []rune(f.Error)
 	row := faultRow{CaseNumber: f.Case, Run: f.Run, Activity: f.Activity, Type: f.Type, Attempt: int64(f.Attempt),
@@ -46,7 +46,7 @@ func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 	return nil
 }
 
-// ClearFault forgets the fault of an activity that has come to an end.
+// ClearFault deletes the fault of an activity that has ended.
 func (s *Store) ClearFault(ctx context.Context, number, run, activity string) error {
 	err := s.db.Write(ctx).Delete(&faultRow{CaseNumber: number, Run: run, Activity: activity}).Error
 	if err != nil {
@@ -55,8 +55,8 @@ func (s *Store) ClearFault(ctx context.Context, number, run, activity string) er
 	return nil
 }
 
-// DoubtFaults says of the faults of a case that nobody has renewed them: what has been tried again at once begins to count anew, and
-// an activity that goes well at its first attempt clears no note.
+// DoubtFaults marks the faults of a case as stale before a manual retry: counting starts again, and an activity that succeeds at its first
+// attempt clears no fault.
 func (s *Store) DoubtFaults(ctx context.Context, number string) error {
 	err := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0).Error
 	if err != nil {

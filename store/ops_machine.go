@@ -13,7 +13,7 @@ import (
 
 // What is asked of the record where the engine is compared with it.
 
-// CaseTitles are the titles of cases by their numbers. Cases that are not on record are left out.
+// CaseTitles returns the titles of cases by number. Unknown cases are left out.
 func (r *Reader) CaseTitles(ctx context.Context, numbers []string) (map[string]string, error) {
 	titles := make(map[string]string, len(numbers))
 	for part := range slices.Chunk(numbers, 500) {
@@ -37,7 +37,7 @@ func (r *Reader) CountOpen(ctx context.Context) (int64, error) {
 	return n, nil
 }
 
-// EachOpenCase goes through the open cases. Since is when one last changed.
+// EachOpenCase iterates over the open cases. Since is when one last changed.
 func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error {
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
 		var number string
@@ -52,7 +52,7 @@ func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error 
 	return nil
 }
 
-// Standing is the state of a case on record; empty if there is none.
+// Standing returns the recorded state of a case, or "".
 func (r *Reader) Standing(ctx context.Context, number string) (procedure.CaseState, error) {
 	var states []string
 	if err := r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number).Pluck("state", &states).Error; err != nil {

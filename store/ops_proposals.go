@@ -48,7 +48,7 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose keeps a remedy until a second person has looked at it. The same id again is the same proposal.
+// Propose stores a remedy that needs a second person's approval. It is idempotent by id.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(kept{p, p.Post})
@@ -76,8 +76,7 @@ func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
 	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence, Changes: differing(nil, "理由", "", p.Reason)}
 }
 
-// Proposals lists what an area has waiting for a second person, the oldest first, or had decided, the newest first; at most limit of them,
-// from the one on that comes after a given id.
+// Proposals lists an area's pending proposals, oldest first, or its decided ones, newest first: at most limit, after a given id.
 func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error) {
 	than, direction := "<", " DESC"
 	if state == ops.Pending {

@@ -106,7 +106,7 @@ func (r *Reader) lastSeen(ctx context.Context) (map[string]int64, error) {
 	return seen, nil
 }
 
-// Runs are the last runs of all detectors, in the order of their kinds.
+// Runs returns the last run of each detector, sorted by kind.
 func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
 	var rows []runRow
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
@@ -176,7 +176,7 @@ func titled(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
 	})
 }
 
-// FirstCases are up to n cases of each incident that the scope sees, by the ids of the incidents.
+// FirstCases returns up to n visible cases of each incident, by incident id.
 func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n int) (map[string][]ops.Affected, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -210,7 +210,7 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 	return first, nil
 }
 
-// IncidentHistory is what became of an incident, oldest first.
+// IncidentHistory returns the changes of an incident, oldest first.
 func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error) {
 	var rows []entryRow
 	if err := r.db.Read(ctx).Where("incident = ?", id).Order("n").Find(&rows).Error; err != nil {
@@ -219,7 +219,7 @@ func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, e
 	return db.Convert(rows, entryRow.entry)
 }
 
-// IncidentCounts are the numbers of what is not over, and what came and went on the last days up to today.
+// IncidentCounts returns the numbers of live incidents, and of those opened and ended on each of the last days.
 func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error) {
 	var c ops.Counts
 	var rows []struct {

@@ -30,7 +30,7 @@ func (r viewRow) view() (ops.View, error) {
 // maxViews is how many views one person may keep.
 const maxViews = 100
 
-// SaveView keeps a view under its id, or changes it; CodeView when the id is somebody else's.
+// SaveView creates or updates a saved view; CodeView if the id is another user's.
 func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 	if err := db.CheckText(v.ID, v.Page, v.Name, v.Query); err != nil {
 		return v, err

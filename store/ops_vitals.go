@@ -41,7 +41,7 @@ func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, e
 	return n, oldest, nil
 }
 
-// StandingCauses are the causes of the incidents of a kind that are not over, or that somebody closed while their causes stood.
+// StandingCauses returns the causes of a kind's incidents that are live, or were closed while the cause persisted.
 func (r *Reader) StandingCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
 	var causes []string
 	err := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND (live OR quiet)", string(kind)).Order("cause").Pluck("cause", &causes).Error
@@ -51,7 +51,7 @@ func (r *Reader) StandingCauses(ctx context.Context, kind ops.Kind) ([]string, e
 	return causes, nil
 }
 
-// LiveIncidents counts what is not over, by kind.
+// LiveIncidents counts the live incidents by kind.
 func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) {
 	counts := map[ops.Kind]int64{}
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {

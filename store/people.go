@@ -184,13 +184,13 @@ func (s *Store) CreateAccount(ctx context.Context, u record.User, passwordHash s
 	})
 }
 
-// SetPassword replaces the hash of a user's password by one that he has chosen himself.
+// SetPassword stores the hash of a password that the user has chosen.
 func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error {
 	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
 }
 
-// ChangeUser writes what a change names, and nothing else: two administrators may change one account at the same time. An account
-// that is shut keeps its posts, and nobody mans them through it.
+// ChangeUser updates only the fields that the change sets, so concurrent changes do not overwrite each other. A disabled account keeps its
+// posts but does not staff them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeUser(tx, id, c) })
 }
@@ -241,7 +241,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	return auditUser(tx, old, c)
 }
 
-// ChangeUnit writes what a change names, and nothing else.
+// ChangeUnit updates only the fields that the change sets.
 func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange) error {
 	values := map[string]any{}
 	if c.Name != nil {

@@ -32,7 +32,7 @@ func (recoveryRow) TableName() string { return "factor_recoveries" }
 // factorOwner is whose a sealed secret is: it opens nothing in another row, nor as anything else that is sealed.
 func factorOwner(user string) string { return "factor " + user }
 
-// Factor gives the second factor of a person; the zero one when there is none.
+// Factor returns a user's second factor, or the zero value.
 func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) {
 	var row factorRow
 	err := s.db.Read(ctx).Where("user_id = ?", user).Take(&row).Error
@@ -57,7 +57,7 @@ func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) 
 	return f, nil
 }
 
-// PrepareFactor keeps a secret until a code of it has come. What is in use stays in use.
+// PrepareFactor stores a pending TOTP secret. The active one stays active.
 func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
 	sealed, err := s.vault.seal(secret, factorOwner(user))
 	if err != nil {
@@ -71,8 +71,8 @@ func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
 	return nil
 }
 
-// StartFactor puts the prepared secret in use, whose code of a step has come, with new recovery codes. It says false when another one has
-// been prepared since.
+// StartFactor activates the pending secret, with the time step of its first code and new recovery codes. It returns false if another secret
+// was prepared since.
 func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var row factorRow
@@ -133,7 +133,7 @@ func (s *Store) recoveryDigests(user, code string) (all []string) {
 	return all
 }
 
-// TakeStep accepts the code of a step, unless it or a later one was accepted before.
+// TakeStep accepts a TOTP time step unless it or a later one was used before.
 func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, error) {
 	result := s.db.Write(ctx).Model(&factorRow{}).Where("user_id = ? AND step < ?", user, step).Update("step", step)
 	if result.Error != nil {
@@ -142,7 +142,7 @@ func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, er
 	return result.RowsAffected == 1, nil
 }
 
-// TakeRecovery accepts a recovery code, which is used up by it.
+// TakeRecovery consumes a recovery code.
 func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, error) {
 	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
 	if result.Error != nil {
@@ -151,7 +151,7 @@ func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, erro
 	return result.RowsAffected == 1, nil
 }
 
-// DropFactor takes the second factor of a person away; CodeFactor when there is none.
+// DropFactor removes a user's second factor; CodeFactor if there is none.
 func (s *Store) DropFactor(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return dropFactor(tx, user) })
 }

@@ -28,8 +28,8 @@ func worded(q *gorm.DB, text string) *gorm.DB {
 	return q
 }
 
-// FindPeople finds those to whom something can be given: they have an open account and hold a post. It gives the first of them, with the posts
-// that count, and how many more there are. Colleagues of one's own unit come first.
+// FindPeople searches the active users who hold a post. It returns the first matches with their posts, colleagues of the own unit first, and
+// how many more there are.
 func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error) {
 	posts := func() *gorm.DB {
 		q := valid(held(r.db.Read(ctx)), f.Day).Where("users.disabled = ?", false)

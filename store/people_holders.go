@@ -96,8 +96,8 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 	return rows, nil
 }
 
-// Manned tells whether somebody can act for a holder on a civil day: an open account holds the post, or the person
-// named has an open account and any post that day.
+// Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, or the named person is active and
+// holds any post.
 func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
 	q := valid(r.db.Read(ctx).Table("posts"), day).
 		Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ?", false)

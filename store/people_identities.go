@@ -15,8 +15,8 @@ type identityRow struct{ Issuer, Subject, UserID string }
 
 func (identityRow) TableName() string { return "identities" }
 
-// Identified gives the account that is bound to a subject of an identity provider, or none. Without a subject it gives all of that provider
-// that have a session.
+// Identified returns the account bound to a subject of an identity provider, if any. Without a subject it returns all of that provider's
+// accounts that have a session.
 func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users []string, err error) {
 	q := r.db.Read(ctx).Model(&identityRow{}).Where(&identityRow{Issuer: issuer, Subject: subject})
 	if subject == "" {

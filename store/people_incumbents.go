@@ -40,7 +40,7 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 	return people, err
 }
 
-// OpenDesks gives the cases with open tasks, each with these tasks and with those that stood for a post which no unit had.
+// OpenDesks returns the cases with open tasks, each with these tasks and with those for a post that no unit had.
 func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	cases, err := gatherRows(ctx, r, "open cases", scanBody[record.Case], `SELECT body FROM cases WHERE open = TRUE ORDER BY number`)
 	if err != nil {
@@ -64,7 +64,7 @@ func (r *Reader) OpenDesks(ctx context.Context) ([]record.Desk, error) {
 	return desks, nil
 }
 
-// Filers tells who filed each of some cases, in which unit and post.
+// Filers returns who filed each case, with unit and post.
 func (r *Reader) Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error) {
 	filers := map[string]procedure.Actor{}
 	if len(numbers) == 0 {

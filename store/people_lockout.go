@@ -22,10 +22,9 @@ func (attemptRow) TableName() string { return "login_attempts" }
 // keepAttempts is how long attempts are kept: longer than any lock.
 const keepAttempts = 24 * time.Hour
 
-// LoginAttempt counts an attempt at a password. It is counted before the password is looked at, in one statement, so that
-// guesses side by side, in any number of processes, cannot pass the limit. n is its number in the row of attempts of which
-// none came later than within after the one before; 0 when the limit is reached and it may not be made: last is the moment
-// of the last one that was counted.
+// LoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
+// its position in the current series, whose attempts are at most within apart; 0 means that the limit is reached, and last is then the time of
+// the last counted attempt.
 func (s *Store) LoginAttempt(
 	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
 ) (n int, last time.Time, err error) {
@@ -53,7 +52,7 @@ func (s *Store) LoginAttempt(
 	return n, last, err
 }
 
-// DropLoginAttempt takes an attempt back whose password nobody looked at.
+// DropLoginAttempt uncounts an attempt whose password was never checked.
 func (s *Store) DropLoginAttempt(ctx context.Context, key string) error {
 	err := s.db.Write(ctx).Model(&attemptRow{}).Where("name = ? AND n > 0", key).Update("n", gorm.Expr("n - 1")).Error
 	if err != nil {
@@ -62,7 +61,7 @@ func (s *Store) DropLoginAttempt(ctx context.Context, key string) error {
 	return nil
 }
 
-// ClearLoginAttempts forgets the attempts under keys: the password was right.
+// ClearLoginAttempts resets the counters of keys after a successful sign-in.
 func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
 	if err := s.db.Write(ctx).Where("name IN ?", keys).Delete(&attemptRow{}).Error; err != nil {
 		return fmt.Errorf("forget the attempts: %w", err)

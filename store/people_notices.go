@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// SawNotice keeps which version of the notice about personal data an official was shown when he signed in.
+// SawNotice records which version of the privacy notice a user was shown at sign-in.
 func (s *Store) SawNotice(ctx context.Context, user string, version int) error {
 	err := s.db.Write(ctx).Exec("UPDATE users SET notice = ? WHERE id = ? AND notice < ?", version, user, version).Error
 	if err != nil {

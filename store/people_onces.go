@@ -28,9 +28,9 @@ const (
 	answerKept       = 24 * time.Hour // longer than anybody repeats a request
 )
 
-// ReserveKey reserves the key of a write that is not a command. fresh is true for whoever must do the work now: the first, or
-// the next one when a reservation has stood for a minute without an answer. A finished key gives its stored answer.
-// Another digest is refused with CodeIdempotent, an unfinished key with CodeRunning.
+// ReserveKey reserves the idempotency key of a write that is not a command. fresh is true if the caller must do the work: it is the first, or
+// an earlier reservation is a minute old without an answer. A finished key returns its stored answer. Another digest is refused with
+// CodeIdempotent, an unfinished key with CodeRunning.
 func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answer []byte, fresh bool, err error) {
 	now := s.now()
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -95,7 +95,7 @@ func (s *Store) FinishKey(ctx context.Context, user, key string, answer []byte) 
 	return nil
 }
 
-// ReleaseKey gives a key back after a refusal or a fault, so that it may be tried again.
+// ReleaseKey frees a key after a refusal or an error, so that the request can be retried.
 func (s *Store) ReleaseKey(ctx context.Context, user, key string) error {
 	err := s.db.Write(ctx).Where("user_id = ? AND id = ? AND done = ?", user, key, false).
 		Delete(&onceRow{}).Error

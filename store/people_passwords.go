@@ -35,7 +35,7 @@ func (s *Store) retirePassword(tx *gorm.DB, user string) error {
 	return nil
 }
 
-// FormerPasswords gives the hashes of the passwords that somebody had before the present one, the last one first.
+// FormerPasswords returns the hashes of a user's previous passwords, newest first.
 func (r *Reader) FormerPasswords(ctx context.Context, user string, limit int) ([]string, error) {
 	var hashes []string
 	err := r.db.Read(ctx).Model(&formerPasswordRow{}).Where("user_id = ?", user).Order("until DESC").Limit(limit).Pluck("hash", &hashes).Error

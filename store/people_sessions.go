@@ -45,7 +45,7 @@ func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expi
 	return x.Keep(ctx, "", token, data, expiry)
 }
 
-// Keep adds a session of a user or writes over it. One that has ended stays ended: a request that was under way does not bring it back.
+// Keep creates or updates a user's session. It does not revive an ended one, which a request in flight might try.
 func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error {
 	err := x.s.db.Write(ctx).Exec(`INSERT INTO sessions (token, user_id, data, expiry) VALUES (?, ?, ?, ?)
 		ON CONFLICT (token) DO UPDATE SET user_id = excluded.user_id, data = excluded.data, expiry = excluded.expiry WHERE sessions.expiry > ?`,
@@ -56,7 +56,7 @@ func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, exp
 	return nil
 }
 
-// Of gives the data of the sessions of a user by the names under which End knows them.
+// Of returns the data of a user's sessions, by the names that End takes.
 func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error) {
 	var rows []sessionRow
 	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.now())).Find(&rows).Error; err != nil {
@@ -115,8 +115,7 @@ func (x Sessions) Sweep(ctx context.Context) (int64, error) {
 	return result.RowsAffected, nil
 }
 
-// ClearLeftovers deletes sessions that have ended, login attempts of days ago, and what the record of deeds keeps no longer. Old request
-// keys go with the writes that follow them.
+// ClearLeftovers deletes ended sessions, old sign-in attempts and expired audit entries. Old idempotency keys are deleted by later writes.
 func (s *Store) ClearLeftovers(ctx context.Context) error {
 	if err := errors.Join(s.clearOldAttempts(ctx), s.clearOldAuditEntries(ctx)); err != nil {
 		return err

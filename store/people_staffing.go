@@ -11,8 +11,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Staff changes units, accounts and posts in one transaction, each with its line in the record of deeds. A post that its person has
-// meanwhile is not given twice.
+// Staff changes units, accounts and posts in one transaction, each with its audit entry. A post that the person holds already is not added
+// again.
 func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := lockAdmins(tx); err != nil { // two such changes wait for each other

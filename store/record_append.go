@@ -43,14 +43,10 @@ func newAppends(write func(ctx context.Context, list []*addition) error) *groupc
 	}
 }
 
-// Append adds events to the record of a case and folds them into what people see, in one transaction, which it may share
-// with the appends of other cases. It returns the number of the last event.
-//
-// Events that are already recorded are compared and passed over, so that a retry is harmless; CodeConflict when one
-// differs. CodeGap when the next number is missing. What a person wrote is joined from the stored command: to the first
-// event of the command that a person caused.
-//
-// When ctx ends first, the events may still be recorded.
+// Append appends events to a case's log and updates the projections, in one transaction that it may share with appends of other cases. It
+// returns the last sequence number. Events that are already stored are compared and skipped, so a retry is harmless: CodeConflict if one
+// differs, CodeGap if a number is missing. What a person wrote is copied from the stored command to the first event that the person caused. If
+// ctx ends first, the events may still be stored.
 func (s *Store) Append(ctx context.Context, number string, list []procedure.Event) (int64, error) {
 	list, err := prepare(number, list)
 	if err != nil {

@@ -26,8 +26,7 @@ func childOpened(f *fold, _ procedure.Event, p procedure.Child) error {
 // childTold changes nothing but the case's last event: why a child was refused, and how it ended, is read from the record itself.
 func childTold(*fold, procedure.Event, procedure.Child) error { return nil }
 
-// Family finds the cases that stand to a case as its parent, its children and its siblings, as far as the scope sees them. A case
-// without any has none: nil.
+// Family returns the parent, children and siblings of a case that the scope sees, or nil.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
 	of, err := r.kin(ctx, number)
 	if err != nil || of.Parent == "" && len(of.Children) == 0 {

@@ -107,7 +107,7 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing) error {
 	return nil
 }
 
-// Awaited tells whether a case was filed, and is not known to have begun or been refused.
+// Awaited reports whether a case was filed and has neither started nor been refused.
 func (r *Reader) Awaited(ctx context.Context, number string) (waits bool, err error) {
 	err = r.db.Read(ctx).Raw(`SELECT EXISTS (SELECT 1 FROM filings f JOIN commands c ON c.id = f.command
 		WHERE f.case_number = ? AND c.state = 'pending')`, number).Row().Scan(&waits)

@@ -48,7 +48,7 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 
 var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
 
-// PassOver makes sure that a number is not given again: a record that was restored alone has forgotten it.
+// PassOver advances the counter beyond a case number, which a restored database may not know.
 func (s *Store) PassOver(ctx context.Context, number string) error {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {
@@ -62,7 +62,7 @@ func (s *Store) PassOver(ctx context.Context, number string) error {
 	return nil // the counter is further
 }
 
-// LastStart is when the newest case on record began; 1970 without one.
+// LastStart returns when the newest case began, or 1970.
 func (r *Reader) LastStart(ctx context.Context) (time.Time, error) {
 	var last sql.NullInt64
 	err := r.db.Read(ctx).Raw("SELECT max(started_at) FROM cases").Row().Scan(&last)

@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Rebuild drops all projections and folds them again from the events, in one transaction: readers see the old rows until
-// the new ones are complete. It changes nothing unless a projection was wrong.
+// Rebuild recomputes all projections from the events in one transaction: readers see the old rows until the new ones are complete. It changes
+// nothing unless a projection was wrong.
 func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	began := s.now()
 	var report record.Rebuilt
@@ -47,7 +47,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	return report, err
 }
 
-// Refold folds what one case shows anew from its record, as Rebuild does for all. CodeCase for a case that has none.
+// Refold recomputes the projections of one case; CodeCase if it has no events.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		var known []chainRow

@@ -17,9 +17,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// StartCase takes a filing in: it gives the case the next number of its district, procedure and year (the civil year of
-// Command.At), keeps the form, and stores the command that starts the workflow. Repeating it with the same command id
-// and request returns the same number.
+// StartCase accepts a filing: it allocates the next number of its district, procedure and year (the civil year of Command.At), and stores the
+// form and the command that starts the workflow. Repeating it with the same command id and request returns the same number.
 func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored record.Command, fresh bool, err error) {
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
@@ -151,17 +150,17 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 	return nil
 }
 
-// Running are the applications of a kind under way in a district.
+// Running returns a district's open cases of a kind.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
 	return r.filed(ctx, "cases.open = ? AND cases.kind = ? AND cases.district = ?", true, string(kind), district)
 }
 
-// Concerning are the cases of some kinds in which a unit has ever held a task or a copy, or that it has filed, ended ones too, the oldest first.
+// Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
 func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	return r.filed(ctx, "cases.kind IN ? AND EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", kinds, unit)
 }
 
-// Mentioning are the cases of some kinds that a unit or its parent has filed with the unit's code in the application, the oldest first.
+// Mentioning returns the cases of some kinds that a unit or its parent has filed with the unit's code in the application, oldest first.
 func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	return r.filed(ctx, "cases.kind IN ? AND cases.unit IN (?, (SELECT u.parent FROM units AS u WHERE u.code = ?)) AND filings.form LIKE ?",
 		kinds, unit, unit, `%"`+unit+`"%`)

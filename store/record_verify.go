@@ -12,8 +12,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// VerifyCase computes the hash of every event of a case again and compares it with what was recorded, the chain with its
-// head, and the form with its hash. CodeCase when the case has no record.
+// VerifyCase checks the hash chain of a case's events, its head, and the hash of the form; CodeCase if it has no events.
 func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verification, error) {
 	v := record.Verification{Case: number, Broken: []record.Break{}}
 	tx := r.db.Read(ctx)
@@ -97,13 +96,13 @@ func verifyForm(tx *gorm.DB, v *record.Verification) error {
 	return nil
 }
 
-// Recorded gives the numbers of all cases that have a record or a page.
+// Recorded returns the numbers of all cases that have events or a projection.
 func (r *Reader) Recorded(ctx context.Context) (numbers []string, err error) {
 	err = r.db.Read(ctx).Raw("SELECT case_number FROM events UNION SELECT number FROM cases ORDER BY 1").Scan(&numbers).Error
 	return numbers, err
 }
 
-// CaseFiles gives case, name and hash of every file that a case has.
+// CaseFiles returns case, name and hash of every file attached to a case.
 func (r *Reader) CaseFiles(ctx context.Context) (files []record.Attachment, _ error) {
 	var rows []attachmentRow
 	err := r.db.Read(ctx).Select("case_number", "name", "sha256").Where("case_number <> ''").Order("case_number, id").Find(&rows).Error

@@ -34,7 +34,7 @@ func among(tx *gorm.DB, c condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
 }
 
-// Registers are those into which the cases of a district have written, the oldest first.
+// Registers returns the registers that a district's cases have written to, oldest first.
 func (r *Reader) Registers(ctx context.Context, district string) ([]record.Register, error) {
 	var shapes []struct{ Register, Heads, State string }
 	var counts []struct {
@@ -93,8 +93,8 @@ func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
 }
 
-// WholeRegister gives all rows that a filter leaves, in the order of RegisterRows, with no more of their cases than the numbers. They are
-// chosen at one moment: page by page, a row that is written meanwhile would move to the front and be missed.
+// WholeRegister returns all rows that match a filter, in the order of RegisterRows, with case numbers only. It reads one snapshot: paging
+// would miss rows written meanwhile.
 func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
 	tx := r.db.Read(ctx)
 	q, err := chosenRows(tx, f)

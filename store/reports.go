@@ -25,9 +25,8 @@ const yearBack = 400
 // longestPeriod is how many days a report may be about.
 const longestPeriod = 366
 
-// SpellSums adds up, in no order, what ended in a period in the court of the units that the scope oversees. Working days are those of
-// the calendar: the day on which something began does not count, the day on which it ended does, and those on which its clock stood do
-// not.
+// SpellSums totals the durations of what ended in a period at the units that the scope oversees, in no order. It counts working days, without
+// the first day and the days on which the clock was paused.
 func (r *Reader) SpellSums(
 	ctx context.Context, s record.Scope, cal *calendar.Calendar, f record.SpellFilter,
 ) ([]record.SpellSum, error) {

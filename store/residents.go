@@ -15,7 +15,7 @@ type residentCodeRow struct {
 
 func (residentCodeRow) TableName() string { return "resident_codes" }
 
-// KeepResidentCode keeps which command has filed the case of a code (查询码). It may be repeated.
+// KeepResidentCode links a resident's lookup code (查询码) to the command that filed the case. It is idempotent.
 func (s *Store) KeepResidentCode(ctx context.Context, digest, command string, notice int) error {
 	if err := s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&residentCodeRow{digest, command, notice}).Error; err != nil {
 		return fmt.Errorf("keep the code of a resident: %w", err)
@@ -23,7 +23,7 @@ func (s *Store) KeepResidentCode(ctx context.Context, digest, command string, no
 	return nil
 }
 
-// ResidentCommand is the command that has filed the case of a code; empty: there is none.
+// ResidentCommand returns the id of the command for a lookup code, or "".
 func (r *Reader) ResidentCommand(ctx context.Context, digest string) (string, error) {
 	var row residentCodeRow
 	if err := r.db.Read(ctx).Where("digest = ?", digest).Limit(1).Find(&row).Error; err != nil {

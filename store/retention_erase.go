@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// EraseExpired announces the parts of rolls whose periods are over, and erases those whose grace is over too: each whole or not at all, with
-// its line in the record of deeds. Now is case time. Several programs may do it at once.
+// EraseExpired announces the erasure of roll parts whose retention period is over, and erases those whose grace period is over too, each in
+// one transaction with its audit entry. now is case time. Several processes may run it at once.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
 	var errs []error
@@ -84,7 +84,7 @@ func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {
 	)
 }
 
-// RemoveErasedFiles has the contents of erased attachments removed. Equal contents are stored once: one that another attachment has stays.
+// RemoveErasedFiles deletes the contents of erased attachments, except those that another attachment shares.
 func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.Context, sha256 string) error) error {
 	var keys []string
 	err := errors.Join(

@@ -101,24 +101,24 @@ func (v *vault) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
 	return c, err
 }
 
-// SealWith gives the store the secret of the installation, before anything is read or written: what people entrust to it, and who is on the
-// rolls, is sealed with keys that come from it. Rows that hold it in plain text are sealed now.
+// SealWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.
+// Call it before any other use, and after the stores of the features are built.
 func (s *Store) SealWith(ctx context.Context, secret [32]byte) error {
 	return s.SealWithRing(ctx, seal.Only(secret))
 }
 
-// CaseSecret is the secret under which a case was filed; without a case, the installation's first.
+// CaseSecret returns the secret under which a case was filed; without a case, the installation's first.
 func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error) {
 	return s.safe.Secret(s.db.Read(ctx), number)
 }
 
-// Unlock gives the store the keys of what is encrypted in it. It writes nothing.
+// Unlock sets the encryption keys. It writes nothing.
 func (s *Store) Unlock(ring seal.Ring) {
 	s.vault = newVault(ring)
 	s.safe.Unlock(ring)
 }
 
-// SealWithRing is SealWith for an installation that may have changed its secret.
+// SealWithRing is SealWith for an installation that may have rotated its secret.
 func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 	s.Unlock(ring)
 	v := s.vault
@@ -163,7 +163,7 @@ func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 	return nil
 }
 
-// WipeFormer removes from the files of the database what SealWith has sealed in it. When it fails, the next start tries again.
+// WipeFormer removes from the database's files the plain text that SealWith has replaced. If it fails, the next start tries again.
 func (s *Store) WipeFormer(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }
 
 // HasSealed reports whether the database holds rolls or suppliers, which only the installation's secret decrypts. It names the tables

@@ -17,7 +17,7 @@ type settingRow struct {
 
 func (settingRow) TableName() string { return "settings" }
 
-// SaveSetting keeps a value under a name, such as the clock of a demo.
+// SaveSetting stores a named value, such as the clock of a demo.
 func (s *Store) SaveSetting(ctx context.Context, name, value string) error {
 	if err := db.Replace(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}).Error; err != nil {
 		return fmt.Errorf("save the setting: %w", err)
@@ -25,8 +25,7 @@ func (s *Store) SaveSetting(ctx context.Context, name, value string) error {
 	return nil
 }
 
-// KeepSetting keeps a value where there is none yet, and gives the one that is kept: of several programs that start together, the first
-// decides.
+// KeepSetting stores a value unless there is one, and returns the stored value: of several processes that start together, the first wins.
 func (s *Store) KeepSetting(ctx context.Context, name, value string) (string, error) {
 	if err := db.Once(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}).Error; err != nil {
 		return "", fmt.Errorf("keep the setting: %w", err)

@@ -15,7 +15,7 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Options says which database to open and what the store may not look up itself.
+// Options configures Open.
 type Options struct {
 	// URL is "sqlite:/path/gongzhi.db" or a PostgreSQL URL.
 	URL string
@@ -115,11 +115,11 @@ func (s *Store) Close() error {
 	return s.db.Close()
 }
 
-// Ping tells whether the database answers.
+// Ping checks that the database answers.
 func (r *Reader) Ping(ctx context.Context) error { return r.db.Ping(ctx) }
 
-// Vitals are the figures of the database itself.
+// Vitals returns the database's health figures.
 func (s *Store) Vitals(ctx context.Context) (db.Vitals, error) { return s.db.Vitals(ctx) }
 
-// Pools are the connections to the database, by what they are for.
+// Pools returns the connection pools by purpose.
 func (s *Store) Pools() (map[string]*sql.DB, error) { return s.db.Pools() }

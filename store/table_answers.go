@@ -25,7 +25,7 @@ func (tableAnswerRow) TableName() string { return "table_answers" }
 // maxAnswers is how many answers of one unit are asked for again, the newest: a few for each kind of file.
 const maxAnswers = 1000
 
-// KeepTableAnswers remembers what somebody of a unit answered to questions about the headings of a table, by their IDs.
+// KeepTableAnswers remembers a unit's answers to questions about the column headings of an imported table, by question id.
 func (s *Store) KeepTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
 	if len(answers) == 0 {
 		return nil

@@ -87,7 +87,7 @@ func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count
 	return db.Convert(rows, func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
 }
 
-// LastBallots tells of many cases how far their voting has come. Those without a ballot are left out.
+// LastBallots returns the latest ballot of each case. Cases without a ballot are left out.
 func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error) {
 	all := map[string]count.Held{}
 	for part := range slices.Chunk(numbers, 500) {

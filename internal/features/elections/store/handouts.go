@@ -91,7 +91,7 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 	return all, nil
 }
 
-// HandOut implements electorate.Store. The row of the roll is the lock: of two stations only one hands a paper out.
+// HandOut implements electorate.Store. It locks the roll's row, so only one of two stations can hand out a voter's paper.
 func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err
@@ -140,7 +140,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 	return h, err
 }
 
-// TakeBackHandout implements electorate.Store. What is taken back already stays so.
+// TakeBackHandout implements electorate.Store. It is idempotent.
 func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error {
 	if err := db.CheckText(h.Name); err != nil {
 		return err

@@ -44,7 +44,7 @@ func dayText(d calendar.Date) string {
 	return d.String()
 }
 
-// TermRules are those by which Terms reckons.
+// TermRules returns the figures by which Terms computes.
 func (r *Reader) TermRules() (procedure.TermRules, error) {
 	_, renewer := r.renewer()
 	if renewer == nil {
@@ -63,7 +63,7 @@ func (r *Reader) renewer() (procedure.Kind, procedure.Renewer) {
 	return "", nil
 }
 
-// Terms gives the present terms of the committees of all communities in use, in the order of the tree.
+// Terms returns the current term of the committee of every active community, in tree order.
 func (r *Reader) Terms(ctx context.Context) ([]procedure.Term, error) {
 	rules, err := r.TermRules()
 	if err != nil {
@@ -155,7 +155,7 @@ func (r *Reader) renewals(ctx context.Context) (map[string]procedure.Term, error
 	return all, nil
 }
 
-// EnterTerms keeps the last days of terms as somebody entered them. A day that is zero takes back what was entered.
+// EnterTerms stores manually entered end dates of terms. A zero date clears the entry.
 func (w *Writer) EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
@@ -218,7 +218,7 @@ func termAudits(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
 	return slices.DeleteFunc(auditEntries, func(d record.AuditEntry) bool { return len(d.Changes) == 0 }), nil
 }
 
-// RemindTerms puts reminders into the outbox, and keeps that the streets of these communities have been told: both or neither.
+// RemindTerms queues reminders and marks their communities as reminded, in one transaction.
 func (w *Writer) RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error {
 	var rows []termRow
 	for _, m := range list {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Cast accepts ballots, each whole or refused, in one transaction. A fault refuses none: it leaves all of them undone, and each
-// has the fault as its error.
+// Cast stores a batch of ballots in one transaction; each is accepted or refused on its own. After a database error none is stored, and each
+// result has that error.
 func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.Time) time.Time) []ballot.Accepted {
 	ends := make([]ballot.Accepted, len(casts))
 	// The request of a voter's first ballot is not looked for in the ledger, which takes the longer the less PostgreSQL knows of a young poll.
@@ -289,7 +289,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	}, nil
 }
 
-// MarkSigned notes that a voter signed for a ballot sheet, or opened the page with the code.
+// MarkSigned records that a voter signed for a ballot sheet, or opened the page with the code.
 func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error {
 	old, err := takeVoter[voterRow](w.db.Read(ctx).Where("poll = ? AND no = ?", number, voter), noVoter(voter))
 	if err == nil && old.Signed {

@@ -75,7 +75,7 @@ func newLookups(r *db.Reader) *groupcommit.Writer[*lookup] {
 	}}
 }
 
-// VoterByCode gives the numbers of the poll and of the voter whose personal code has the hash.
+// VoterByCode returns the poll and voter numbers for the hash of a personal code.
 func (r *Reader) VoterByCode(ctx context.Context, hash ballot.Digest) (number, no string, _ error) {
 	l := &lookup{hash: hash}
 	if err := r.lookups.Do(ctx, l); err != nil {

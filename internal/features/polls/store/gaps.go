@@ -42,8 +42,8 @@ func (r gapRow) gap() (ballot.Gap, error) {
 	return g, nil
 }
 
-// HoldPoll takes no ballot any more until somebody has decided about the gap. It tells whether the poll is held: somebody may have decided
-// before.
+// HoldPoll suspends voting until an administrator has decided about a gap in the ledger. It reports whether the poll is held: the gap may have
+// been decided already.
 func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (bool, error) {
 	held := false
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -66,7 +66,7 @@ func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (boo
 	return held, err
 }
 
-// ResumePoll takes ballots again without what is missing, for a reason that everybody reads.
+// ResumePoll resumes voting without the missing entries. The reason is public.
 func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by procedure.Actor, at time.Time) error {
 	reason = strings.TrimSpace(reason)
 	if err := db.CheckText(reason); err != nil {
@@ -94,7 +94,7 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 	})
 }
 
-// Gaps are what the ledger of a poll lacks, oldest first.
+// Gaps returns the gaps in a poll's ledger, oldest first.
 func (r *Reader) Gaps(ctx context.Context, number string) ([]ballot.Gap, error) {
 	var rows []gapRow
 	if err := r.db.Read(ctx).Where("poll = ?", number).Order("n").Find(&rows).Error; err != nil {
@@ -103,7 +103,7 @@ func (r *Reader) Gaps(ctx context.Context, number string) ([]ballot.Gap, error) 
 	return db.Convert(rows, gapRow.gap)
 }
 
-// HeldPolls are the numbers of the polls that take no ballots because of a gap.
+// HeldPolls returns the numbers of the polls that are suspended because of a gap.
 func (r *Reader) HeldPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
 	if err := r.db.Read(ctx).Model(&pollRow{}).Where("held = ?", true).Order("number").Pluck("number", &numbers).Error; err != nil {

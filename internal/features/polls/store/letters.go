@@ -36,8 +36,7 @@ func (r letterRow) run() (ballot.LetterRun, error) {
 	}, nil
 }
 
-// AddLetters keeps that letters with personal codes leave the platform. Letters that go on after the last ones of the same person
-// belong to the same run.
+// AddLetters logs that letters with personal codes were exported. A page that continues the same person's last one joins its run.
 func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error {
 	if err := db.CheckText(l.By, l.Name, l.Building, l.First, l.Last, after); err != nil {
 		return err
@@ -80,7 +79,7 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 	return db.Convert(rows, letterRow.run)
 }
 
-// Papers is what came in with each version of a voter's ballot, by its number.
+// Papers returns the supporting documents of each version of a voter's ballot, by version.
 func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error) {
 	var rows []leafRow
 	err := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Find(&rows).Error

@@ -30,8 +30,8 @@ const (
 	aboutResult = "result"
 )
 
-// AddObjection keeps what somebody says against the roll until it is frozen, or against the provisional result until it is final.
-// The poll numbers objections that bring no id.
+// AddObjection stores an objection: to the roll until it is frozen, or to the provisional result until it is final. One without an id gets the
+// poll's next number.
 func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
 	o.At = db.Clean(o.At)
 	o.Answer = ""

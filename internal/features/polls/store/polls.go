@@ -71,7 +71,7 @@ func noPoll(number string) error {
 	return db.NotFound(ballot.CodePoll, "没有编号为 %.40q 的表决", number)
 }
 
-// PreparePoll creates the poll of a case. The same terms again change nothing.
+// PreparePoll creates the poll of a case. It is idempotent.
 func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	if err := db.CheckText(t.Number, t.Title, t.Question, t.Estate); err != nil {
 		return err
@@ -142,7 +142,7 @@ func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Scr
 	})
 }
 
-// AnnouncePoll fixes the window that the notice of a vote names. The same window again changes nothing, also when it is open already.
+// AnnouncePoll sets the announced voting window. It is idempotent, also once the poll is open.
 func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -161,7 +161,7 @@ func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes 
 	})
 }
 
-// OpenPoll opens the window. The same window again changes nothing, even after an extension.
+// OpenPoll opens the voting window. It is idempotent, also after an extension.
 func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -180,7 +180,7 @@ func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time
 	})
 }
 
-// ExtendPoll moves the close, once for each n.
+// ExtendPoll postpones the end of voting, once for each n.
 func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error {
 	to := db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -201,7 +201,7 @@ func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes ti
 	})
 }
 
-// VoidPoll ends a poll whose case ended before.
+// VoidPoll cancels a poll whose case ended early.
 func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State == string(ballot.Final) {
@@ -212,7 +212,7 @@ func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	})
 }
 
-// SaveResult stores what the count found. The same again changes nothing.
+// SaveResult stores the result of the count. It is idempotent.
 func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result) error {
 	r.At = db.Clean(r.At)
 	body, err := db.Encode(r)
@@ -236,7 +236,7 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 	})
 }
 
-// FinishPoll ends 询异.
+// FinishPoll ends the objection period (询异) and makes the result final.
 func (w *Writer) FinishPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State != string(ballot.Counted) && p.State != string(ballot.Final) {

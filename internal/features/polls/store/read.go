@@ -45,7 +45,7 @@ func (r *Reader) PollsOf(ctx context.Context, unit string, limit int) ([]ballot.
 	return db.Convert(rows, pollRow.poll)
 }
 
-// OpenPolls are the numbers of the polls that are open, or closed without a result.
+// OpenPolls returns the numbers of the polls that are open, or closed without a result.
 func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
 	err := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ?", []string{string(ballot.Open), string(ballot.Closed)}).
@@ -56,7 +56,7 @@ func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
 	return numbers, nil
 }
 
-// CountBallots counts the ballots themselves.
+// CountBallots computes the totals from the ballots, not from the running sums.
 func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals, error) {
 	p, err := r.Poll(ctx, number)
 	if err != nil {
@@ -95,7 +95,7 @@ func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit in
 	return list, nil
 }
 
-// Overruled tells whether a voter has replaced, on the web, a ballot that was taken at the door.
+// Overruled reports whether a voter has replaced, on the web, a ballot that was taken at the door.
 func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	var n int64
 	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM poll_leaves own JOIN poll_leaves before
@@ -107,7 +107,7 @@ func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	return n > 0, nil
 }
 
-// LeafByTracker finds a leaf by the short name that its voter keeps.
+// LeafByTracker finds a ledger entry by the tracker on its receipt.
 func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (ballot.LeafRow, error) {
 	var row leafRow
 	err := r.db.Read(ctx).Where("poll = ? AND tracker = ?", number, strings.ToUpper(tracker)).Order("idx").Take(&row).Error
@@ -120,7 +120,7 @@ func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (bal
 	return row.leaf()
 }
 
-// Ballots are all versions of a voter's ballot, oldest first.
+// Ballots returns all versions of a voter's ballot, oldest first.
 func (r *Reader) Ballots(ctx context.Context, number, voter string) ([]ballot.Receipt, error) {
 	var rows []leafRow
 	err := r.db.Read(ctx).Where("poll = ? AND voter = ? AND kind = ?", number, voter, leafBallot).Order("n").Find(&rows).Error

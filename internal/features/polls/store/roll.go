@@ -57,7 +57,7 @@ func frozenRoll(number string) error {
 	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改", number)
 }
 
-// AddRoll stores a new version of the roll. The newest version again, as after a cut connection, adds none.
+// AddRoll stores a new version of the roll. A retry with the newest version adds none.
 func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
 	if len(lines) == 0 || v.Fingerprint == "" {
 		return v, db.Invalid(ballot.CodeRoll, "清册是空的")

@@ -37,9 +37,9 @@ type sheetDoc struct {
 	Readings map[string]ballot.Entry `json:"readings"`          // every one there ever was, by request
 }
 
-// EnterSheet stores one person's reading of a ballot that was signed on paper, handed in or at the door. When a second person reads
-// the same, it is accepted in the same transaction. When they differ, it is blocked until two people have read it anew. At the door
-// c.Second names the witness, who is one of the two: nobody votes alone for somebody else.
+// EnterSheet stores one person's entry of a signed paper ballot, handed in or collected at the door. When a second person enters the same, the
+// ballot is accepted in that transaction; when they differ, it is blocked until two people have entered it again. At the door c.Second names
+// the witness, who must be one of the two.
 func (w *Writer) EnterSheet(
 	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {

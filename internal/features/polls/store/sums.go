@@ -103,7 +103,7 @@ func (p *pollBallots) saveSums(c *db.Script) error {
 	return nil
 }
 
-// Cells are the buildings with what they have cast, from the running sums.
+// Cells returns the running sums by building.
 func (r *Reader) Cells(ctx context.Context, number string) ([]ballot.Cell, error) {
 	cells := []ballot.Cell{}
 	read := func(rows *sql.Rows) error {
@@ -123,7 +123,7 @@ func (r *Reader) Cells(ctx context.Context, number string) ([]ballot.Cell, error
 	return cells, nil
 }
 
-// Totals are the totals of this moment, from the running sums.
+// Totals returns the current totals from the running sums.
 func (r *Reader) Totals(ctx context.Context, number string) (rules.Totals, error) {
 	p, err := r.Poll(ctx, number)
 	if err != nil {

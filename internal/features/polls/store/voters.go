@@ -45,7 +45,7 @@ type personRow struct {
 
 func (personRow) TableName() string { return "poll_persons" }
 
-// Person is what a ballot.Voter has beyond his voterRow. Earlier releases stored all of him here, under the same names.
+// Person holds the encrypted fields of a ballot.Voter that voterRow lacks. Earlier releases stored the whole voter under the same JSON names.
 type Person struct {
 	Key       string   `json:"key"`
 	Units     []string `json:"units"`

@@ -33,7 +33,7 @@ func (r witnessRow) sent() (ballot.Sent, error) {
 	return s, nil
 }
 
-// WitnessedPolls are the numbers of the polls that have opened and are not final.
+// WitnessedPolls returns the numbers of the polls that have opened and are not final.
 func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
 	numbers := []string{}
 	err := r.db.Read(ctx).Model(&pollRow{}).Where("state IN ? AND leaves > 0", []string{string(ballot.Open), string(ballot.Closed), string(ballot.Counted)}).
@@ -44,7 +44,7 @@ func (r *Reader) WitnessedPolls(ctx context.Context) ([]string, error) {
 	return numbers, nil
 }
 
-// Sendings are what the witnesses of a vote have.
+// Sendings returns the delivery state of a poll's checkpoints for each witness.
 func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, error) {
 	var rows []witnessRow
 	if err := r.db.Read(ctx).Where("poll = ?", number).Order("witness").Find(&rows).Error; err != nil {
@@ -53,7 +53,7 @@ func (r *Reader) Sendings(ctx context.Context, number string) ([]ballot.Sent, er
 	return db.Convert(rows, witnessRow.sent)
 }
 
-// FailedSendings are the witnesses who do not get what they should, of all votes, with why.
+// FailedSendings returns the failing deliveries to witnesses, with their reasons, by poll.
 func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, error) {
 	var rows []witnessRow
 	err := r.db.Read(ctx).Where("failures > 0 AND poll IN (SELECT number FROM polls WHERE state IN ?)",
@@ -69,7 +69,7 @@ func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, 
 	return failed, nil
 }
 
-// ClaimSending takes it on to send something to a witness until a moment; false: another program has done so since.
+// ClaimSending takes a lease on a delivery to a witness. It returns false if another process has taken it.
 func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.Sent, until time.Time) (bool, error) {
 	claimed := false
 	err := w.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -88,7 +88,7 @@ func (w *Writer) ClaimSending(ctx context.Context, number string, before ballot.
 	return claimed, err
 }
 
-// SaveSending keeps what came of an attempt.
+// SaveSending stores the outcome of a delivery attempt.
 func (w *Writer) SaveSending(ctx context.Context, number string, s ballot.Sent) error {
 	row := witnessRow{Poll: number, Witness: s.Witness, Size: s.Size, Failures: s.Failures, Reason: s.Reason, Next: db.Micros(s.Next)}
 	if s.At != nil {

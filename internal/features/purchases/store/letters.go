@@ -36,7 +36,7 @@ func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, 
 	})
 }
 
-// AddLetter implements bidding.Store. The row of the supplier is the lock of what he writes.
+// AddLetter implements bidding.Store. It locks the supplier's row.
 func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(time.Time) time.Time) error {
 	if err := db.CheckText(l.Case, l.Points); err != nil {
 		return err

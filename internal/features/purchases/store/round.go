@@ -8,7 +8,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// RoundOffers are the encrypted offers of a round, in the order in which they came.
+// RoundOffers returns the encrypted offers of a round in order of arrival.
 func (r *Reader) RoundOffers(ctx context.Context, round string) ([]bidding.Sealed, error) {
 	var rows []offerRow
 	if err := r.db.Read(ctx).Where("round = ?", round).Order("at, bidder").Find(&rows).Error; err != nil {

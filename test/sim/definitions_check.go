@@ -264,6 +264,12 @@ func jump(stack []position, name string) []position {
 // leave goes on by the last answer of a stage or a linked case.
 func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	e := a.last(l.Name)
+	// A stage that can answer «back» serves several others: its last answer may have been to another of them.
+	if l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
+		if next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == l.Name && o.seq > p.seq }); next >= 0 {
+			e = a.exits[next]
+		}
+	}
 	if e.answer == "" {
 		return &fault{"definition.skipped", fmt.Sprintf("its final data require %s, which was never answered", l.Name)}
 	}

@@ -14,7 +14,7 @@ import (
 // leaveList takes the matter off the district's list again.
 var leaveList = procedure.Cleanup{List: true}
 
-// Admission carries a department's application from filing to the matter's exit from the list.
+// Admission is the workflow of a department's application, from filing until the matter leaves the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts admission.Facts
 	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
@@ -83,7 +83,7 @@ type admissionCase struct {
 	matter admission.Facts
 }
 
-// expired tells whether the matter's last day has passed. Histories from before a change go on regardless.
+// expired reports whether the matter's last day has passed. Histories from before a change go on regardless.
 func (c admissionCase) expired(change string) bool {
 	return !c.matter.End.IsZero() && c.day().After(c.matter.End) && c.since(change)
 }
@@ -175,7 +175,7 @@ func (c admissionCase) carryOut(period int) (procedure.Outcome, error) {
 		revoked = admissionCase{k, c.matter}.examine(func() bool { return ended || rest })
 	}, func(k Case) {
 		for ; !k.over() && !revoked; period++ {
-			if rest = k.ripe(); rest {
+			if rest = k.shouldContinueAsNew(); rest {
 				return
 			}
 			if last := (admissionCase{k, c.matter}).carryOutPeriod(period, func() bool { return revoked }); last {
@@ -221,7 +221,7 @@ func (c admissionCase) examine(ended func() bool) (revoked bool) {
 		if c.over() || len(c.complaints) == 0 {
 			continue
 		}
-		c.file.complaints = c.complaints[1:]
+		c.caseState.complaints = c.complaints[1:]
 		c.CopyTo("社区反映加码", admission.Supervisor(), "")
 		if c.Decide(admission.Inquiry, Until(ended)) == procedure.Revoke {
 			return true

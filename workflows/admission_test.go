@@ -11,12 +11,12 @@ import (
 	"gongzhi/procedure"
 )
 
-var update = flag.Bool("update", false, "write the golden diaries anew")
+var update = flag.Bool("update", false, "write the golden transcripts anew")
 
-// golden compares a diary with the one a lawyer has read.
+// golden compares a transcript with the one a lawyer has read.
 func golden(t *testing.T, name, got string) {
 	t.Helper()
-	file := filepath.Join("testdata", "diaries", name+".txt")
+	file := filepath.Join("testdata", "transcripts", name+".txt")
 	if *update {
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 		require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
@@ -27,7 +27,7 @@ func golden(t *testing.T, name, got string) {
 }
 
 // approve plays the sample up to the decision of the joint meeting.
-func (c *court) approve(decision procedure.Answer) {
+func (c *harness) approve(decision procedure.Answer) {
 	c.at("2026-09-07 10:00", func() { c.answer("formal-review", office, procedure.Accept) })
 	c.at("2026-09-08 10:00", func() {
 		for _, u := range streets {
@@ -51,7 +51,7 @@ func (c *court) approve(decision procedure.Answer) {
 	c.at("2026-09-28 15:00", func() { c.answer("decision", meeting, decision) })
 }
 
-func (c *court) enact() {
+func (c *harness) enact() {
 	c.at("2026-10-08 09:30", func() { c.answer("publication", office, procedure.Publish) })
 	c.at("2026-10-12 10:00", func() { c.answer("funding", clerk, procedure.Paid) })
 	c.at("2026-10-13 10:00", func() {
@@ -61,7 +61,7 @@ func (c *court) enact() {
 	})
 }
 
-func (c *court) reports(moment string, units ...string) {
+func (c *harness) reports(moment string, units ...string) {
 	c.at(moment, func() {
 		for _, u := range units {
 			c.answer("progress", director(u), procedure.Report)
@@ -71,7 +71,7 @@ func (c *court) reports(moment string, units ...string) {
 
 func TestAdmission_FromApplicationToExit(t *testing.T) {
 	t.Parallel()
-	c := newCourt(t, "2026-09-07 09:00")
+	c := newHarness(t, "2026-09-07 09:00")
 	c.approve(procedure.AgreeIf)
 	c.enact()
 	c.reports("2026-11-20 10:00", communities...)
@@ -80,5 +80,5 @@ func TestAdmission_FromApplicationToExit(t *testing.T) {
 	o := c.run(e6())
 
 	require.Equal(t, procedure.Completed, o.State)
-	golden(t, "admission", c.diary())
+	golden(t, "admission", c.transcript())
 }

@@ -27,17 +27,17 @@ func newAmendments() amendments {
 		waits: map[string]string{}, parked: map[*lane]func() bool{}}
 }
 
-// OnAmendment says what follows from an amendment. It runs on the amendment's own lane, after OnAmend has taken up the new facts. Other
-// lanes go on when it first waits; the case does not come to its regular end before it has returned.
+// OnAmendment registers the consequences of an amendment. They run on the amendment's own lane, after OnAmend has applied the new
+// facts. Other lanes continue when they first wait; the case does not end normally before they have returned.
 func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 	c.consequences[stage.Name] = follow
 }
 
-// Amendments counts how often an amendment was made. It is a condition for Until and Await.
+// Amendments returns how often an amendment was made. Use it in conditions for Until and Await.
 func (c Case) Amendments(stage procedure.Stage) int { return c.made[stage.Name] }
 
 // observe follows the events that say where the case stands.
-func (f *file) observe(kind procedure.EventType, payload any) {
+func (f *caseState) observe(kind procedure.EventType, payload any) {
 	switch p := payload.(type) {
 	case procedure.Entered:
 		f.segment = p.Segment
@@ -53,7 +53,7 @@ func (f *file) observe(kind procedure.EventType, payload any) {
 }
 
 // openNames are the stages and waits that are open.
-func (f *file) openNames() []string {
+func (f *caseState) openNames() []string {
 	var names []string
 	for _, t := range f.open() {
 		names = append(names, t.round.stage.Name)
@@ -92,7 +92,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	side.amends = true
 	c.move(side)
 	ctx, _ := workflow.NewDisconnectedContext(c.ctx) // it outlives the command, and ends with the case
-	workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, file: c.file}.runAmendment(stage) })
+	workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, caseState: c.caseState}.runAmendment(stage) })
 	return nil
 }
 
@@ -114,7 +114,7 @@ func (c Case) runAmendment(stage procedure.Stage) {
 	}
 }
 
-// othersRest tells whether every other lane waits. Between two stages nothing is open, and that closes no amendment.
+// othersRest reports whether every other lane waits. Between two stages nothing is open, and that closes no amendment.
 func (c Case) othersRest() bool {
 	own := 0
 	if c.lane.moving {
@@ -123,8 +123,8 @@ func (c Case) othersRest() bool {
 	return c.moving == own && !c.waking(func(l *lane) bool { return !l.amends })
 }
 
-// waking tells whether one of some lanes is about to go on, because what it waits for has come.
-func (f *file) waking(some func(*lane) bool) bool {
+// waking reports whether one of some lanes is about to go on, because what it waits for has come.
+func (f *caseState) waking(some func(*lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
 	for l, enough := range f.parked {
 		if some(l) && enough() {

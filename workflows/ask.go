@@ -13,31 +13,31 @@ import (
 	"gongzhi/procedure"
 )
 
-// Option varies one asking of a stage.
+// Option configures one round of a stage.
 type Option func(*asking)
 
 type asking struct {
-	target  string            // the unit of a seat at AtTarget
-	person  *procedure.Holder // the one there who is asked by name
-	names   *procedure.Holder // takes whom the answer names
-	by      *procedure.Actor  // takes who gave the answer
-	subject string            // «2026年10月»
-	series  *string           // within which rounds are counted; nil: for each unit
-	on      calendar.Date     // a due day fixed by the matter itself
-	kept    []*task           // answers that stand when a step is asked again after 撤回
-	undone  *task             // the answer that was taken back: its giver is asked again
-	moot    func() bool       // the question has lost its object
-	stands  provision
+	target       string            // the unit of a seat at AtTarget
+	person       *procedure.Holder // the one there who is asked by name
+	names        *procedure.Holder // takes whom the answer names
+	by           *procedure.Actor  // takes who gave the answer
+	subject      string            // «2026年10月»
+	series       *string           // within which rounds are counted; nil: for each unit
+	on           calendar.Date     // a due day fixed by the matter itself
+	kept         []*task           // answers that stand when a step is asked again after 撤回
+	undone       *task             // the answer that was taken back: its giver is asked again
+	moot         func() bool       // the question has lost its object
+	precondition precondition
 }
 
-// provision refuses an answer to a stage that stands on something people have to bring first. It may ask the world, and is asked
-// before the answer is taken: what it refuses has not happened.
-type provision func(k Case, stage string, a procedure.Answer) error
+// precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
+// answer has no effect.
+type precondition func(k Case, stage string, a procedure.Answer) error
 
-// For asks one unit.
+// For assigns the stage to one unit.
 func For(unit string) Option { return func(a *asking) { a.target = unit } }
 
-// To asks whom an earlier answer has named (派单): it is read when the stage is asked.
+// To assigns the stage to whom an earlier answer named (派单). who is read when the stage opens.
 func To(who *procedure.Holder) Option {
 	return func(a *asking) {
 		a.target = who.Unit
@@ -48,13 +48,13 @@ func To(who *procedure.Holder) Option {
 	}
 }
 
-// Naming keeps whom the answer names.
+// Naming stores in who the assignee that the answer names.
 func Naming(who *procedure.Holder) Option { return func(a *asking) { a.names = who } }
 
-// AnsweredBy keeps who gave the answer: what follows from it may happen in his name.
+// AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
 func AnsweredBy(who *procedure.Actor) Option { return func(a *asking) { a.by = who } }
 
-// About says which of several like tasks this is.
+// About sets the subject that tells similar tasks apart.
 func About(subject string) Option { return func(a *asking) { a.subject = subject } }
 
 // counted counts the rounds of a stage within a series, whoever is asked in them.
@@ -63,26 +63,26 @@ func counted(series string) Option { return func(a *asking) { a.series = &series
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *asking) { a.on = d } }
 
-// Until ends the asking without an answer when the question loses its object.
+// Until ends the round without an answer once moot returns true.
 func Until(moot func() bool) Option { return func(a *asking) { a.moot = moot } }
 
-// Provided has answers refused while what they stand on is missing.
-func Provided(p provision) Option { return func(a *asking) { a.stands = p } }
+// Provided refuses answers while their precondition is not met.
+func Provided(p precondition) Option { return func(a *asking) { a.precondition = p } }
 
 // round is one entry into a stage, with fresh tasks and clocks.
 type round struct {
-	stage    procedure.Stage
-	n        int
-	step     string // «形式审查#2»: what is recorded in the history is named after it
-	tasks    []*task
-	waiting  []turn // 依次: whose turn has not come
-	clock    *clock
-	superior *procedure.Holder
-	lane     *lane
-	subject  string
-	opened   int64 // the event that opened it: rounds are ordered by it
-	moot     func() bool
-	stands   provision
+	stage        procedure.Stage
+	n            int
+	step         string // «形式审查#2»: what is recorded in the history is named after it
+	tasks        []*task
+	waiting      []assignment // 依次: whose turn has not come
+	clock        *clock
+	superior     *procedure.Holder
+	lane         *lane
+	subject      string
+	opened       int64 // the event that opened it: rounds are ordered by it
+	moot         func() bool
+	precondition precondition
 
 	answer procedure.Answer
 	text   string
@@ -91,7 +91,7 @@ type round struct {
 	off    bool  // an operator has sent back what runs beside it
 }
 
-// ask opens a stage's tasks, waits for the answers while the alarms go off, and closes it. It returns nil when the case is over.
+// ask opens a stage's tasks, waits for the answers while reminder timers fire, and closes the stage. It returns nil when the case is over.
 func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if c.over() {
 		return nil
@@ -102,7 +102,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	}
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
-	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, moot: a.moot, stands: a.stands}
+	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, moot: a.moot, precondition: a.precondition}
 	r.step = fmt.Sprintf("%s#%d", stage.Title, r.n)
 	c.mark(fmt.Sprintf("%s#%d", key, r.n))
 	if !c.enter(r, a) {
@@ -134,8 +134,8 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	return r
 }
 
-// mark writes the name of a step into the history. Activities and timers look alike in every step: without it a replay would give
-// one step's plan and answers to another when code has changed their places, and nobody would notice.
+// mark records a step's name in the workflow history. Activities and timers look alike in every step: without the marker, a replay after steps were
+// reordered would silently give one step's plan and answers to another.
 func (c Case) mark(step string) {
 	var recorded string
 	err := workflow.SideEffect(c.ctx, func(workflow.Context) any { return step }).Get(&recorded)
@@ -195,7 +195,7 @@ func (c Case) next(r *round) {
 		r.waiting = r.waiting[1:]
 	}
 	for _, t := range r.tasks { // an extra signer before or after has answered, or has been removed
-		if t.state == blocked && !t.hindered(r) {
+		if t.state == blocked && !t.mustWait(r) {
 			t.state = opened
 			c.emit(c.ctx, procedure.TaskUnblocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id})
 			if !t.unmanned {
@@ -238,13 +238,13 @@ func (c Case) next(r *round) {
 	}
 }
 
-// dead tells whether the round ends without an answer of its own.
+// dead reports whether the round ends without an answer of its own.
 func (r *round) dead() bool { return r.undone != nil || r.off || r.moot != nil && r.moot() }
 
-// ended tells whether answers come too late for a round, although its tasks have not been closed yet.
+// ended reports whether answers come too late for a round, although its tasks have not been closed yet.
 func (r *round) ended() bool { return r.settled() || r.dead() }
 
-// late tells whether a moment lies past the deadline of a round. A clock that stands has none.
+// late reports whether a moment lies past the deadline of a round. A paused clock has none.
 func (r *round) late(now time.Time) bool {
 	if r.clock == nil {
 		return false
@@ -253,7 +253,7 @@ func (r *round) late(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// alarm records one rung of the ladder for every task that still wants an answer.
+// alarm records one reminder or escalation for every task that still needs an answer.
 func (c Case) alarm(r *round, a procedure.Alarm) {
 	for _, t := range r.tasks {
 		if !t.live() {

@@ -9,17 +9,18 @@ import (
 	"gongzhi/activities"
 )
 
-// The workflow that carries out a batch (批量处置), and the signal that it has been started or resumed. There is one for each batch.
+// The name of the workflow that runs a batch (批量处置), and of the signal that it was started or resumed. Each batch has one
+// workflow.
 const (
 	BatchWorkflow = "batch"
 	BatchGo       = "go"
 )
 
-// maxSlices bounds one run. Where the batch stands is in the database: the next run needs only its id.
+// maxSlices bounds one run. Progress is in the database, so the next run needs only the batch's id.
 const maxSlices = 50
 
-// Batch carries out a batch slice by slice, until each case has its result or somebody has stopped it: that, too, the slices find in
-// the database. A signal that came while a slice ran may mean that somebody has resumed it since: it looks again.
+// Batch is the workflow that runs a batch slice by slice, until every case has a result or the batch is stopped; the activity reads
+// both from the database. A signal received during a slice may mean that the batch was resumed since, so it runs another.
 func Batch(ctx workflow.Context, id string) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: activities.BatchLimit, HeartbeatTimeout: activities.BatchHeartbeat, Summary: "批量处置",

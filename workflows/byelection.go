@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/election/committee"
 )
 
-// ByElection carries a by-election from its scheme to the certificate.
+// ByElection is the workflow of a by-election, from its scheme to the certificate.
 func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter byelection.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -46,7 +46,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // members counts the committee by the record. For one that was not elected here, the case's own number stands.
 func (c Case) members(own int64) int64 {
 	var now procedure.Remaining
-	if c.lasting("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
+	if c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
 		return now.Members
 	}
 	return own

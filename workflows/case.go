@@ -1,5 +1,5 @@
-// Package workflows holds the order of things: the verbs every procedure is written with, and one file for each procedure
-// that reads like the law. It touches the world only through activities.
+// Package workflows holds the Temporal workflows: the building blocks that all procedures are written with (the methods of Case, called verbs), and
+// one file per procedure that reads like its regulation. All I/O goes through activities.
 package workflows
 
 import (
@@ -15,46 +15,46 @@ import (
 	"gongzhi/procedure"
 )
 
-// Case gives procedures their verbs. It is a small value: the context of the coroutine that speaks, and the case's file.
-// After a withdrawal, a termination or an error every verb does nothing and returns its zero value, so that a procedure reads
-// without error plumbing and Close tells what happened. Loops must therefore run on a positive answer.
+// Case is the API that procedures are written with; its methods are the verbs. It is a small value: the calling coroutine's context and the case's
+// shared state. After a withdrawal, a termination or an error every verb does nothing and returns its zero value, so that a procedure needs no error
+// handling and Close reports what happened. Loops must therefore continue only on a positive answer.
 type Case struct {
 	ctx  workflow.Context
 	lane *lane
-	*file
+	*caseState
 	aborting bool // what OnAbort asked for still happens although the case is over
 }
 
-// over tells whether verbs must do nothing any more.
-func (c Case) over() bool { return !c.aborting && c.file.over() }
+// over reports whether verbs must do nothing any more.
+func (c Case) over() bool { return !c.aborting && c.caseState.over() }
 
-// openCase registers the messages a case accepts and records its beginning.
+// openCase registers the case's update and signal handlers and emits its first event.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
-	f := &file{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
+	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
 		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*copied{}, seen: map[string]procedure.Receipt{}}
 	if f.clock.Speed == 0 {
 		f.clock = procedure.RealClock()
 	}
 	f.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
-	c := Case{ctx: ctx, lane: &lane{name: "1"}, file: f}
+	c := Case{ctx: ctx, lane: &lane{name: "1"}, caseState: f}
 	f.move(c.lane)
 	f.signals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
 	f.err = workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handle,
-		workflow.UpdateHandlerOptions{Validator: c.admissible, Description: "操作"})
+		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"})
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		// It does not block in Receive: a jump would be handed to it and be out of sight of the command that comes with it.
 		for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
-			f.hearClock()
+			f.receiveClock()
 		}
 	})
-	workflow.Go(ctx, c.hearCalendar)
+	workflow.Go(ctx, c.receiveCalendar)
 	if filing.Parent != nil {
-		c.hearFamily()
+		c.receiveFamily()
 	}
 	if filing.Resume != nil {
-		f.takeUp(*filing.Resume)
+		f.restore(*filing.Resume)
 		if len(f.children) > 0 {
-			c.hearFamily()
+			c.receiveFamily()
 		}
 		return c
 	}
@@ -62,10 +62,10 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	return c
 }
 
-func (f *file) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
+func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
 
-// hearClock takes up a jump of the clock that has come together with a command: handlers run before other coroutines do.
-func (f *file) hearClock() {
+// receiveClock applies a clock signal that arrived together with a command: update handlers run before other coroutines.
+func (f *caseState) receiveClock() {
 	for {
 		var k procedure.Clock
 		if !f.signals.ReceiveAsync(&k) {
@@ -75,7 +75,8 @@ func (f *file) hearClock() {
 	}
 }
 
-// Decide asks one body, or several as the stage's way of signing says, reminds, escalates, and returns the answer.
+// Decide runs a stage and returns its answer. It opens tasks for one holder, or for several according to Stage.Sign, and sends reminders and
+// escalations while it waits.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	r := c.ask(stage, opts...)
 	if r == nil {
@@ -84,13 +85,13 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	return r.answer
 }
 
-// since tells whether a case does what the histories before a change do not have. A case that had come past it when it was running
-// on earlier code goes on as it began; ask before the first thing that is different.
+// since is the version gate (workflow.GetVersion): it reports whether the case takes the new code path. A case that passed this point on older code
+// keeps the old one. Call it before the first command that differs.
 func (c Case) since(change string) bool {
 	return !c.over() && workflow.GetVersion(c.ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
 }
 
-// Together runs pieces of work side by side and waits for all of them.
+// Together runs functions concurrently, each on its own lane, and waits for all of them.
 func (c Case) Together(work ...func(Case)) {
 	if c.over() {
 		return
@@ -100,7 +101,7 @@ func (c Case) Together(work ...func(Case)) {
 		side := c.lane.branch()
 		c.move(side)
 		workflow.Go(c.ctx, func(ctx workflow.Context) {
-			k := Case{ctx: ctx, lane: side, file: c.file}
+			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 			piece(k)
 			k.flush(ctx) // what the piece did last is in safe hands before the case may stand still
 			if left--; left == 0 {
@@ -117,7 +118,7 @@ func (c Case) Together(work ...func(Case)) {
 	c.fail(workflow.Await(ctx, func() bool { return left == 0 }))
 }
 
-// Each does the same piece of work for several units, side by side.
+// Each runs the same function concurrently for several units.
 func (c Case) Each(units []string, work func(c Case, unit string)) {
 	pieces := make([]func(Case), len(units))
 	for i, unit := range units {
@@ -126,7 +127,7 @@ func (c Case) Each(units []string, work func(c Case, unit string)) {
 	c.Together(pieces...)
 }
 
-// Await waits for a moment or a fact. It is never silent: it says what for, in whose court, and until when (nil: no date).
+// Await waits for a condition or until w.Until (nil: no date). It always records what the case waits for, on whom, and until when.
 func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	if c.over() || enough() {
 		return
@@ -139,14 +140,14 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	c.emit(c.ctx, procedure.WaitClosed, procedure.SystemEngine, "", w)
 }
 
-// Expect says that the case waits for something while other things go on; Settle says that it has come.
+// Expect records that the case waits for something, without blocking. Settle records that it has happened.
 func (c Case) Expect(w procedure.Waiting) {
 	if !c.over() {
 		c.emit(c.ctx, procedure.WaitOpened, procedure.SystemEngine, "", w)
 	}
 }
 
-// Settle ends what Expect began.
+// Settle closes the wait that Expect opened.
 func (c Case) Settle(w procedure.Waiting) {
 	if !c.over() {
 		c.emit(c.ctx, procedure.WaitClosed, procedure.SystemEngine, "", w)
@@ -158,11 +159,11 @@ func (c Case) Phase(state procedure.CaseState, text string) {
 	if c.over() {
 		return
 	}
-	c.file.state = state
+	c.caseState.state = state
 	c.emit(c.ctx, procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: state, Text: text})
 }
 
-// Post publishes a notice. Its id and the moment it was published are given here.
+// Post publishes a notice, and sets its id and publication time.
 func (c Case) Post(n procedure.Posted) {
 	if c.over() {
 		return
@@ -171,7 +172,7 @@ func (c Case) Post(n procedure.Posted) {
 	c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
 }
 
-// Show publishes a notice that must be on display for at least so long (公示), and says so in the record.
+// Show publishes a notice with a minimum display period (公示), which is recorded with it.
 func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basis) {
 	if c.over() {
 		return
@@ -206,18 +207,18 @@ func (c Case) Enter(row procedure.Registered) {
 // Forbid ends the initiator's right to withdraw.
 func (c Case) Forbid() { c.sealed = true }
 
-// Approve says that what was applied for is approved: a withdrawal from here on is another end (准入后撤销).
+// Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
 func (c Case) Approve() {
 	if !c.over() {
 		c.approved = true
 	}
 }
 
-// OnAmend says how the procedure takes up the facts of an application that its applicant has corrected (补正).
-func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.file.renew = renew }
+// OnAmend registers the function that applies the facts of a corrected application (补正).
+func (c Case) OnAmend(renew func(json.RawMessage) (Facts, error)) { c.caseState.renew = renew }
 
-// amend takes up a corrected application: from here on the case decides by its facts.
-func (f *file) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+// amend applies a corrected application: from here on the case decides by its facts.
+func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
 	facts, err := f.renew(a.Facts)
 	if err != nil {
@@ -231,20 +232,20 @@ func (f *file) amend(cmd procedure.Command, at procedure.Stage) *procedure.Amend
 	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled}
 }
 
-// Ask says what the result of the case asks of the one that it is about.
+// Ask sets what this case's outcome demands of the case that it is about.
 func (c Case) Ask(answer procedure.Answer) { c.asks = answer }
 
-// Expire says that the case ends because its time has come: the calendar closes it, nobody else.
+// Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
 func (c Case) Expire() { c.expired = true }
 
 // end makes every verb do nothing from here on.
-func (f *file) end(o procedure.Outcome, by procedure.Actor, command string) {
+func (f *caseState) end(o procedure.Outcome, by procedure.Actor, command string) {
 	if f.outcome == nil {
 		f.outcome, f.by, f.ending = &o, by, command
 	}
 }
 
-// Close records how the case ended and finishes the workflow. What ended the case early takes precedence over the argument.
+// Close records how the case ended and finishes the workflow. An earlier outcome, such as a withdrawal, takes precedence over the arguments.
 func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome, error) {
 	c.finishAmendments()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
@@ -273,7 +274,7 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	}
 	if early {
 		c.flush(ctx)
-		Case{ctx: ctx, lane: c.lane, file: c.file, aborting: true}.cleanUp(c.cleanup, c.outcome.Result)
+		Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}.cleanUp(c.cleanup, c.outcome.Result)
 	}
 	c.emit(ctx, procedure.CaseClosed, c.by, c.ending, procedure.Closed{Outcome: *c.outcome})
 	c.record(ctx) // the last line depends on no sender: nobody speaks to a closed case again
@@ -292,8 +293,8 @@ func (c Case) fail(err error) {
 	}
 }
 
-// park is the only place where a case waits: before it waits everything that happened is in safe hands. It reports whether the condition came
-// true before the given moment of the case's time; a jump of the demo's clock makes it look again.
+// park is the only place where a case waits. It first flushes the pending events. It reports whether the condition became true before the given case
+// time; a jump of the demo's clock resets its timer.
 func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 	for {
 		if c.over() || enough() { // whoever goes on records what happened together with what comes of it
@@ -325,17 +326,17 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 	}
 }
 
-// plan asks who must act and by when.
+// plan runs the activity that resolves who must act and by when.
 func (c Case) plan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
 	p, err := c.planOn(c.ctx, r, summary)
 	c.fail(err)
 	return p, err == nil
 }
 
-func (f *file) planOn(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
+func (f *caseState) planOn(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
 	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
 	r.AsOf = f.asOf
-	return p, effect(ctx, summary, do.Plan, &p, r)
+	return p, readActivity(ctx, summary, do.Plan, &p, r)
 }
 
 // day is the civil day of the case's time.

@@ -19,10 +19,10 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// Func is the shape of every procedure's workflow.
+// Func is the signature of every procedure's workflow.
 type Func func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
 
-// Catalog says which workflow carries which procedure. The workflow's type name in the engine is the kind.
+// Catalog maps each procedure to its workflow. The kind is the workflow's type name in Temporal.
 func Catalog() map[procedure.Kind]Func {
 	return map[procedure.Kind]Func{
 		admission.Kind:     Admission,
@@ -45,7 +45,7 @@ func Catalog() map[procedure.Kind]Func {
 	}
 }
 
-// NewCase opens a case for a procedure that is written outside of this package: a program may have some of its own.
+// NewCase opens a Case for a procedure whose workflow is defined outside this package.
 func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
 	return openCase(ctx, def, filing, facts)
 }

@@ -13,12 +13,12 @@ type Step struct {
 	run    func(c Case, again []Option) *round
 }
 
-// One is a step of a single stage.
+// One returns a step of a single stage.
 func One(stage procedure.Stage, opts ...Option) Step {
 	return Step{[]procedure.Stage{stage}, func(c Case, again []Option) *round { return c.ask(stage, slices.Concat(opts, again)...) }}
 }
 
-// Side runs stages side by side as one step; it goes on when all have ended.
+// Side returns a step that runs stages in parallel and ends when all have ended.
 func Side(stages ...procedure.Stage) Step {
 	return Step{stages, func(c Case, _ []Option) *round {
 		rounds := make([]*round, len(stages))

@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// OnAbort says what must be undone from here on if the case ends before the procedure does: 撤销, 终止, 失效, a cancellation in the engine.
+// OnAbort sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
 func (c Case) OnAbort(u procedure.Cleanup) {
 	if !c.over() {
 		c.cleanup = u
@@ -18,13 +18,15 @@ func (c Case) cleanUp(u procedure.Cleanup, why string) { u.Run(cleaner{c}, why+"
 // cleaner implements procedure.Cleaner.
 type cleaner struct{ Case }
 
-func (c cleaner) VoidPoll() { c.lasting("表决作废", conduct.VoidPoll, nil, c.filing.Case) }
+func (c cleaner) VoidPoll() {
+	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
+}
 
 func (c cleaner) ListedItems() (items []procedure.ListItem) {
 	if c.over() {
 		return nil
 	}
 	c.record(c.ctx) // the list is read back from the record
-	c.fail(effect(c.ctx, "清单退出", do.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}))
+	c.fail(readActivity(c.ctx, "清单退出", do.FindItems, &items, activities.ItemRequest{District: c.filing.District, Case: c.filing.Case}))
 	return items
 }

@@ -19,27 +19,27 @@ type clock struct {
 	deadline calendar.Deadline
 	alarms   []procedure.Alarm
 	pauses   []calendar.Pause
-	held     bool // stands still because the procedure says so (补正)
-	ordered  bool // stands still because an official said so
+	held     bool // paused by the procedure (补正)
+	ordered  bool // paused by an official
 	stopped  bool
 	watched  bool                           // something happens when it runs out
 	extended bool                           // an operator has lengthened it
 	fixed    bool                           // its day is named by the matter: no pause moves it
-	reminds  activities.PlanRequest         // whom its alarms concern, for reckoning them again
+	reminds  activities.PlanRequest         // whom its alarms concern, for recomputing them
 	missedBy *procedure.Holder              // who had the matter when it ran out
 	missed   map[procedure.Holder]time.Time // the deadline that each holder of a task has missed
 	missedIn map[string]procedure.Holder    // by user: the holder as whom he passed a late task on
 	version  int                            // grows whenever the dates change
 }
 
-// stands tells whether the clock stands still.
-func (k *clock) stands() bool { return k.held || k.ordered }
+// paused reports whether the clock is paused.
+func (k *clock) paused() bool { return k.held || k.ordered }
 
-// pausable tells whether an official may make the clock stand still.
-func (k *clock) pausable() bool { return !k.stands() && !k.stopped && !k.fixed }
+// pausable reports whether an official may pause the clock.
+func (k *clock) pausable() bool { return !k.paused() && !k.stopped && !k.fixed }
 
 func (k *clock) next() *procedure.Alarm {
-	if k.stands() || len(k.alarms) == 0 {
+	if k.paused() || len(k.alarms) == 0 {
 		return nil
 	}
 	return &k.alarms[0]
@@ -57,9 +57,9 @@ func (k *clock) postpone(d time.Duration) {
 	}
 }
 
-// due is the deadline as a task shows it; none while the clock stands.
+// due returns the deadline as a task shows it; none while the clock is paused.
 func (k *clock) due() (*time.Time, string, bool) {
-	if k.stands() || k.deadline.Open {
+	if k.paused() || k.deadline.Open {
 		return nil, "", false
 	}
 	due := k.deadline.Due
@@ -67,7 +67,7 @@ func (k *clock) due() (*time.Time, string, bool) {
 }
 
 // running finds a named clock of the case that has not stopped.
-func (f *file) running(name string) *clock {
+func (f *caseState) running(name string) *clock {
 	if name == "" {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (f *file) running(name string) *clock {
 	return f.clocks[i]
 }
 
-// begin starts a clock whose dates are reckoned.
+// begin starts a clock whose dates are computed.
 func (c Case) begin(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
 	k := &clock{name: name, title: title, basis: basis, deadline: d, alarms: alarms}
 	c.clocks = append(c.clocks, k)
@@ -112,7 +112,7 @@ func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Spa
 	return c.begin(name, title, basis, *p.Deadline, p.Alarms)
 }
 
-// Pause stops a named clock for a ground; wait says for whom.
+// Pause pauses a named clock for a ground; wait says on whom the case waits.
 func (c Case) Pause(name, ground, wait string) {
 	if k := c.running(name); k != nil && !c.over() {
 		c.pause(c.ctx, k, ground, wait, procedure.SystemEngine, "")
@@ -120,7 +120,7 @@ func (c Case) Pause(name, ground, wait string) {
 	}
 }
 
-// Resume starts a named clock again: exactly the days that remained remain. What an official has paused he must resume.
+// Resume restarts a named clock with exactly the days that remained. A pause ordered by an official must be lifted by an official.
 func (c Case) Resume(name string) {
 	k := c.running(name)
 	if k == nil || !k.held || c.over() {
@@ -150,19 +150,19 @@ func (c Case) Extend(name string, by calendar.Period) {
 	}
 }
 
-// lengthen gives a clock the dates that were reckoned with more time.
+// lengthen gives a clock the dates that were computed with more time.
 func (c Case) lengthen(k *clock, p activities.Plan, by procedure.Actor, command string) {
 	was := k.deadline.Day.String()
 	k.deadline, k.alarms = *p.Deadline, p.Alarms
 	k.version++
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redate(c.ctx, k, k.stands())
+	c.redate(c.ctx, k, k.paused())
 }
 
 // Stop ends a clock: its duty is fulfilled.
 func (c Case) Stop(k *clock) { c.stop(c.ctx, k) }
 
-func (f *file) stop(ctx workflow.Context, k *clock) {
+func (f *caseState) stop(ctx workflow.Context, k *clock) {
 	if k == nil || k.stopped {
 		return
 	}
@@ -171,9 +171,9 @@ func (f *file) stop(ctx workflow.Context, k *clock) {
 	f.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
 }
 
-// pause makes a clock stand still; the caller says for whose sake.
-func (f *file) pause(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
-	if k.stands() {
+// pause pauses a clock; the caller notes who asked for it.
+func (f *caseState) pause(ctx workflow.Context, k *clock, ground, wait string, by procedure.Actor, command string) {
+	if k.paused() {
 		return
 	}
 	k.version++
@@ -182,8 +182,8 @@ func (f *file) pause(ctx workflow.Context, k *clock, ground, wait string, by pro
 	f.redate(ctx, k, true)
 }
 
-// resume reckons the dates and the alarms anew with the pauses taken out. It tells whether the clock runs again because of it:
-// while the dates are reckoned somebody else may have resumed it, or the case may have ended.
+// resume computes the dates and the alarms anew with the pauses taken out. It tells whether the clock runs again because of it:
+// while the dates are computed somebody else may have resumed it, or the case may have ended.
 func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(k.pauses)
@@ -191,7 +191,7 @@ func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command
 	r := k.reminds
 	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
 	p, err := c.planOn(ctx, r, k.title+"：恢复计时")
-	if err != nil || !k.stands() || k.stopped || c.over() {
+	if err != nil || !k.paused() || k.stopped || c.over() {
 		return false, err
 	}
 	k.held, k.ordered, k.pauses, k.deadline, k.alarms = false, false, pauses, *p.Deadline, p.Alarms
@@ -201,12 +201,12 @@ func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command
 	return true, nil
 }
 
-// redate tells every open task that runs on a clock its new date; none while the clock stands.
-func (f *file) redate(ctx workflow.Context, k *clock, stands bool) {
+// redate tells every open task that runs on a clock its new date; none while the clock is paused.
+func (f *caseState) redate(ctx workflow.Context, k *clock, paused bool) {
 	for _, t := range f.open() {
 		if t.round.clock == k {
 			p := procedure.Redated{Task: t.id}
-			if !stands {
+			if !paused {
 				p = f.redated(ctx, t)
 			}
 			f.emit(ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)

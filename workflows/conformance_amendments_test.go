@@ -65,7 +65,7 @@ func amendmentFaults(p procedure.Procedure, records [][]procedure.Event) (faults
 func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
 	t.Parallel()
 	play := func(body func(Case)) []string {
-		c := newCourt(t, monday)
+		c := newHarness(t, monday)
 		c.order("2026-09-07 10:00", amending(mover), "")
 		c.on("2026-09-07 11:00", "move", "", moving(0), "")
 		c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")

@@ -39,19 +39,19 @@ func TestConformance_EveryProcedureHasItsWorkflow(t *testing.T) {
 	require.ElementsMatch(t, kinds, carried)
 }
 
-// Every stage is reached and left in some diary.
+// Every stage is reached and left in some transcript.
 func TestConformance_EveryStageIsPlayed(t *testing.T) {
 	t.Parallel()
 	for _, p := range catalog.All() {
 		all := ""
-		for _, file := range filesOf(t, "diaries", p.Kind, "txt") {
+		for _, file := range filesOf(t, "transcripts", p.Kind, "txt") {
 			raw, err := os.ReadFile(file)
 			require.NoError(t, err)
 			all += string(raw)
 		}
 		for _, s := range p.Stages {
-			require.Contains(t, all, "开启 "+s.Title+"#", "%s: no diary opens the stage %s", p.Kind, s.Name)
-			require.Contains(t, all, "结束 "+s.Title+"#", "%s: no diary leaves the stage %s", p.Kind, s.Name)
+			require.Contains(t, all, "开启 "+s.Title+"#", "%s: no transcript opens the stage %s", p.Kind, s.Name)
+			require.Contains(t, all, "结束 "+s.Title+"#", "%s: no transcript leaves the stage %s", p.Kind, s.Name)
 		}
 	}
 }

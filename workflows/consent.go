@@ -13,17 +13,17 @@ import (
 	"gongzhi/procedure/consent"
 )
 
-// Consent carries a vote of owners or residents on a renovation from the proposal to the end of the project, or to the cool-off of
-// a scheme that was not agreed to.
+// Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the project, or to the cooling-off period
+// of a rejected scheme.
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts consent.Facts
 	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
 	c := consentCase{openCase(ctx, consent.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), facts, new(int)}
-	workflow.Go(ctx, c.hearRoll)
+	workflow.Go(ctx, c.receiveRoll)
 	c.OnAbort(procedure.Cleanup{Poll: true})
-	c.lasting("登记表决", conduct.PreparePoll, nil, c.terms())
+	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.terms())
 
 	if c.review() == procedure.Object {
 		return c.unfit("社区党组织认为不宜提交表决")
@@ -74,23 +74,22 @@ type consentCase struct {
 	rolls  *int // how many versions of the roll have been imported while the case was listening
 }
 
-// What a vote does that histories before it do not have.
+// Change ids for since.
 const (
 	rollChecked   = "roll-checked"   // nothing is published or frozen before there is a roll
 	noticeDated   = "notice-dated"   // the notice names the days of the vote
 	resultChecked = "result-checked" // no result is settled over an objection, or on one person's word
 )
 
-// hearRoll counts the versions of the roll that are imported.
-func (c consentCase) hearRoll(ctx workflow.Context) {
+// receiveRoll counts the versions of the roll that are imported.
+func (c consentCase) receiveRoll(ctx workflow.Context) {
 	for imported := workflow.GetSignalChannel(ctx, procedure.RollSignal); ; {
 		imported.Receive(ctx, nil)
 		*c.rolls++
 	}
 }
 
-// needs has an answer refused while what it stands on is missing. The API offers answers by the same judgement. shown is since when
-// the roll is on display.
+// needs refuses an answer while its precondition is not met. The API offers answers by the same check. shown is since when the roll is on display.
 func (c consentCase) needs(change string, shown *time.Time) Option {
 	if !c.since(change) {
 		return Provided(nil)
@@ -103,7 +102,7 @@ func (c consentCase) needs(change string, shown *time.Time) Option {
 			r.Shown = *shown
 		}
 		var h procedure.BlockReason
-		if err := effect(k.ctx, "核对能否办理", conduct.ReadyPoll, &h, r); err != nil || h.Why == "" {
+		if err := readActivity(k.ctx, "核对能否办理", pollActivities.ReadyPoll, &h, r); err != nil || h.Why == "" {
 			return err
 		}
 		return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)
@@ -137,7 +136,7 @@ func (c consentCase) review() (answer procedure.Answer) {
 
 // unfit ends the case before there is a vote.
 func (c consentCase) unfit(why string) (procedure.Outcome, error) {
-	c.lasting("表决作废", conduct.VoidPoll, nil, c.filing.Case)
+	c.writeActivity("表决作废", pollActivities.VoidPoll, nil, c.filing.Case)
 	return c.Close(procedure.Rejected, why)
 }
 
@@ -172,22 +171,22 @@ func (c consentCase) showRoll(checked bool, corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	if !checked {
 		c.Show(c.matter.BareRollPaper(c.lastDay("清册公示", span), c.lastDay("清册异议", span)), span, basis)
-		c.lieOpen(c.Start("roll", "清册公示", span, basis), corrected)
+		c.awaitDisplay(c.Start("roll", "清册公示", span, basis), corrected)
 		return
 	}
 	k := c.Start("roll", "清册公示", span, basis)
 	var head procedure.RollHead
-	c.lasting("读取清册", conduct.RollHead, &head, c.filing.Case)
+	c.writeActivity("读取清册", pollActivities.RollHead, &head, c.filing.Case)
 	if !c.over() {
 		c.Show(c.matter.RollPaper(head, k.deadline.Day), span, basis)
 	}
-	c.lieOpen(k, corrected)
+	c.awaitDisplay(k, corrected)
 }
 
 // freeze freezes the roll, or says what people have to mend before.
 func (c consentCase) freeze() string {
 	var f ballot.Frozen
-	c.lasting("冻结清册", conduct.FreezeRoll, &f, c.filing.Case)
+	c.writeActivity("冻结清册", pollActivities.FreezeRoll, &f, c.filing.Case)
 	if c.over() || f.Why != "" {
 		return f.Why
 	}
@@ -226,7 +225,7 @@ func (c consentCase) announce() *procedure.Dates {
 	if k == nil {
 		k = c.Start("notice", "表决公告", span, basis)
 	}
-	c.lieOpen(k, never)
+	c.awaitDisplay(k, never)
 	return dates
 }
 
@@ -234,7 +233,7 @@ func (c consentCase) announce() *procedure.Dates {
 func (c consentCase) date() (d procedure.Dates) {
 	schedule, err := c.matter.Schedule(c.filing.Figures)
 	c.fail(err)
-	c.lasting("定下表决时间", conduct.DatePoll, &d, ballot.Dating{Number: c.filing.Case, Published: c.now(c.ctx), Schedule: schedule})
+	c.writeActivity("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.filing.Case, Published: c.now(c.ctx), Schedule: schedule})
 	return d
 }
 
@@ -319,7 +318,7 @@ func (c consentCase) carryOut() (procedure.Outcome, error) {
 func (c consentCase) finished() bool {
 	for why := ""; c.by(consent.Settle, About(why), c.needs(resultChecked, nil)) == procedure.Submit; {
 		var f ballot.Finished
-		c.lasting("确认结果", conduct.FinishPoll, &f, c.filing.Case)
+		c.writeActivity("确认结果", pollActivities.FinishPoll, &f, c.filing.Case)
 		if why = f.Why; why == "" {
 			return true
 		}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/convention"
 )
 
-// Convention carries a revision of the residents' convention from the draft to the board on which everybody reads it.
+// Convention is the workflow of a revision of the residents' convention, from the draft to its publication.
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter convention.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -58,7 +58,7 @@ func (c conventionCase) assemble() {
 	}
 }
 
-// post publishes a notice and lets it hang for a period.
+// post publishes a notice and waits for its display period.
 func (c conventionCase) post(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
 	title, paper := c.matter.Paper(what)

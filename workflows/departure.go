@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure/election/departure"
 )
 
-// Departure carries the end of a member's office from the letter or the judgement to the notice, and to the by-election where one must follow.
+// Departure is the workflow of the end of a member's office, from the resignation or the judgement to the notice, and to the by-election where
+// one must follow.
 func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter departure.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {

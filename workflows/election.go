@@ -17,7 +17,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Election carries the election of a residents' committee from the announcement of its day to the handover.
+// Election is the workflow of the election of a residents' committee, from the announcement of its day to the handover.
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter election.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -310,7 +310,8 @@ func (c electionCase) handOver() {
 		})
 }
 
-// ElectionProgramme opens the elections of each community of a street, that of the Party organisation first, and waits until all have ended.
+// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
+// all have ended.
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter programme.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {

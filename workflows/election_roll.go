@@ -53,7 +53,7 @@ func (c electionCase) renewRoll() {
 func (c electionCase) rollUp() {
 	kept := c.since("voters' roll")
 	if kept {
-		c.lasting("重新核实选民名单", voters.ReopenElectorate, nil, c.filing.Case)
+		c.writeActivity("重新核实选民名单", voters.ReopenElectorate, nil, c.filing.Case)
 	}
 	c.publishRoll()
 	if c.since("objections to a renewed roll") { // whoever is missing now has the same right as the first time
@@ -61,7 +61,7 @@ func (c electionCase) rollUp() {
 		return
 	}
 	if kept {
-		c.lasting("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
+		c.writeActivity("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
 	}
 }
 
@@ -88,14 +88,14 @@ func (c electionCase) object() {
 	}
 	c.post(election.Objections.Name, answer)
 	if kept {
-		c.lasting("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
+		c.writeActivity("确定选民名单", voters.SettleElectorate, nil, c.filing.Case)
 	}
 }
 
-// corrected tells whether the roll differs from the one that was published. Then a notice says so, whatever the answer (art. 17).
+// corrected reports whether the roll differs from the one that was published. Then a notice says so, whatever the answer (art. 17).
 func (c electionCase) corrected() bool {
 	var changes electorate.Changes
-	c.fail(effect(c.ctx, "核对名单的更正", voters.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))
+	c.fail(readActivity(c.ctx, "核对名单的更正", voters.ElectorateChanges, &changes, c.filing.Case, c.roll.published, c.matter.Voters))
 	c.matter.OnRoll = changes.Voters
 	return changes.Corrected
 }
@@ -104,7 +104,7 @@ func (c electionCase) corrected() bool {
 func (c electionCase) rollReady(k Case, _ string, _ procedure.Answer) error {
 	var h procedure.BlockReason
 	at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	if err := effect(k.ctx, "核对选民名单", voters.ReadyElectorate, &h, c.filing.Case, at); err != nil || h.Why == "" {
+	if err := readActivity(k.ctx, "核对选民名单", voters.ReadyElectorate, &h, c.filing.Case, at); err != nil || h.Why == "" {
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)

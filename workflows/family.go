@@ -12,11 +12,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Linked cases (关联办件). A child is no child workflow of the engine: it is a case as any other, filed in somebody's name, and may outlive
-// its parent. Both find each other by number, so that it does not matter in which run either of them is.
+// Linked cases (关联办件). A child is not a Temporal child workflow: it is an ordinary case, filed in somebody's name, and may outlive its parent.
+// They signal each other by workflow id, so continue-as-new does not affect them.
 
-// kin names the activities by method; its value is never used.
-var kin *activities.Family
+// familyActivities names the activities by method; its value is never used.
+var familyActivities *activities.Family
 
 // family is what a case knows of those it has opened.
 type family struct {
@@ -26,11 +26,11 @@ type family struct {
 	news     workflow.ReceiveChannel      // of other cases; nil: none is expected
 }
 
-// Subcase is a case to be opened (子办件).
+// Subcase describes a child case to open (子办件).
 type Subcase struct {
-	Key  string // its name within the procedure: it is opened once, however often it is asked for
+	Key  string // its name within the procedure, and the idempotency key of opening it
 	Kind procedure.Kind
-	// By is who has decided it. He is the applicant, and must be allowed to start such a case by hand. None: whoever filed this case.
+	// By is the applicant, who must be allowed to start such a case by hand. The default is whoever filed this case.
 	By   procedure.Actor
 	Form any               // the part of its form that this procedure knows: ids and figures
 	Take map[string]string // fields of its form that are taken from the form of this case, by name: theirs from ours
@@ -41,11 +41,11 @@ type Subcase struct {
 	Segment string
 }
 
-// openBudget is how long the opening of a child may take at a time. It is tried until the child exists or is refused.
+// openBudget is the timeout of one attempt to open a child. It is retried until the child exists or is refused.
 const openBudget = 30 * time.Second
 
-// Launch opens another case, or finds the one that it has opened under the same key. A child that could not be opened says why in Refused;
-// it may be asked for again. It is nil when the case is over.
+// Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has the reason in Refused and may
+// be launched again. The result is nil when the case is over.
 func (c Case) Launch(s Subcase) *procedure.Child {
 	if c.over() {
 		return nil
@@ -53,7 +53,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	if child := c.child(s.Key); child != nil {
 		return child
 	}
-	c.hearFamily()
+	c.receiveFamily()
 	c.mark("child " + s.Key)
 	if s.By.User == "" {
 		s.By = c.filing.Initiator
@@ -73,7 +73,7 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	child := &procedure.Child{}
-	err = lasting(ctx, openBudget, "发起子办件", kin.OpenCase, child, procedure.Opening{
+	err = writeActivity(ctx, openBudget, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
 		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf})
 	if c.fail(err); err != nil {
 		return nil
@@ -102,7 +102,7 @@ func (c Case) previous() string {
 	return c.filing.Parent.After
 }
 
-// Result waits until a child has ended, and tells how.
+// Result waits until a child has ended and returns its outcome.
 func (c Case) Result(child *procedure.Child) procedure.Outcome {
 	if child == nil || child.Case == "" {
 		return procedure.Outcome{}
@@ -116,7 +116,7 @@ func (c Case) Result(child *procedure.Child) procedure.Outcome {
 }
 
 // ended notes how a child has ended.
-func (f *file) ended(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
+func (f *caseState) ended(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
 	if child.Outcome == nil {
 		child.Outcome = &o
 		f.emit(ctx, procedure.ChildEnded, procedure.SystemEngine, "", child)
@@ -129,7 +129,7 @@ func (f *file) ended(ctx workflow.Context, child *procedure.Child, o procedure.O
 }
 
 // child finds a case that was opened by its key; nil: there is none.
-func (f *file) child(key string) *procedure.Child {
+func (f *caseState) child(key string) *procedure.Child {
 	for _, child := range f.children {
 		if child.Key == key {
 			return child
@@ -143,14 +143,14 @@ func tellOf(ctx workflow.Context, before, next *procedure.Child) {
 	workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(next.Case), "", procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
-// hearFamily listens to the parent of a case and to its children.
-func (c Case) hearFamily() {
+// receiveFamily starts to receive the signals of a case's parent and children.
+func (c Case) receiveFamily() {
 	if c.news != nil {
 		return
 	}
 	c.news = workflow.GetSignalChannel(c.ctx, procedure.FamilySignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		k := Case{ctx: ctx, lane: &lane{}, file: c.file}
+		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		// It does not block in Receive: news would be handed to it and be lost when the case goes on in a new run.
 		for workflow.Await(ctx, k.hasNews) == nil {
 			k.takeNews()
@@ -159,7 +159,7 @@ func (c Case) hearFamily() {
 	})
 }
 
-func (f *file) hasNews() bool { return f.news != nil && f.news.Len() > 0 }
+func (f *caseState) hasNews() bool { return f.news != nil && f.news.Len() > 0 }
 
 // takeNews takes up what other cases have told. A case that is over needs to know nothing any more.
 func (c Case) takeNews() {
@@ -196,8 +196,8 @@ func (c Case) joined(j procedure.Joining) {
 	c.emit(c.ctx, procedure.ChildOpened, j.By, "", child)
 }
 
-// Join tells the case that this one is about that it belongs to it, and whether that one has to stand still. It may be said again. One that
-// has ended meanwhile need not know.
+// Join signals the case that this one is about that it is linked to it, and whether it is on hold. It may be called again. It is ignored if that case
+// has ended.
 func (c Case) Join(holds bool) {
 	if c.over() || c.filing.Parent == nil {
 		return

@@ -11,9 +11,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// Flow carries every procedure that is written as data: it walks the order of the definition that came with the filing, and does what
-// each line says with the verbs that all procedures use. A change here reaches the running cases of every office: what is recorded
-// for a line never changes without workflow.GetVersion.
+// Flow is the workflow of every procedure defined as data. It interprets the definition that came with the filing, using the same verbs as all
+// other procedures. A change here affects the running cases of every office: what a line records must not change without workflow.GetVersion.
 func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var def flow.Definition
 	if err := json.Unmarshal(filing.Text, &def); err != nil || def.Format != flow.Format {
@@ -74,7 +73,7 @@ type beside struct {
 	left  *flow.Walk
 }
 
-// moot tells whether the lane has lost its object.
+// moot reports whether the lane has lost its object.
 func (c flowCase) moot() bool {
 	for b := c.beside; b != nil; b = b.outer {
 		if b.left != nil {
@@ -126,14 +125,14 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 		next, acts := c.flow.Advance(w, list, result, form, flow.Change{Form: c.form(), Filled: line.Ask != nil && c.amends != amends,
 			Allowed: func() bool { return c.fromNow("flow-reevaluate") }})
 		for _, a := range acts {
-			c.turn(a, c.matter.Values.With(next.Known...))
+			c.applyAct(a, c.matter.Values.With(next.Known...))
 		}
 		w, last = next, answered
 	}
 	return w
 }
 
-// silenceConsents tells whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
+// silenceConsents reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
 // versions that were published under an earlier checker stay in force.
 func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
 	return line.Ask.Silence != "" && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
@@ -165,7 +164,7 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	}
 	switch {
 	case s.On != "": // a correction may have led back here after the clock was stopped
-		c.turn(flow.Act{Do: flow.Start, Clock: s.On}, values)
+		c.applyAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
 	case len(s.Within) > 0:
 		stage.Within = ptr(c.span(values.Period(s.Within)))
 	case s.Due != "":

@@ -39,7 +39,7 @@ func playFlow(t *testing.T, d *flow.Definition, form flow.Values, state procedur
 	t.Helper()
 	s := script{start: monday, filing: flowFiling(d, director("0101"), form), state: state, street: "XW-01"}
 	for i, m := range moves {
-		s.scenes = append(s.scenes, scene{at: at(monday).Add(time.Duration(i+1) * time.Minute).Format("2006-01-02 15:04"), acts: func(c *court) []procedure.Command {
+		s.scenes = append(s.scenes, scene{at: at(monday).Add(time.Duration(i+1) * time.Minute).Format("2006-01-02 15:04"), acts: func(c *harness) []procedure.Command {
 			task := c.task(m.stage, "")
 			cmd := procedure.Command{Action: procedure.ActAnswer, Task: task.Task, Answer: m.answer, Actor: person(m.stage, task.Holder.Unit, task.Holder.Role)}
 			if m.back != "" {
@@ -51,14 +51,14 @@ func playFlow(t *testing.T, d *flow.Definition, form flow.Values, state procedur
 			return []procedure.Command{cmd}
 		}})
 	}
-	for _, e := range all[procedure.Entered](performBefore(t, s, func(c *court) { c.recordedBefore(older...) }), procedure.StageEntered) {
+	for _, e := range all[procedure.Entered](performBefore(t, s, func(c *harness) { c.recordedBefore(older...) }), procedure.StageEntered) {
 		entered = append(entered, e.Stage)
 	}
 	return entered
 }
 
 // recordedBefore makes the case behave as on the replay of a history that lacks some changes.
-func (c *court) recordedBefore(changes ...string) {
+func (c *harness) recordedBefore(changes ...string) {
 	c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&lackingWorker{changes: changes}}})
 }
 
@@ -206,7 +206,7 @@ func TestFlow_SilenceIsNoConsentInAVersionInForce(t *testing.T) {
 			t.Parallel()
 			s := script{start: monday, filing: flowFiling(testDefinition(t, "venue"), director("0101"), yuan(0)), state: procedure.Rejected, street: "XW-01",
 				scenes: []scene{says("2026-10-20 10:00", "a", procedure.Object, street("XW-01"))}}
-			c := performBefore(t, s, func(c *court) { c.recordedBefore(older...) })
+			c := performBefore(t, s, func(c *harness) { c.recordedBefore(older...) })
 			require.Equal(t, rounds, c.count(procedure.StageEntered))
 		})
 	}
@@ -244,7 +244,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 			filing.Parent = &procedure.Parent{Case: "XW-SQ-2026-001", Key: "above-1", Kinds: []procedure.Kind{"xw-above"}}
 			played := performBefore(t, script{start: monday, filing: filing, state: c.state, street: "XW-01", bars: c.bars,
 				scenes: append([]scene{says("2026-09-08 10:00", "review", procedure.Agree, street("XW-01"))}, c.scenes...)},
-				func(k *court) { k.recordedBefore(c.older...) })
+				func(k *harness) { k.recordedBefore(c.older...) })
 			opened := played.kin.opened
 			require.JSONEq(t, `{"animal":"UNIT_LIFT"}`, string(opened[0].Form))
 			require.Equal(t, []procedure.Kind{"xw-above", filing.Kind}, opened[0].Kinds)
@@ -262,5 +262,5 @@ func TestFlow_AChildEndsWithItsWithdrawnParent(t *testing.T) {
 	s := script{start: monday, filing: flowFiling(d, director("0101"), yuan(0)), state: procedure.Withdrawn, street: "XW-01",
 		scenes: []scene{does("2026-09-08 10:00", "", withdrawing(director("0101")))}}
 	require.Contains(t, perform(t, s).kin.told, "case:XW-vote-1")
-	require.Empty(t, performBefore(t, s, func(c *court) { c.recordedBefore("flow-child-ends-1") }).kin.told)
+	require.Empty(t, performBefore(t, s, func(c *harness) { c.recordedBefore("flow-child-ends-1") }).kin.told)
 }

@@ -17,18 +17,18 @@ import (
 )
 
 // staffed is a district in which every post is held.
-type staffed struct{ *court }
+type staffed struct{ *harness }
 
 func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if units := map[procedure.Level][]string{procedure.Community: communities, procedure.Street: streets}[q.Seat.Role.Level()]; units != nil && q.Seat.Where == procedure.AtDistrict {
 		q.Seat.Where, q.Communities = procedure.AtCommunities, units
 	}
-	return s.court.Holders(ctx, q)
+	return s.harness.Holders(ctx, q)
 }
 
 func rehearse(t judge, d *flow.Definition, way flow.Way) []procedure.Event {
 	t.Helper()
-	c := staffed{&court{cal: calendar.Official(), street: "XW-01"}}
+	c := staffed{&harness{cal: calendar.Official(), street: "XW-01"}}
 	events, err := forecast.Rehearse(context.Background(), forecast.Case{Workflow: Flow, Filing: procedure.Filing{District: "XW"}, Calendar: c.cal,
 		Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan}, d, way, at(monday))
 	require.NoError(t, err)
@@ -57,7 +57,7 @@ func planned(d *flow.Definition, way flow.Way) map[string][]procedure.Answer {
 	return all
 }
 
-// Every template is proven, and every way that the checker finds is what the workflow does. The diaries are for a lawyer.
+// Every template is proven, and every way that the checker finds is what the workflow does. The transcripts are for a lawyer.
 func TestLibrary(t *testing.T) {
 	t.Parallel()
 	for _, name := range flow.Templates() {

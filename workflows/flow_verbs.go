@@ -37,7 +37,7 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 	case line.Wait != nil:
 		c.wait(line.Name, *line.Wait, values)
 	case line.Clock != nil:
-		c.turn(*line.Clock, values)
+		c.applyAct(*line.Clock, values)
 	case line.Enter != nil:
 		c.enter(*line.Enter)
 	case line.Phase != "":
@@ -69,8 +69,8 @@ func (c flowCase) date(v flow.Value) calendar.Date {
 	return day
 }
 
-// turn does something to a clock.
-func (c flowCase) turn(a flow.Act, values flow.Values) {
+// applyAct applies an operation to a clock.
+func (c flowCase) applyAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
 		if c.running(a.Clock) == nil {
@@ -114,7 +114,7 @@ func (c flowCase) notice(name string, n flow.Notice, values flow.Values) {
 	span := c.span(*n.For)
 	paper.Until = c.lastDay(paper.Title, span)
 	c.Show(paper, span, n.Basis)
-	c.lieOpen(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.moot)
+	c.awaitDisplay(c.Start("display:"+name+values.Get(flow.Unit).Is, paper.Title, span, n.Basis), c.moot)
 }
 
 func (c flowCase) copy(to flow.Copy, values flow.Values) {

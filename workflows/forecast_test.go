@@ -17,8 +17,8 @@ import (
 	"gongzhi/procedure/catalog"
 )
 
-// foresee asks how a case goes on of which the court's first lines are on record.
-func (c *court) foresee(ctx context.Context, f procedure.Filing, lines int, now time.Time, assumed ...procedure.Assumption) (procedure.Forecast, error) {
+// foresee asks how a case goes on of which the harness's first lines are on record.
+func (c *harness) foresee(ctx context.Context, f procedure.Filing, lines int, now time.Time, assumed ...procedure.Assumption) (procedure.Forecast, error) {
 	all := catalog.All()
 	supposer, _ := catalog.Intakes(nil)[f.Kind].(procedure.Supposer)
 	return forecast.Of(ctx, forecast.Case{
@@ -43,9 +43,9 @@ func forecastText(f procedure.Forecast) string {
 	return b.String() + f.Sentence + strings.Join(f.Supposed, "；") + "\n"
 }
 
-// TestForecast_OfEveryDiary: wherever a diary rests, the forecast comes to the same place and goes on from there. What it says of a case
-// that is just filed is a diary itself.
-func TestForecast_OfEveryDiary(t *testing.T) {
+// TestForecast_OfEveryTranscript: wherever a transcript rests, the forecast comes to the same place and goes on from there. What it says of a case
+// that is just filed is a transcript itself.
+func TestForecast_OfEveryTranscript(t *testing.T) {
 	t.Parallel()
 	for _, s := range scripts() {
 		if Catalog()[s.filing.Kind] == nil {
@@ -78,7 +78,7 @@ func TestForecast_OfEveryDiary(t *testing.T) {
 // TestForecast_Assumed: the days are those of the worked example, whose bodies answer when they do.
 func TestForecast_Assumed(t *testing.T) {
 	t.Parallel()
-	c := newCourt(t, "2026-09-07 09:00")
+	c := newHarness(t, "2026-09-07 09:00")
 	text := func(assumed ...procedure.Assumption) string {
 		f, err := c.foresee(t.Context(), e6(), 0, c.Now(), assumed...)
 		require.NoError(t, err)
@@ -94,7 +94,7 @@ func TestForecast_Assumed(t *testing.T) {
 
 func TestForecast_OfADistantDay(t *testing.T) {
 	t.Parallel()
-	c, filing := newCourt(t, "2026-09-07 09:00"), e6()
+	c, filing := newHarness(t, "2026-09-07 09:00"), e6()
 	var facts map[string]any
 	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 	facts["start"], facts["end"] = "2099-12-01", "2099-12-31"

@@ -13,7 +13,7 @@ import (
 	"gongzhi/procedure/purchase/grant"
 )
 
-// Grant carries a call for projects (公益创投) from its scheme to what all projects have come to.
+// Grant is the workflow of a call for projects (公益创投), from its scheme to the outcome of all projects.
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter grant.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -112,7 +112,7 @@ func (c grantCase) gather() bool {
 	}
 }
 
-// choose has the proposals judged and a list of them decided, which hangs. An objection that is upheld has it made anew. It tells whether
+// choose has the proposals judged and a list of them decided, which is put on display. An objection that is upheld has it made anew. It tells whether
 // somebody gets money.
 func (c grantCase) choose() bool {
 	for held := true; held; {

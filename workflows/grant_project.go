@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// GrantProject carries one project of a call from its agreement to the money that is left.
+// GrantProject is the workflow of one project of a call, from its agreement to the final settlement.
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter project.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -60,7 +60,7 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
-// terminated tells whether the project was ended early.
+// terminated reports whether the project was ended early.
 func (c projectCase) terminated() bool { return c.Amendments(project.Termination) > 0 }
 
 // perform asks for a step of the running project: a termination ends the asking.

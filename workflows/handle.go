@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// refuse turns a refusal into the error that travels to the caller: its type is the stable code, its detail the kind.
+// refuse converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
 func refuse(err error) error {
 	var e *procedure.Error
 	if errors.As(err, &e) {
@@ -19,17 +19,17 @@ func refuse(err error) error {
 	return err
 }
 
-// admissible is the validator: it reads and never changes. What it refuses leaves no trace in the history.
-func (c Case) admissible(cmd procedure.Command) error {
+// validateUpdate is the update validator. It changes nothing, and what it refuses leaves no trace in the history.
+func (c Case) validateUpdate(cmd procedure.Command) error {
 	if _, known := c.seen[cmd.ID]; known { // the same command again: the handler repeats its receipt
 		return nil
 	}
 	return refuse(c.check(cmd))
 }
 
-// handle carries out a command and replies when the case stands still again, with everything that came of it. It is safe to repeat.
+// handle is the update handler. It applies a command and replies, with the resulting events, once the case is idle again. It is idempotent.
 func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
-	c.hearClock()
+	c.receiveClock()
 	c.known(cmd.Head)
 	ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
 	defer cancel()
@@ -39,13 +39,13 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 			return c.reply(r), err
 		}
 	}
-	h := Case{ctx: ctx, lane: &lane{}, file: c.file}
+	h := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(ctx)}
 	c.seen[cmd.ID] = r
 	c.carriers++
 	err := h.act(cmd)
 	if err == nil {
-		err = workflow.Await(ctx, c.settledDown)
+		err = workflow.Await(ctx, c.idle)
 	}
 	c.carriers--
 	if err != nil {
@@ -64,13 +64,13 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 }
 
 // reply hands what is not known to be on record to the sender of a command.
-func (f *file) reply(r procedure.Receipt) procedure.Reply {
+func (f *caseState) reply(r procedure.Receipt) procedure.Reply {
 	f.safe = f.seq
 	return procedure.Reply{Receipt: r, Events: slices.Clone(f.pending)}
 }
 
-// settledDown tells whether nothing moves any more.
-func (f *file) settledDown() bool {
+// idle reports whether the case has finished reacting.
+func (f *caseState) idle() bool {
 	if f.outcome != nil || f.err != nil {
 		return f.finished || f.err != nil
 	}
@@ -102,7 +102,7 @@ func (c Case) check(cmd procedure.Command) error {
 	return nil
 }
 
-// act carries out an admissible command. It checks again: another command may have come first.
+// act applies a validated command. It checks again, because another command may have come first.
 func (c Case) act(cmd procedure.Command) error {
 	if err := c.check(cmd); err != nil {
 		return err
@@ -166,9 +166,9 @@ func (c Case) resumeOrdered(cmd procedure.Command) error {
 	return nil
 }
 
-// awaken makes the round of a ticket move before the handler looks whether the case stands still.
+// awaken marks a task's round as busy before the handler checks whether the case is idle.
 func (c Case) awaken(r *round) {
-	if r.ended() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == blocked && !t.hindered(r) }) || len(r.waiting) > 0 {
+	if r.ended() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == blocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
 		c.move(r.lane)
 	}
 }

@@ -29,8 +29,8 @@ func (c Case) operate(t *task, cmd procedure.Command) error {
 	return nil
 }
 
-// suspend makes a case lie still, or lets it go on. Deadlines stay as they are, since no law moves them for this. But nobody could
-// act meanwhile: reminders, and the moment from which silence counts, come later by as long as the case lay still while their clock ran.
+// suspend suspends a case or lifts the suspension. Deadlines do not move, since no law moves them for this. But nobody could act meanwhile, so
+// reminders and the moment from which silence counts are postponed by as long as the case was suspended while their clock ran.
 func (c Case) suspend(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	kind, since := procedure.CaseSuspended, now
@@ -74,7 +74,7 @@ func (c Case) callOff(back *round) {
 	}
 }
 
-// extend reckons a clock anew with more days. While the dates are reckoned the task may have been answered.
+// extend computes a clock anew with more days. While the dates are computed the task may have been answered.
 func (c Case) extend(t *task, cmd procedure.Command) error {
 	k := t.round.clock
 	rule := k.deadline.Rule

@@ -7,12 +7,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// asking tells whether a round still waits for answers.
+// asking reports whether a round still waits for answers.
 func (c Case) asking(r *round) bool {
 	return slices.ContainsFunc(r.tasks, (*task).live) && !r.ended()
 }
 
-// follows tells whether one task came after another because the holders act in turn (依次).
+// follows reports whether one task came after another because the holders act in turn (依次).
 func (r *round) follows(o, t *task) bool {
 	return r.stage.Sign == procedure.InTurn && o.parent != t && slices.Index(r.tasks, o) > slices.Index(r.tasks, t)
 }
@@ -28,7 +28,7 @@ func (t *task) urgedOn(day calendar.Date) int {
 	return n
 }
 
-// actOnTask carries out an admissible command on a task.
+// actOnTask applies a validated command to a task.
 func (c Case) actOnTask(cmd procedure.Command) error {
 	if p := c.copies[cmd.Task]; p != nil {
 		if !p.read {
@@ -77,12 +77,12 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	return nil
 }
 
-// provided refuses an answer that stands on something which is not there yet. While the world is asked somebody else may have answered.
+// provided refuses an answer whose precondition is not met. While its activities run, somebody else may have answered.
 func (c Case) provided(t *task, cmd procedure.Command) error {
-	if t.round.stands == nil || t.owner != nil || t.parent != nil { // advice decides nothing
+	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
 	}
-	if err := t.round.stands(c, t.round.stage.Name, cmd.Answer); err != nil {
+	if err := t.round.precondition(c, t.round.stage.Name, cmd.Answer); err != nil {
 		return err
 	}
 	return c.check(cmd)
@@ -166,14 +166,14 @@ func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
 // unturn takes a task away from those whose turn had come because of a decision that was taken back (依次).
 func (c Case) unturn(t *task) {
 	r := t.round
-	var again []turn
+	var again []assignment
 	for _, o := range r.tasks {
 		if !r.follows(o, t) || !o.live() {
 			continue
 		}
 		c.drop(c.ctx, o, "前一位已撤回决定")
 		if o.added == "" {
-			again = append(again, turn{Holder: o.holder})
+			again = append(again, assignment{Holder: o.holder})
 		}
 	}
 	r.waiting = append(again, r.waiting...)

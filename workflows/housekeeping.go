@@ -9,11 +9,11 @@ import (
 	"gongzhi/activities"
 )
 
-// heartbeat is after how long of silence a scheduled activity is given up: the one that follows waits for it.
+// heartbeat is the heartbeat timeout of scheduled activities. It is short because the next run waits for this one.
 const heartbeat = 15 * time.Second
 
-// Housekeeping is one sweep: stored commands are sent again, batches that run are carried out, leftovers are cleared away,
-// and streets are reminded of the terms that end, and of what their contracts ask of them.
+// Housekeeping is the scheduled maintenance workflow. It resends stored commands, restarts running batches, deletes
+// expired data, and reminds streets of ending terms and of their duties under contracts.
 func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Minute, HeartbeatTimeout: heartbeat, Summary: "例行清理",

@@ -30,13 +30,13 @@ func e6With(change func(*admission.Facts)) procedure.Filing {
 }
 
 // hasten plays the sample from acceptance to the decision in three days.
-func (c *court) hasten() {
+func (c *harness) hasten() {
 	c.review()
 	c.say("2026-09-10 10:00", "decision", meeting, procedure.Agree, "")
 }
 
 // review plays the sample until the meeting is to decide.
-func (c *court) review() {
+func (c *harness) review() {
 	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 	c.at("2026-09-08 10:00", func() {
 		for _, u := range streets {
@@ -54,7 +54,7 @@ func (c *court) review() {
 }
 
 // items is what the record says is on the list: one for each change "add" without a "remove". Every version has its notice.
-func (c *court) items() int {
+func (c *harness) items() int {
 	n := 0
 	notices := all[procedure.Posted](c, procedure.NoticePosted)
 	for i, p := range all[procedure.Published](c, procedure.ListPublished) {
@@ -68,7 +68,7 @@ func (c *court) items() int {
 }
 
 func TestAdmission_NotAccepted(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-08 10:00", "formal-review", office, procedure.Refuse, "")
 
 	o := c.run(e6())
@@ -79,7 +79,7 @@ func TestAdmission_NotAccepted(t *testing.T) {
 }
 
 func TestAdmission_CorrectionStopsTheClockOfAcceptance(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-08 10:00", "formal-review", office, procedure.Supplement, "")
 	c.order("2026-09-09 10:00", resuming, "clock.running") // only the correction starts it again
 	c.say("2026-09-14 10:00", "correction", clerk, procedure.Submit, "")
@@ -100,7 +100,7 @@ func TestAdmission_CorrectionStopsTheClockOfAcceptance(t *testing.T) {
 }
 
 func TestAdmission_NotAdmitted(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.approve(procedure.Object)
 
 	o := c.run(e6())
@@ -110,7 +110,7 @@ func TestAdmission_NotAdmitted(t *testing.T) {
 }
 
 func TestAdmission_AnObjectionInTheReviewGoesToTheMeeting(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 	c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "") // the hearings ended in silence
 	c.say("2026-09-17 10:00", "decision", meeting, procedure.Object, "")
@@ -124,7 +124,7 @@ func TestAdmission_AnObjectionInTheReviewGoesToTheMeeting(t *testing.T) {
 }
 
 func TestAdmission_TheMeetingReturnsAndTheClockRunsOn(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.review()
 	c.on("2026-09-10 10:00", "decision", "", returning(meeting, "joint-review", procedure.Straight), "")
 	c.at("2026-09-11 10:00", func() {
@@ -147,7 +147,7 @@ func TestAdmission_TheMeetingReturnsAndTheClockRunsOn(t *testing.T) {
 func TestAdmission_Urgent(t *testing.T) {
 	urgent := e6With(func(f *admission.Facts) { f.Urgent = true })
 	t.Run("lapses unless it is regularised", func(t *testing.T) {
-		c := trialCourt(t)
+		c := trialHarness(t)
 		c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 
 		o := c.run(urgent)
@@ -159,7 +159,7 @@ func TestAdmission_Urgent(t *testing.T) {
 		require.Zero(t, c.items())
 	})
 	t.Run("stays once it is regularised", func(t *testing.T) {
-		c := trialCourt(t)
+		c := trialHarness(t)
 		c.hasten()
 		c.say("2026-09-20 23:00", "publication", office, procedure.Publish, "")
 		c.order("2026-12-01 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, "")
@@ -180,7 +180,7 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 		{"terminated", "2026-09-12 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, procedure.Terminated, 2},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			c.hasten()
 			if tc.published > 0 {
 				c.say("2026-09-11 10:00", "publication", office, procedure.Publish, "")
@@ -199,7 +199,7 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 }
 
 func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 	c.again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{Action: takeBack, Actor: office}, "")
 	c.say("2026-09-07 12:00", "formal-review", office, procedure.Refuse, "")
@@ -212,7 +212,7 @@ func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
 
 // A wrong return can be undone, and so can a correction sent too early, until the other side has acted.
 func TestAdmission_TakingBackAReturnAndACorrection(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	back := func(by procedure.Actor) procedure.Command {
 		return procedure.Command{Action: procedure.ActTakeBack, Actor: by}
 	}
@@ -239,7 +239,7 @@ func TestAdmission_TakingBackAReturnAndACorrection(t *testing.T) {
 
 // What the applicant corrects is what the case goes by: who is heard, and what the list will say.
 func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	var facts admission.Facts
 	require.NoError(t, json.Unmarshal(e6().Facts, &facts))
 	facts.Title, facts.Communities, facts.Legal = "协助网点普查登记", []string{"0101"}, "普查条例"

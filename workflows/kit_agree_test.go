@@ -68,7 +68,7 @@ type asked struct {
 }
 
 // everything that somebody could do to a case now. Of tasks that are over only what can still be done about an answer, and answering.
-func (c *court) everything(p procedure.Procedure, f procedure.Filing) (list []procedure.Command) {
+func (c *harness) everything(p procedure.Procedure, f procedure.Filing) (list []procedure.Command) {
 	stages := []string{""}
 	for _, s := range p.Stages {
 		stages = append(stages, s.Name)
@@ -124,10 +124,10 @@ func (c *court) everything(p procedure.Procedure, f procedure.Filing) (list []pr
 }
 
 // questioned plays a script and asks its case about everything, a minute after it has begun and after each scene.
-func questioned(t *testing.T, s script) (c *court, said []asked) {
+func questioned(t *testing.T, s script) (c *harness, said []asked) {
 	var a asker
 	def, _ := definitionOf(s.filing)
-	c = performBefore(t, s, func(c *court) {
+	c = performBefore(t, s, func(c *harness) {
 		c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience, Interceptors: []interceptor.WorkerInterceptor{&a}})
 		moments := []time.Time{at(s.start)}
 		for _, scene := range s.scenes {
@@ -151,8 +151,8 @@ func questioned(t *testing.T, s script) (c *court, said []asked) {
 
 // helped is a story in which people do what the others leave out.
 func helped() script {
-	of := func(unit string, cmd procedure.Command) func(*court) []procedure.Command {
-		return func(c *court) []procedure.Command {
+	of := func(unit string, cmd procedure.Command) func(*harness) []procedure.Command {
+		return func(c *harness) []procedure.Command {
 			cmd.Task = c.task("joint-review", unit).Task
 			return []procedure.Command{cmd}
 		}

@@ -30,7 +30,7 @@ func moving(base int64) procedure.Command {
 }
 
 // amendableTrial plays a procedure that has the amendment, in one street.
-func (c *court) amendableTrial(figures map[string]int64, body func(Case)) {
+func (c *harness) amendableTrial(figures map[string]int64, body func(Case)) {
 	c.t.Helper()
 	f := e6()
 	f.Kind, c.street = amendable.Kind, streets[0]
@@ -53,7 +53,7 @@ func inOrder(k Case) {
 }
 
 func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(office), "amend.not_decider")
 	c.order("2026-09-07 10:01", amending(street(streets[1])), "amend.not_decider")
 	c.order("2026-09-07 10:02", procedure.Command{Action: procedure.ActAmend, Stage: "a", Actor: office}, "amend.unknown")
@@ -78,7 +78,7 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 }
 
 func TestAmendment_AFigureNamesTheDecider(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(mover), "amend.not_decider")
 	c.order("2026-09-07 10:01", amending(office), "")
 	c.say("2026-09-07 10:02", "move", office, procedure.Abandon, "")
@@ -89,7 +89,7 @@ func TestAmendment_AFigureNamesTheDecider(t *testing.T) {
 
 // The task outlasts the step from one stage of the window to the next. The reply that ends the window closes it too.
 func TestAmendment_ClosesWithItsWindow(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(mover), "")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 	var reported []procedure.Event
@@ -109,7 +109,7 @@ func TestAmendment_ClosesWithItsWindow(t *testing.T) {
 
 // One reply has the consequences, and what the lane that waited for the amendment does next.
 func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(mover), "")
 	var reported []procedure.EventType
 	c.at("2026-09-07 11:00", func() {
@@ -137,7 +137,7 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 }
 
 func TestAmendment_TheCaseWaitsForTheConsequences(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(mover), "")
 	c.on("2026-09-07 11:00", "move", "", moving(0), "")
 	c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")
@@ -153,7 +153,7 @@ func TestAmendment_TheCaseWaitsForTheConsequences(t *testing.T) {
 
 // A form that was read before the last change would undo it.
 func TestAmendment_RefusesAStaleForm(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", amending(mover), "")
 	c.on("2026-09-07 11:00", "move", "", moving(1), "")
 	c.order("2026-09-07 12:00", amending(mover), "")

@@ -19,7 +19,7 @@ func pausing(ground string) procedure.Command {
 var resuming = procedure.Command{Action: procedure.ActResume, Actor: office}
 
 func TestPause_TheDeadlineMovesByExactlyThePausedWorkingDays(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-09 10:00", pausing("review"), "") // the day of the stop still counts: three working days remain
 	c.order("2026-09-11 10:00", resuming, "")          // the day of the start does not count
 	c.say("2026-09-18 10:00", "a", office, procedure.Agree, "")
@@ -40,7 +40,7 @@ func TestPause_TheDeadlineMovesByExactlyThePausedWorkingDays(t *testing.T) {
 }
 
 func TestPause_OverAWeekendAndTwice(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-11 10:00", pausing("hearing"), "") // Friday; one working day remains
 	c.order("2026-09-14 10:00", resuming, "")           // Monday is not counted: due on Tuesday
 	c.order("2026-09-15 10:00", pausing("mediation"), "")
@@ -55,7 +55,7 @@ func TestPause_OverAWeekendAndTwice(t *testing.T) {
 }
 
 func TestPause_Refusals(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", procedure.Command{Action: procedure.ActPause, Actor: clerk, Ground: "review"}, "auth.forbidden")
 	c.order("2026-09-07 10:10", pausing("holiday"), "ground.choice")
 	c.order("2026-09-07 10:20", resuming, "clock.running")
@@ -75,7 +75,7 @@ func TestPause_Refusals(t *testing.T) {
 }
 
 func TestPause_ADayNamedByTheMatterDoesNotMove(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := stageA
 	stage.Within = nil
 	c.order("2026-09-07 10:00", pausing("review"), "clock.none")
@@ -90,7 +90,7 @@ func TestPause_ADayNamedByTheMatterDoesNotMove(t *testing.T) {
 }
 
 func TestPause_WhatTheProcedurePausedAnOfficialCannotResume(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-08 10:00", resuming, "clock.running")
 	c.order("2026-09-08 11:00", pausing("review"), "clock.paused")
 	c.say("2026-09-09 10:00", "c", meeting, procedure.Agree, "")
@@ -119,7 +119,7 @@ func TestPause_WhatTheProcedurePausedAnOfficialCannotResume(t *testing.T) {
 }
 
 func TestPause_BothMustLetGo(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-08 10:00", pausing("review"), "")
 	c.say("2026-09-09 10:00", "a", office, procedure.Agree, "")
 	c.order("2026-09-09 11:00", resuming, "clock.running") // now the procedure holds it too
@@ -153,7 +153,7 @@ func lapsing(c Case) (procedure.Outcome, error) {
 }
 
 func TestLapse_EndsTheCaseAtItsMoment(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 
 	o := c.trial(lapsing)
 
@@ -163,7 +163,7 @@ func TestLapse_EndsTheCaseAtItsMoment(t *testing.T) {
 }
 
 func TestLapse_Lifted(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-20 23:59", "a", office, procedure.Agree, "")
 	c.say("2026-12-01 10:00", "c", meeting, procedure.Agree, "")
 
@@ -173,7 +173,7 @@ func TestLapse_Lifted(t *testing.T) {
 }
 
 func TestLapse_APauseMovesIt(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-09 10:00", pausing("review"), "")
 	c.order("2026-09-11 10:00", resuming, "")
 
@@ -189,7 +189,7 @@ func demo(speed int64) procedure.Filing {
 }
 
 // later is a moment of the engine's time, counted from the start.
-func (c *court) later(d time.Duration, f func()) {
+func (c *harness) later(d time.Duration, f func()) {
 	c.planned++
 	c.RegisterDelayedCallback(func() { c.planned--; f() }, d)
 }
@@ -197,7 +197,7 @@ func (c *court) later(d time.Duration, f func()) {
 var ladderOfMonday = []string{"2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due", "2026-09-15 00:00 red", "2026-09-15 09:00 escalate"}
 
 func TestDemoClock_AtSpeedEveryAlarmRingsAtTheRightTimeOfTheCase(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	const hourly = 3600 // an hour of the case in a second of the engine
 	c.later(187*time.Second, func() { require.Len(t, c.rungs("a"), 4, "seven days and nineteen hours: red") })
 	c.later(240*time.Second, func() {
@@ -214,14 +214,14 @@ func TestDemoClock_AtSpeedEveryAlarmRingsAtTheRightTimeOfTheCase(t *testing.T) {
 }
 
 // jump moves the case's time to a moment.
-func (c *court) jump(engine time.Duration, to string, speed int64) {
+func (c *harness) jump(engine time.Duration, to string, speed int64) {
 	c.later(engine, func() {
 		c.SignalWorkflow(procedure.ClockSignal, procedure.Clock{Since: c.Now(), At: at(to), Speed: speed})
 	})
 }
 
 func TestDemoClock_JumpsToTheNextDeadline(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	for i, to := range []string{"2026-09-10 09:00", "2026-09-11 09:00", "2026-09-14 09:00", "2026-09-15 00:00", "2026-09-15 09:00"} {
 		c.jump(time.Duration(i+1)*time.Minute, to, 1)
 		c.later(time.Duration(i+1)*time.Minute+30*time.Second, func() { require.Len(t, c.rungs("a"), i+1) })
@@ -234,7 +234,7 @@ func TestDemoClock_JumpsToTheNextDeadline(t *testing.T) {
 }
 
 func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.jump(time.Minute, "2026-09-15 00:00", 1)
 	c.jump(2*time.Minute, "2026-12-01 00:00", 1)
 	c.later(3*time.Minute, func() { require.Len(t, c.of(procedure.StageEntered), 1); c.send(withdrawing(clerk), c.must) })
@@ -251,7 +251,7 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 }
 
 func TestDemoClock_SlowsDownAgain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.jump(24*time.Second, "2026-09-08 09:00", 1) // from an hour a second to real time
 	c.later(10*time.Minute, func() { require.Empty(t, c.rungs("a")); c.send(withdrawing(clerk), c.must) })
 

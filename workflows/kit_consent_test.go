@@ -149,7 +149,7 @@ var (
 // passes is a scene in which only the time goes on. On a real engine the clock of a test jumps, and a period begins when the case
 // is there.
 func passes(moment string) scene {
-	return scene{at: moment, acts: func(*court) []procedure.Command { return nil }}
+	return scene{at: moment, acts: func(*harness) []procedure.Command { return nil }}
 }
 
 // imports is a scene in which a new version of the roll is imported.

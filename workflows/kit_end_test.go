@@ -26,7 +26,7 @@ func approving(c Case) (procedure.Outcome, error) {
 }
 
 // lastIsClose insists that the record ends with the close and that no task is open.
-func (c *court) lastIsClose(by procedure.Actor) procedure.Outcome {
+func (c *harness) lastIsClose(by procedure.Actor) procedure.Outcome {
 	c.t.Helper()
 	last := c.events[len(c.events)-1]
 	require.Equal(c.t, procedure.CaseClosed, last.Type)
@@ -49,7 +49,7 @@ func (c *court) lastIsClose(by procedure.Actor) procedure.Outcome {
 }
 
 func TestWithdraw_BeforeApproval(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	colleague := clerk
 	colleague.User, colleague.Name = "孙二", "示例-孙二"
 	c.order("2026-09-07 10:00", withdrawing(office), "case.not_initiator")
@@ -64,7 +64,7 @@ func TestWithdraw_BeforeApproval(t *testing.T) {
 }
 
 func TestWithdraw_AfterApprovalIsAnotherEnd(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.order("2026-09-08 10:00", withdrawing(clerk), "")
 
@@ -76,7 +76,7 @@ func TestWithdraw_AfterApprovalIsAnotherEnd(t *testing.T) {
 }
 
 func TestWithdraw_NotOnceSealed(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", withdrawing(clerk), "case.sealed")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 
@@ -91,7 +91,7 @@ func TestWithdraw_NotOnceSealed(t *testing.T) {
 }
 
 func TestTerminate_ByAnOperatorOnly(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: office}, "auth.forbidden")
 	c.order("2026-09-07 11:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, "")
 
@@ -102,7 +102,7 @@ func TestTerminate_ByAnOperatorOnly(t *testing.T) {
 }
 
 func TestCancelledInTheEngineIsRecordedAsTerminated(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.at("2026-09-08 10:00", c.CancelWorkflow)
 
@@ -114,7 +114,7 @@ func TestCancelledInTheEngineIsRecordedAsTerminated(t *testing.T) {
 }
 
 func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2026-09-08 10:00", c.CancelWorkflow)
 
 	o := c.trial(func(k Case) (procedure.Outcome, error) {
@@ -130,7 +130,7 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 }
 
 func TestClosed_NothingCanBeDoneAnyMore(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2026-09-07 10:00", func() {
 		task := c.task("a", "").Task
 		c.send(withdrawing(clerk), c.must)
@@ -146,7 +146,7 @@ func TestClosed_NothingCanBeDoneAnyMore(t *testing.T) {
 }
 
 func TestOnAbort_NotAtTheOrdinaryEnd(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-08 10:00", "c", meeting, procedure.Agree, "")
 
@@ -157,7 +157,7 @@ func TestOnAbort_NotAtTheOrdinaryEnd(t *testing.T) {
 }
 
 func TestDuplicate_TheSameCommandHasTheSameReceipt(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	var receipts []procedure.Receipt
 	keep := func(r *reply) {
 		c.must(errors.Join(r.rejected, r.failed))
@@ -184,7 +184,7 @@ func TestDuplicate_TheSameCommandHasTheSameReceipt(t *testing.T) {
 }
 
 func TestReceipt_ComesWhenTheNextTaskIsRecorded(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2026-09-07 10:00", func() {
 		cmd := agreeing(office)
 		cmd.Task = c.task("a", "").Task
@@ -200,7 +200,7 @@ func TestReceipt_ComesWhenTheNextTaskIsRecorded(t *testing.T) {
 }
 
 func TestStart_TheSameCommandAgain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-07 10:00", procedure.Command{ID: "start", Action: procedure.ActStart, Actor: clerk}, "")
 	c.order("2026-09-07 11:00", procedure.Command{ID: "another", Action: procedure.ActStart, Actor: clerk}, "case.started")
 	c.say("2026-09-07 12:00", "a", office, procedure.Agree, "")
@@ -211,7 +211,7 @@ func TestStart_TheSameCommandAgain(t *testing.T) {
 }
 
 func TestNobodyAnswers_NothingIsApprovedForHim(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2028-09-07 10:00", func() {
 		require.Zero(t, c.count(procedure.TaskAnswered))
 		require.Zero(t, c.count(procedure.TaskClosed))

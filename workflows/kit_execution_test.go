@@ -24,7 +24,7 @@ func two(change func(*admission.Facts)) procedure.Filing {
 func unchanged(*admission.Facts) {}
 
 // admit plays the sample for two communities up to the first payment on 12 October.
-func (c *court) admit() {
+func (c *harness) admit() {
 	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
 	c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "")
 	c.say("2026-09-17 10:00", "decision", meeting, procedure.Agree, "")
@@ -32,7 +32,7 @@ func (c *court) admit() {
 	c.say("2026-10-12 10:00", "funding", clerk, procedure.Paid, "")
 }
 
-func (c *court) receive() {
+func (c *harness) receive() {
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
 	c.say("2026-10-13 10:00", "handover", director("0102"), procedure.Received, "")
 }
@@ -42,7 +42,7 @@ func complaining(by procedure.Actor) procedure.Command {
 }
 
 func TestExecution_NoCommunityTakesTheMatterBeforeTheMoney(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
 	c.say("2026-10-13 11:00", "handover", director("0102"), procedure.Missing, "")
@@ -68,7 +68,7 @@ func TestExecution_NoCommunityTakesTheMatterBeforeTheMoney(t *testing.T) {
 }
 
 func TestExecution_EndsByItself(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 
@@ -87,7 +87,7 @@ func TestExecution_EndsByItself(t *testing.T) {
 }
 
 func TestExecution_AComplaintIsExamined(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-08 10:00", complaining(director("0101")), "complain.early")
 	c.admit()
 	c.receive()
@@ -112,7 +112,7 @@ func TestExecution_AComplaintIsExamined(t *testing.T) {
 }
 
 func TestExecution_KeptOnItRunsToItsEnd(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")
@@ -126,7 +126,7 @@ func TestExecution_KeptOnItRunsToItsEnd(t *testing.T) {
 }
 
 func TestExecution_ALongTermMatterLastsUntilItIsRevoked(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.order("2028-10-31 10:00", complaining(director("0102")), "")
@@ -145,7 +145,7 @@ func TestExecution_ALongTermMatterLastsUntilItIsRevoked(t *testing.T) {
 }
 
 func TestExecution_WithdrawnWhileItIsCarriedOut(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.order("2026-11-02 10:00", withdrawing(clerk), "")
@@ -158,7 +158,7 @@ func TestExecution_WithdrawnWhileItIsCarriedOut(t *testing.T) {
 }
 
 func TestExecution_CancelledInTheEngine(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.at("2026-11-02 10:00", c.CancelWorkflow)

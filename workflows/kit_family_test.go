@@ -115,7 +115,7 @@ func familyScripts() []script {
 func TestFamily_OpensOnce(t *testing.T) {
 	t.Parallel()
 	s := scriptNamed(t, string(familyKind))
-	c := newCourt(t, s.start)
+	c := newHarness(t, s.start)
 	c.kin.lame = 3
 	c.playScenes(s)
 
@@ -136,7 +136,7 @@ func TestFamily_Refused(t *testing.T) {
 	t.Parallel()
 	s := scriptNamed(t, string(familyKind))
 	s.scenes = append([]scene{says("2026-09-07 09:30", "begin-party", procedure.Agree, director("0101"))}, s.scenes...)
-	c := newCourt(t, s.start)
+	c := newHarness(t, s.start)
 	s.bars = "本届尚未届满。"
 	c.playScenes(s)
 
@@ -186,19 +186,19 @@ func TestFamily_ChildTells(t *testing.T) {
 		"terminated while it lies": {procedure.Command{Action: procedure.ActTerminate, Actor: ops}, procedure.Terminated},
 	} {
 		t.Run(name, func(t *testing.T) {
-			court := trialCourt(t)
+			harness := trialHarness(t)
 			switch {
 			case c.cmd.Action == "":
-				court.say("2026-09-08 10:00", "a", meeting, procedure.Agree, "")
+				harness.say("2026-09-08 10:00", "a", meeting, procedure.Agree, "")
 			case name == "terminated while it lies":
-				court.order("2026-09-07 10:00", suspending, "")
+				harness.order("2026-09-07 10:00", suspending, "")
 				fallthrough
 			default:
-				court.order("2026-09-08 10:00", c.cmd, "")
+				harness.order("2026-09-08 10:00", c.cmd, "")
 			}
-			o := court.trialOf(child(), deciding(trialStage("a", meetingSeat, procedure.Single)))
+			o := harness.trialOf(child(), deciding(trialStage("a", meetingSeat, procedure.Single)))
 			require.Equal(t, c.state, o.State)
-			require.Equal(t, map[string]procedure.FamilyNews{"case:XW-HJ-2026-001": {Case: "XW-ZR-2026-014", Outcome: o}}, court.kin.told)
+			require.Equal(t, map[string]procedure.FamilyNews{"case:XW-HJ-2026-001": {Case: "XW-ZR-2026-014", Outcome: o}}, harness.kin.told)
 		})
 	}
 }
@@ -208,7 +208,7 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 	t.Parallel()
 	withdrawn := procedure.FamilyNews{Case: "XW-HJ-2026-001", Outcome: procedure.Outcome{State: procedure.Withdrawn, Result: "撤销"}}
 	for _, sealed := range []bool{false, true} {
-		c := newCourt(t, monday)
+		c := newHarness(t, monday)
 		c.at("2026-09-08 10:00", func() { c.SignalWorkflow(procedure.FamilySignal, withdrawn) })
 		if sealed {
 			c.say("2026-09-08 11:00", "a", meeting, procedure.Agree, "")
@@ -240,7 +240,7 @@ func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 		}
 		return c.Close(procedure.Completed, c.Result(party).Result+"，"+c.Result(committee).Result)
 	}
-	first := newCourt(t, monday)
+	first := newHarness(t, monday)
 	first.RegisterDelayedCallback(func() { // nothing can be written for a while
 		first.SignalWorkflow(procedure.FamilySignal, procedure.FamilyNews{Case: "XW-party", Outcome: procedure.Outcome{State: procedure.Completed, Result: "甲"}})
 	}, 100*time.Millisecond)
@@ -257,7 +257,7 @@ func TestFamily_ANewRunKnowsTheChildren(t *testing.T) {
 	require.Equal(t, "甲", filing.Resume.Children[0].Outcome.Result)
 	require.Len(t, first.of(procedure.ChildEnded), 1)
 
-	second := newCourt(t, "2026-09-08 09:00")
+	second := newHarness(t, "2026-09-08 09:00")
 	second.events = first.events
 	second.at("2026-09-09 10:00", func() {
 		second.SignalWorkflow(procedure.FamilySignal, procedure.FamilyNews{Case: "XW-committee", Outcome: procedure.Outcome{State: procedure.Completed, Result: "乙"}})

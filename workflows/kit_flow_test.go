@@ -153,7 +153,7 @@ func TestFlow_ALaterFormatWaits(t *testing.T) {
 	t.Parallel()
 	d := everyVerb()
 	d.Format++
-	c := newCourt(t, monday)
+	c := newHarness(t, monday)
 	c.ExecuteWorkflow(Flow, flowFiling(d, clerk, nil))
 	require.ErrorAs(t, c.GetWorkflowError(), new(*temporal.PanicError))
 }

@@ -19,7 +19,7 @@ func handing(action procedure.Action, by procedure.Actor, to *procedure.Holder) 
 }
 
 func TestTransfer_TheGiverIsOut(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActTransfer, office, named(helper)), "")
 	c.on("2026-09-07 11:00", "decide", "", agreeing(office), "task.not_holder")
 	c.on("2026-09-07 12:00", "decide", "", handing(procedure.ActTransfer, office, named(third)), "task.not_holder")
@@ -35,7 +35,7 @@ func TestTransfer_TheGiverIsOut(t *testing.T) {
 }
 
 func TestTransfer_ToAPost(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	to := holder(procedure.StreetOffice, "XW-01")
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActTransfer, office, &to), "")
 	c.on("2026-09-07 11:00", "decide", "", agreeing(street("XW-01")), "")
@@ -49,7 +49,7 @@ func TestHandingOn_Refusals(t *testing.T) {
 	same := holder(procedure.AdmissionOffice, "XW-SGB")
 	for _, action := range []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter} {
 		t.Run(string(action), func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			c.on("2026-09-07 10:00", "decide", "", handing(action, office, nil), "target.choice")
 			c.on("2026-09-07 10:10", "decide", "", handing(action, office, &procedure.Holder{Unit: "XW-CZJ"}), "target.choice")
 			c.on("2026-09-07 10:20", "decide", "", handing(action, office, named(office)), "target.self")
@@ -66,7 +66,7 @@ func TestHandingOn_Refusals(t *testing.T) {
 }
 
 func TestDelegate_TheHelperAdvisesAndTheOwnerDecides(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActDelegate, office, named(helper)), "")
 	c.on("2026-09-07 10:10", "decide", "", agreeing(office), "task.not_holder")
 	c.on("2026-09-07 10:20", "decide", "", procedure.Command{Action: procedure.ActRead, Actor: office}, "")
@@ -91,7 +91,7 @@ func TestDelegate_TheHelperAdvisesAndTheOwnerDecides(t *testing.T) {
 }
 
 func TestAddBefore_MyDecisionWaits(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActAddBefore, office, named(helper)), "")
 	c.on("2026-09-07 11:00", "decide", "XW-SGB", agreeing(office), "task.blocked")
 	c.on("2026-09-07 12:00", "decide", helper.Unit, procedure.Command{Action: procedure.ActAnswer, Actor: helper, Answer: procedure.AgreeIf}, "answer.unknown")
@@ -112,7 +112,7 @@ func TestAddBefore_MyDecisionWaits(t *testing.T) {
 }
 
 func TestAddAfter_SignsWhenIHaveDecided(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActAddAfter, office, named(helper)), "")
 	c.on("2026-09-07 11:00", "decide", helper.Unit, agreeing(helper), "task.blocked")
 	c.say("2026-09-07 12:00", "decide", office, procedure.Agree, "")
@@ -126,7 +126,7 @@ func TestAddAfter_SignsWhenIHaveDecided(t *testing.T) {
 }
 
 func TestAddAfter_ARefusalEndsAStageThatKnowsOne(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActAddAfter, office, named(helper)), "")
 	c.say("2026-09-07 12:00", "decide", office, procedure.Agree, "")
 	c.say("2026-09-07 14:00", "decide", helper, procedure.Object, "")
@@ -137,7 +137,7 @@ func TestAddAfter_ARefusalEndsAStageThatKnowsOne(t *testing.T) {
 }
 
 func TestAddAfter_AnObjectionComesBackWhereTheStageKnowsNoRefusal(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := trialStage("decide", officeSeat, procedure.Single)
 	stage.Options = []procedure.Option{{Answer: procedure.Accept, Effect: procedure.Forward}, {Answer: procedure.Refuse, Effect: procedure.Stop}}
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActAddAfter, office, named(helper)), "")
@@ -153,7 +153,7 @@ func TestAddAfter_AnObjectionComesBackWhereTheStageKnowsNoRefusal(t *testing.T) 
 }
 
 func TestAddAfter_TakingBackMakesTheSignerWaitAgain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "", handing(procedure.ActAddAfter, office, named(helper)), "")
 	c.say("2026-09-07 12:00", "decide", office, procedure.Agree, "")
 	c.again("2026-09-07 13:00", "decide", "XW-SGB", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: office}, "")
@@ -171,7 +171,7 @@ func TestAddAfter_TakingBackMakesTheSignerWaitAgain(t *testing.T) {
 func TestRemoveSigner(t *testing.T) {
 	for _, kind := range []procedure.Action{procedure.ActAddBefore, procedure.ActAddAfter} {
 		t.Run(string(kind), func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			remove := func(moment string, by procedure.Actor, task, removed, code string) {
 				c.at(moment, func() {
 					c.send(procedure.Command{Action: procedure.ActRemoveSigner, Actor: by, Task: c.openedAt("decide", task)[0].Task,
@@ -202,7 +202,7 @@ func TestRemoveSigner(t *testing.T) {
 }
 
 func TestRemoveSigner_LetsTheHolderGoOn(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "decide", "XW-SGB", handing(procedure.ActAddBefore, office, named(helper)), "")
 	c.at("2026-09-07 11:00", func() {
 		c.send(procedure.Command{Action: procedure.ActRemoveSigner, Actor: office, Task: c.task("decide", "XW-SGB").Task,

@@ -20,7 +20,7 @@ var (
 )
 
 // lanes are the rounds of either chain in the order they were entered: which of two lanes comes first is not fixed.
-func (c *court) lanes() (left, right string) {
+func (c *harness) lanes() (left, right string) {
 	for _, round := range strings.Fields(c.path()) {
 		if strings.ContainsAny(round, "ac") {
 			left += round + " "
@@ -42,7 +42,7 @@ func sideBySide(k Case) (procedure.Outcome, error) {
 }
 
 func TestSideBySide_EachReturnsWithinItsOwn(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-07 11:00", "d", inspector, procedure.Agree, "")
 	c.on("2026-09-08 10:00", "c", "", returning(meeting, "d", procedure.Rerun), "return.stage")
@@ -66,7 +66,7 @@ func TestSideBySide_EachReturnsWithinItsOwn(t *testing.T) {
 }
 
 func TestSideBySide_EachTakesBackWithinItsOwn(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-07 11:00", "d", inspector, procedure.Agree, "") // e opens after c
 	c.again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: takeBack, Actor: office}, "")
@@ -87,7 +87,7 @@ func TestSideBySide_EachTakesBackWithinItsOwn(t *testing.T) {
 
 // What an operator sends back ends what runs beside it in the same step, and nothing else.
 func TestSideBySide_AnOperatorSendsBackOneOfThem(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.on("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: ops, ReturnTo: "d", Mode: procedure.Rerun}, "return.stage")
 	c.on("2026-09-07 12:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: ops, ReturnTo: "a", Mode: procedure.Straight}, "")
@@ -105,7 +105,7 @@ func TestSideBySide_AnOperatorSendsBackOneOfThem(t *testing.T) {
 
 // A chain within a step of another ends, and the one around it goes on as if it had not been.
 func TestSideBySide_AChainWithinAStep(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.on("2026-09-07 11:00", "d", "", returning(inspector, "a", procedure.Rerun), "return.nowhere") // the first of its own
 	c.say("2026-09-07 12:00", "d", inspector, procedure.Agree, "")

@@ -48,7 +48,7 @@ func (l *ledger) in(states ...string) []*entry {
 }
 
 // ledger reads the record so far.
-func (c *court) ledger() *ledger {
+func (c *harness) ledger() *ledger {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	l := &ledger{tasks: map[string]*entry{}, commands: map[string]int{}, clocks: map[string]string{}}

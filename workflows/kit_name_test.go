@@ -28,7 +28,7 @@ func naming(unit string, role procedure.Role, level procedure.Level) procedure.C
 }
 
 func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	dispatch, sign := dispatching()
 	c.say("2026-09-07 10:00", "dispatch", office, procedure.Accept, "target.choice")
 	c.on("2026-09-07 10:10", "dispatch", "", naming("XW-01", procedure.StreetOffice, procedure.Street), "target.post")
@@ -50,7 +50,7 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 }
 
 func TestNaming_APersonIsAskedByName(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	dispatch, sign := dispatching()
 	she := director("0102")
 	named := naming("0102", procedure.CommunityDirector, procedure.Community)
@@ -71,7 +71,7 @@ func TestNaming_APersonIsAskedByName(t *testing.T) {
 
 // Taken back or returned, the matter goes to whom the last answer names.
 func TestNaming_InAChain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	dispatch, sign := dispatching()
 	c.on("2026-09-07 10:00", "dispatch", "", naming("0101", procedure.CommunityDirector, procedure.Community), "")
 	c.again("2026-09-07 11:00", "dispatch", "", 0, procedure.Command{Action: takeBack, Actor: office}, "")

@@ -21,7 +21,7 @@ func TestLadder_ExactDates(t *testing.T) {
 		}[tc.start]
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			c := newCourt(t, tc.start)
+			c := newHarness(t, tc.start)
 			c.say(tc.answer, "a", office, procedure.Agree, "")
 
 			c.trial(deciding(stageA))
@@ -41,7 +41,7 @@ func TestLadder_ExactDates(t *testing.T) {
 }
 
 func TestLadder_OnlyForThoseWhoHaveNotAnswered(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-10 10:00", "b", street("XW-01"), procedure.Agree, "")
 	c.say("2026-09-14 10:00", "b", street("XW-02"), procedure.Agree, "")
 
@@ -53,7 +53,7 @@ func TestLadder_OnlyForThoseWhoHaveNotAnswered(t *testing.T) {
 func TestLate_FromTheFirstMomentAfterTheDay(t *testing.T) {
 	for moment, late := range map[string]bool{"2026-09-14 23:59": false, "2026-09-15 00:00": true} {
 		t.Run(moment, func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			c.say(moment, "a", office, procedure.Agree, "")
 
 			c.trial(deciding(stageA))
@@ -64,7 +64,7 @@ func TestLate_FromTheFirstMomentAfterTheDay(t *testing.T) {
 }
 
 func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	first, second := stageA, stageC
 	first.Clock, second.Clock = "whole", "whole"
 	c.say("2026-09-16 10:00", "a", office, procedure.Agree, "")
@@ -84,7 +84,7 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 }
 
 func TestUrge_IntervalAndDailyCap(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	urge := procedure.Command{Action: procedure.ActUrge, Actor: clerk}
 	c.on("2026-09-07 10:00", "a", "", urge, "")
 	c.on("2026-09-07 11:59", "a", "", urge, "urge.interval")
@@ -107,7 +107,7 @@ func TestUrge_IntervalAndDailyCap(t *testing.T) {
 }
 
 func TestCopy_IsSentAndReadOnce(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	to := holder(procedure.Supervision, "XW-DC")
 	reader := person("郑七", "XW-DC", procedure.Supervision)
 	c.order("2026-09-07 10:00", procedure.Command{Action: procedure.ActCopy, Actor: office}, "target.choice")
@@ -134,7 +134,7 @@ func TestCopy_IsSentAndReadOnce(t *testing.T) {
 }
 
 func TestRead_OncePerPerson(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	read := procedure.Command{Action: procedure.ActRead, Actor: office}
 	c.on("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActRead, Actor: clerk}, "task.not_holder")
 	c.on("2026-09-07 10:10", "a", "", read, "")
@@ -150,7 +150,7 @@ func TestRead_OncePerPerson(t *testing.T) {
 }
 
 func TestEmptyPost_IsAnIncidentAtOnceAndTheCaseWaits(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.empty["XW-02"] = true
 	c.say("2026-09-07 10:00", "b", street("XW-01"), procedure.Agree, "")
 	c.at("2027-09-07 10:00", func() { require.Zero(t, c.count(procedure.StageLeft), "never a silent pass") })
@@ -167,7 +167,7 @@ func TestEmptyPost_IsAnIncidentAtOnceAndTheCaseWaits(t *testing.T) {
 }
 
 func TestEmptyPost_WhenItsTurnComes(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.empty["XW-02"] = true
 	c.say("2026-09-07 10:00", "turn", street("XW-01"), procedure.Agree, "")
 	c.order("2026-09-07 11:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, "")
@@ -178,7 +178,7 @@ func TestEmptyPost_WhenItsTurnComes(t *testing.T) {
 }
 
 func TestNoPostAnywhere_TheCaseWaits(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	nobody := trialStage("a", procedure.Seat{Role: procedure.Auditor, Where: procedure.AtDistrict}, procedure.All)
 	c.at("2027-09-07 10:00", func() { require.Zero(t, c.count(procedure.StageLeft)) })
 	c.order("2027-09-07 11:00", procedure.Command{Action: procedure.ActTerminate, Actor: ops}, "")
@@ -192,7 +192,7 @@ func TestNoPostAnywhere_TheCaseWaits(t *testing.T) {
 func TestLate_AlsoAfterHandingTheTaskAwayAndBack(t *testing.T) {
 	for name, last := range map[string]procedure.Actor{"who let it run over": office, "a third person": clerk} {
 		t.Run(name, func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			transfer := func(from, to procedure.Actor) procedure.Command {
 				return procedure.Command{Action: procedure.ActTransfer, Actor: from, Target: &procedure.Holder{Unit: to.Unit, User: to.User, UserName: to.Name}}
 			}

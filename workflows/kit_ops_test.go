@@ -12,7 +12,7 @@ var operator = person("白运", "XW", procedure.Operator)
 
 // 上报上级: the superior is told now and not on the day after the deadline; once a day, and never by the holder himself.
 func TestEscalate_TellsTheSuperiorAtOnce(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	escalate := procedure.Command{Action: procedure.ActEscalate, Actor: operator}
 	c.on("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: clerk}, "auth.forbidden")
 	c.on("2026-09-07 10:10", "a", "", escalate, "")
@@ -29,7 +29,7 @@ func TestEscalate_TellsTheSuperiorAtOnce(t *testing.T) {
 
 // 延期: the days are added to the period, the ladder follows the new day, and it is done once.
 func TestExtend_AddsDaysToTheClock(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	extend := func(days int) procedure.Command {
 		return procedure.Command{Action: procedure.ActExtend, Actor: operator, Days: days}
 	}
@@ -56,7 +56,7 @@ func TestExtend_AddsDaysToTheClock(t *testing.T) {
 
 // A task without a period has none to extend.
 func TestExtend_NeedsAClock(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := stageA
 	stage.Within = nil
 	c.on("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActExtend, Actor: operator, Days: 2}, "extend.none")
@@ -68,7 +68,7 @@ func TestExtend_NeedsAClock(t *testing.T) {
 // 退回到环节: an operator sends a matter that stands still back to a stage it has been through. Forward he cannot: no stage that the
 // law asks for is passed over.
 func TestSendBack_GoesToAnEarlierStageOnly(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	back := func(actor procedure.Actor, stage string) procedure.Command {
 		return procedure.Command{Action: procedure.ActSendBack, Actor: actor, ReturnTo: stage, Mode: procedure.Rerun}
 	}
@@ -92,7 +92,7 @@ func TestSendBack_GoesToAnEarlierStageOnly(t *testing.T) {
 
 // What runs beside it does not hold a matter back that an operator sends back: it may be what it stands still for.
 func TestSendBack_EndsWhatRunsBesideIt(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	beside := trialStage("b", memberSeat, procedure.Single)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.on("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: operator, ReturnTo: "a", Mode: procedure.Straight}, "")

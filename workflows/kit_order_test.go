@@ -10,7 +10,7 @@ import (
 )
 
 // nominated plays an election that comes after that of the Party organisation, up to its nomination.
-func nominated(t *testing.T, order int64, more ...scene) *court {
+func nominated(t *testing.T, order int64, more ...scene) *harness {
 	t.Helper()
 	s := scriptNamed(t, "election-after-party")
 	s.filing = partyFirst(order)
@@ -39,11 +39,11 @@ func TestOrder(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			court := nominated(t, c.order, c.more...)
-			tasks := court.openedAt("nomination", "")
+			harness := nominated(t, c.order, c.more...)
+			tasks := harness.openedAt("nomination", "")
 			require.Len(t, tasks, 1)
 			require.Equal(t, c.why, tasks[0].Subject)
-			for _, e := range court.of(procedure.TaskOpened) {
+			for _, e := range harness.of(procedure.TaskOpened) {
 				if payload[procedure.Opened](e).Stage == "nomination" {
 					require.WithinDuration(t, at(c.opened), e.At, 0)
 				}

@@ -66,7 +66,7 @@ func drawMove(t *rapid.T, stages []string) move {
 }
 
 // command makes a move concrete.
-func (c *court) command(m move) procedure.Command {
+func (c *harness) command(m move) procedure.Command {
 	l := c.ledger()
 	cmd := procedure.Command{Action: m.action, ReturnTo: m.back, Mode: m.mode, Target: m.target, Ground: "review"}
 	switch m.action {
@@ -123,7 +123,7 @@ func someone(h procedure.Holder, n int) procedure.Actor {
 
 // riot plays moves against a workflow and checks the record.
 func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.Event {
-	c := newCourt(t, monday)
+	c := newHarness(t, monday)
 	moment := 10 * time.Minute
 	type attempt struct {
 		cmd procedure.Command

@@ -19,9 +19,9 @@ import (
 const future = "2099-09-07"
 
 // outage plays a small case whose database fails when an answer comes, and counts the activities that operators can see.
-func outage(t *testing.T, failures, blind int) (*court, map[string]int) {
+func outage(t *testing.T, failures, blind int) (*harness, map[string]int) {
 	t.Helper()
-	c := newCourt(t, future+" 09:00")
+	c := newHarness(t, future+" 09:00")
 	visible := map[string]int{}
 	c.SetOnActivityStartedListener(func(info *activity.Info, _ context.Context, _ converter.EncodedValues) {
 		visible[info.ActivityType.Name]++
@@ -55,8 +55,8 @@ func TestRecord_AnOutageLosesNothing(t *testing.T) {
 // A sender who dies with the reply in his hands: whoever speaks next, and the clock, carry what is missing with their own.
 func TestRecord_ALostReplyLosesNothing(t *testing.T) {
 	t.Parallel()
-	played := func(deaf int, next string) *court {
-		c := newCourt(t, "2026-09-07 09:00")
+	played := func(deaf int, next string) *harness {
+		c := newHarness(t, "2026-09-07 09:00")
 		c.at("2026-09-07 10:00", func() {
 			c.deaf = deaf
 			c.send(procedure.Command{Action: procedure.ActAnswer, Task: c.task("b", "XW-01").Task, Actor: street("XW-01"), Answer: procedure.Agree}, c.must)
@@ -76,7 +76,7 @@ func TestRecord_ALostReplyLosesNothing(t *testing.T) {
 func TestRecord_TheClockSendsWhatIsNew(t *testing.T) {
 	t.Parallel()
 	played := func(deaf int) (sent []procedure.EventType) { // the first event of each Record
-		c := newCourt(t, "2026-09-07 09:00")
+		c := newHarness(t, "2026-09-07 09:00")
 		c.at("2026-09-07 10:00", func() {
 			c.deaf = deaf
 			c.SetOnActivityStartedListener(func(info *activity.Info, _ context.Context, args converter.EncodedValues) {
@@ -100,8 +100,8 @@ func TestRecord_TheClockSendsWhatIsNew(t *testing.T) {
 // What the clock causes is recorded by the case itself, as an activity that operators can see.
 func TestRecord_AnOutageWhileTheClockRings(t *testing.T) {
 	t.Parallel()
-	played := func(failures int) (*court, int) {
-		c := newCourt(t, "2026-09-07 09:00")
+	played := func(failures int) (*harness, int) {
+		c := newHarness(t, "2026-09-07 09:00")
 		recorded := 0
 		c.SetOnActivityStartedListener(func(info *activity.Info, _ context.Context, _ converter.EncodedValues) {
 			if info.ActivityType.Name == "Record" {
@@ -123,7 +123,7 @@ func TestRecord_AnOutageWhileTheClockRings(t *testing.T) {
 }
 
 // same says that two cases have the same events in the same order.
-func same(t *testing.T, a, b *court) {
+func same(t *testing.T, a, b *harness) {
 	t.Helper()
 	require.Equal(t, kinds(a), kinds(b))
 	for i, e := range a.events[:5] { // what follows an outage happens later
@@ -140,7 +140,7 @@ func TestPlan_ALongOutageIsVisible(t *testing.T) {
 	require.NotZero(t, long["Plan"])
 }
 
-func kinds(c *court) []procedure.EventType {
+func kinds(c *harness) []procedure.EventType {
 	var out []procedure.EventType
 	for _, e := range c.events {
 		out = append(out, e.Type)

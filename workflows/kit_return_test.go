@@ -18,7 +18,7 @@ var (
 )
 
 // path lists the rounds in the order they were entered.
-func (c *court) path() string {
+func (c *harness) path() string {
 	var out []string
 	for _, p := range all[procedure.Entered](c, procedure.StageEntered) {
 		out = append(out, p.Stage+string(rune('0'+p.Round)))
@@ -30,13 +30,13 @@ func returning(by procedure.Actor, to string, mode procedure.ReturnMode) procedu
 	return procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Return, ReturnTo: to, Mode: mode}
 }
 
-func (c *court) streetsSay(moment string) {
+func (c *harness) streetsSay(moment string) {
 	c.say(moment, "b", street("XW-01"), procedure.Agree, "")
 	c.say(moment, "b", street("XW-02"), procedure.Agree, "")
 }
 
 func TestReturn_RerunPassesEveryStageAgain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.streetsSay("2026-09-08 10:00")
 	c.on("2026-09-09 10:00", "c", "", returning(meeting, "a", procedure.Rerun), "")
@@ -56,7 +56,7 @@ func TestReturn_RerunPassesEveryStageAgain(t *testing.T) {
 }
 
 func TestReturn_StraightComesBackToTheReturner(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.streetsSay("2026-09-08 10:00")
 	c.on("2026-09-09 10:00", "c", "", returning(meeting, "a", procedure.Straight), "")
@@ -70,7 +70,7 @@ func TestReturn_StraightComesBackToTheReturner(t *testing.T) {
 }
 
 func TestReturn_OneSignerReturnsForAll(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.on("2026-09-08 10:00", "b", "XW-02", returning(street("XW-02"), "a", procedure.Straight), "")
 	c.say("2026-09-09 10:00", "a", office, procedure.Object, "")
@@ -82,7 +82,7 @@ func TestReturn_OneSignerReturnsForAll(t *testing.T) {
 }
 
 func TestReturn_Refusals(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "a", "", returning(office, "a", procedure.Rerun), "return.nowhere")
 	c.on("2026-09-07 10:10", "a", "", returning(office, "b", procedure.Rerun), "return.nowhere")
 	c.on("2026-09-07 10:20", "a", "", returning(office, "", procedure.Rerun), "return.nowhere")
@@ -98,7 +98,7 @@ func TestReturn_Refusals(t *testing.T) {
 }
 
 func TestReturn_NotOutsideAChain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "a", "", returning(office, "a", procedure.Rerun), "return.nowhere")
 	c.say("2026-09-07 11:00", "a", office, procedure.Agree, "")
 
@@ -108,7 +108,7 @@ func TestReturn_NotOutsideAChain(t *testing.T) {
 var takeBack = procedure.ActTakeBack
 
 func TestTakeBack_InItsOwnRound(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	mine := street("XW-01")
 	c.again("2026-09-07 09:30", "b", "XW-01", 0, procedure.Command{Action: takeBack, Actor: mine}, "task.not_answered")
 	c.say("2026-09-07 10:00", "b", mine, procedure.Agree, "")
@@ -126,7 +126,7 @@ func TestTakeBack_InItsOwnRound(t *testing.T) {
 }
 
 func TestTakeBack_WhileTheNextHasNotActed(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "b", street("XW-01"), procedure.Agree, "")
 	c.say("2026-09-07 11:00", "b", street("XW-02"), procedure.AgreeIf, "")
 	c.again("2026-09-08 10:00", "b", "XW-01", 0, procedure.Command{Action: takeBack, Actor: street("XW-01")}, "")
@@ -152,7 +152,7 @@ func TestTakeBack_WhileTheNextHasNotActed(t *testing.T) {
 }
 
 func TestTakeBack_RefusedOnceTheNextHasActed(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-07 11:00", "b", street("XW-01"), procedure.Agree, "")
 	c.again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: takeBack, Actor: office}, "take_back.late")
@@ -166,7 +166,7 @@ func TestTakeBack_RefusedOnceTheNextHasActed(t *testing.T) {
 }
 
 func TestTakeBack_AfterATransferReturnsToTheOneWhoDecided(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "a", "", handing(procedure.ActTransfer, office, named(helper)), "")
 	c.on("2026-09-07 11:00", "a", "", agreeing(helper), "")
 	c.again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: takeBack, Actor: helper}, "")
@@ -179,7 +179,7 @@ func TestTakeBack_AfterATransferReturnsToTheOneWhoDecided(t *testing.T) {
 }
 
 func TestTakeBack_ATransferredAnswerStands(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "b", "XW-02", handing(procedure.ActTransfer, street("XW-02"), named(helper)), "")
 	c.say("2026-09-07 11:00", "b", street("XW-01"), procedure.Agree, "")
 	c.again("2026-09-07 12:00", "b", "XW-02", 0, agreeing(helper), "")
@@ -196,7 +196,7 @@ func TestTakeBack_ATransferredAnswerStands(t *testing.T) {
 }
 
 func TestTakeBack_AReturnToo(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.streetsSay("2026-09-08 10:00")
 	c.on("2026-09-09 10:00", "c", "", returning(meeting, "a", procedure.Straight), "")
@@ -210,7 +210,7 @@ func TestTakeBack_AReturnToo(t *testing.T) {
 }
 
 func TestTakeBack_AfterComingStraight(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "a", office, procedure.Agree, "")
 	c.streetsSay("2026-09-08 10:00")
 	c.on("2026-09-09 10:00", "c", "", returning(meeting, "a", procedure.Straight), "")
@@ -227,7 +227,7 @@ func TestTakeBack_AfterComingStraight(t *testing.T) {
 }
 
 func TestTakeBack_NotAnAddedOpinion(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "a", "", handing(procedure.ActAddBefore, office, named(helper)), "")
 	c.say("2026-09-07 11:00", "a", helper, procedure.Agree, "")
 	c.again("2026-09-07 12:00", "a", helper.Unit, 0, procedure.Command{Action: takeBack, Actor: helper}, "take_back.added")
@@ -237,7 +237,7 @@ func TestTakeBack_NotAnAddedOpinion(t *testing.T) {
 }
 
 func TestTakeBack_WhoSignedBeforeDoesNotStandInTheWay(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.on("2026-09-07 10:00", "a", "", handing(procedure.ActAddBefore, office, named(helper)), "")
 	c.say("2026-09-07 11:00", "a", helper, procedure.Agree, "")
 	c.on("2026-09-07 12:00", "a", "XW-SGB", handing(procedure.ActTransfer, office, named(third)), "")

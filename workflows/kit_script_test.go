@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// script is one path of a procedure, played against the clock for its diary and on a real engine for its history.
+// script is one path of a procedure, played against the clock for its transcript and on a real engine for its history.
 type script struct {
 	name   string // of the files in testdata
 	start  string
@@ -27,7 +27,7 @@ type script struct {
 // scene is what people do at one moment.
 type scene struct {
 	at   string
-	acts func(c *court) []procedure.Command
+	acts func(c *harness) []procedure.Command
 
 	signal  string // comes first
 	news    any    // that it carries
@@ -36,7 +36,7 @@ type scene struct {
 
 // says is a scene of answers to the open tasks of a stage.
 func says(moment, stage string, a procedure.Answer, by ...procedure.Actor) scene {
-	return scene{at: moment, acts: func(c *court) (out []procedure.Command) {
+	return scene{at: moment, acts: func(c *harness) (out []procedure.Command) {
 		for _, who := range by {
 			out = append(out, procedure.Command{Action: procedure.ActAnswer, Task: c.task(stage, who.Unit).Task, Actor: who, Answer: a})
 		}
@@ -46,7 +46,7 @@ func says(moment, stage string, a procedure.Answer, by ...procedure.Actor) scene
 
 // does is a scene of one act; a stage names the task it is about.
 func does(moment, stage string, cmd procedure.Command) scene {
-	return scene{at: moment, acts: func(c *court) []procedure.Command {
+	return scene{at: moment, acts: func(c *harness) []procedure.Command {
 		if stage != "" {
 			cmd.Task = c.task(stage, "").Task
 		}
@@ -56,7 +56,7 @@ func does(moment, stage string, cmd procedure.Command) scene {
 
 // undoes is a scene in which somebody takes back the last answer of a stage.
 func undoes(moment, stage string, by procedure.Actor) scene {
-	return scene{at: moment, acts: func(c *court) []procedure.Command {
+	return scene{at: moment, acts: func(c *harness) []procedure.Command {
 		tasks := c.openedAt(stage, by.Unit)
 		return []procedure.Command{{Action: procedure.ActTakeBack, Task: tasks[len(tasks)-1].Task, Actor: by}}
 	}}

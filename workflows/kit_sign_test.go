@@ -9,7 +9,7 @@ import (
 )
 
 func TestAll_EverybodyMustAgree(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "sign", street("XW-01"), procedure.Agree, "")
 	c.say("2026-09-08 10:00", "sign", street("XW-02"), procedure.AgreeIf, "")
 
@@ -23,7 +23,7 @@ func TestAll_EverybodyMustAgree(t *testing.T) {
 }
 
 func TestAll_OneRefusalEndsTheStep(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "sign", street("XW-02"), procedure.Object, "")
 
 	o := c.trial(deciding(trialStage("sign", streetSeat, procedure.All)))
@@ -33,7 +33,7 @@ func TestAll_OneRefusalEndsTheStep(t *testing.T) {
 }
 
 func TestAll_ThePersonWhoSignedCannotSignForAnother(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	both := street("XW-01")
 	c.say("2026-09-07 10:00", "sign", both, procedure.Agree, "")
 	both.Unit = "XW-02"
@@ -48,7 +48,7 @@ func TestAll_ThePersonWhoSignedCannotSignForAnother(t *testing.T) {
 func TestAny_TheFirstAnswerDecides(t *testing.T) {
 	for _, a := range []procedure.Answer{procedure.Agree, procedure.Object} {
 		t.Run(string(a), func(t *testing.T) {
-			c := trialCourt(t)
+			c := trialHarness(t)
 			c.say("2026-09-07 10:00", "sign", street("XW-02"), a, "")
 
 			o := c.trial(deciding(trialStage("sign", streetSeat, procedure.Any)))
@@ -60,7 +60,7 @@ func TestAny_TheFirstAnswerDecides(t *testing.T) {
 }
 
 func TestAny_TwoOfficialsDecideAtOnce(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2026-09-07 10:00", func() {
 		first, second := c.task("sign", "XW-01").Task, c.task("sign", "XW-02").Task
 		c.send(procedure.Command{Action: procedure.ActAnswer, Task: first, Actor: street("XW-01"), Answer: procedure.Agree}, c.must)
@@ -74,7 +74,7 @@ func TestAny_TwoOfficialsDecideAtOnce(t *testing.T) {
 }
 
 func TestSingle_TwoColleaguesDecideAtOnce(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	colleague := office
 	colleague.User, colleague.Name = "钱三", "示例-钱三"
 	c.at("2026-09-07 10:00", func() {
@@ -90,7 +90,7 @@ func TestSingle_TwoColleaguesDecideAtOnce(t *testing.T) {
 }
 
 func TestInTurn_TheNextOpensOnlyAfterTheFirstAgreed(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.at("2026-09-07 09:30", func() { require.Empty(t, c.openedAt("turn", "XW-02")) })
 	c.say("2026-09-07 10:00", "turn", street("XW-01"), procedure.Agree, "")
 	both := person("街道XW-01", "XW-02", procedure.StreetOffice)
@@ -106,7 +106,7 @@ func TestInTurn_TheNextOpensOnlyAfterTheFirstAgreed(t *testing.T) {
 }
 
 func TestInTurn_ARefusalEndsTheStep(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "turn", street("XW-01"), procedure.Object, "")
 
 	o := c.trial(deciding(trialStage("turn", streetSeat, procedure.InTurn)))
@@ -116,7 +116,7 @@ func TestInTurn_ARefusalEndsTheStep(t *testing.T) {
 }
 
 func TestInTurn_AnExtraSignerDoesNotLoseTheTurn(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	first := street("XW-01")
 	c.on("2026-09-07 10:00", "turn", "XW-01", procedure.Command{Action: procedure.ActAddBefore, Actor: first, Target: named(helper)}, "")
 	c.say("2026-09-07 11:00", "turn", helper, procedure.Agree, "")
@@ -134,7 +134,7 @@ func TestInTurn_AnExtraSignerDoesNotLoseTheTurn(t *testing.T) {
 }
 
 func TestInTurn_TakingBackTakesTheTurnBack(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	first, second := street("XW-01"), street("XW-02")
 	back := procedure.Command{Action: procedure.ActTakeBack, Actor: first}
 	c.say("2026-09-07 10:00", "turn", first, procedure.Agree, "")
@@ -153,7 +153,7 @@ func TestInTurn_TakingBackTakesTheTurnBack(t *testing.T) {
 }
 
 func TestCollect_EverybodyIsHeardAndSilenceIsNoted(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	hearing := trialStage("hear", streetSeat, procedure.Collect)
 	hearing.Silence = procedure.Noted
 	c.say("2026-09-08 10:00", "hear", street("XW-01"), procedure.Object, "")
@@ -169,7 +169,7 @@ func TestCollect_EverybodyIsHeardAndSilenceIsNoted(t *testing.T) {
 }
 
 func TestCollect_ARefusalDoesNotEndTheStep(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "hear", street("XW-01"), procedure.Object, "")
 	c.say("2026-09-08 10:00", "hear", street("XW-02"), procedure.Agree, "")
 
@@ -179,7 +179,7 @@ func TestCollect_ARefusalDoesNotEndTheStep(t *testing.T) {
 }
 
 func TestInTurn_SilenceNotedEndsTheStep(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := trialStage("turn", streetSeat, procedure.InTurn)
 	stage.Silence = procedure.Noted
 
@@ -190,7 +190,7 @@ func TestInTurn_SilenceNotedEndsTheStep(t *testing.T) {
 }
 
 func TestAnswer_OnlyWhatTheStageKnows(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-07 10:00", "decide", office, procedure.Publish, "answer.unknown")
 	c.say("2026-09-07 10:10", "decide", office, procedure.Silent, "answer.unknown")
 	c.on("2026-09-07 10:20", "decide", "", procedure.Command{Action: procedure.ActAnswer, Actor: clerk, Answer: procedure.Agree}, "task.not_holder")
@@ -206,7 +206,7 @@ func TestAnswer_OnlyWhatTheStageKnows(t *testing.T) {
 }
 
 func TestAnswer_ADelegateActsForHisPrincipal(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	delegate := office
 	delegate.User, delegate.Name, delegate.For, delegate.ForName = "王六", "示例-王六", office.User, office.Name
 	c.say("2026-09-07 10:00", "decide", delegate, procedure.Agree, "")

@@ -22,7 +22,7 @@ var (
 
 // 挂起: nobody may act and nothing rings; what can still be done is ending the case, and telling others of it.
 func TestSuspend_NobodyActsAndNothingRings(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-09 09:30", continuing, "case.not_suspended")
 	c.order("2026-09-09 09:40", procedure.Command{Action: procedure.ActSuspend, Actor: office}, "auth.forbidden")
 	c.order("2026-09-09 10:00", suspending, "")
@@ -46,7 +46,7 @@ func TestSuspend_NobodyActsAndNothingRings(t *testing.T) {
 
 // Whoever could not answer because the case lay still has not kept silent.
 func TestSuspend_SilenceCountsLater(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := stageA
 	stage.Silence = procedure.Noted
 	c.order("2026-09-10 00:00", suspending, "")
@@ -58,7 +58,7 @@ func TestSuspend_SilenceCountsLater(t *testing.T) {
 
 // A clock that began while the case lay still is put off by what was left of the suspension, and no more.
 func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	stage := stageA
 	stage.Silence = procedure.Noted
 	c.order("2026-09-09 10:00", suspending, "")
@@ -73,7 +73,7 @@ func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 }
 
 // footprint counts what a case leaves in its history by itself.
-func (c *court) footprint() *int {
+func (c *harness) footprint() *int {
 	n := new(int)
 	c.SetOnTimerScheduledListener(func(string, time.Duration) { *n++ })
 	c.SetOnActivityStartedListener(func(*activity.Info, context.Context, converter.EncodedValues) { *n++ })
@@ -81,15 +81,15 @@ func (c *court) footprint() *int {
 	return n
 }
 
-// However long a case lies still, nothing is added to its history: nothing has to be taken to a new run. What people still
-// send it, copies above all, is theirs, as at any other time.
+// However long a case is suspended, nothing is added to its history: nothing has to be taken to a new run. What people still send it, copies above
+// all, is theirs, as at any other time.
 func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 	for name, x := range map[string]struct {
 		day  string
-		play func(c *court)
+		play func(c *harness)
 	}{
-		"a review": {"2026-09-08", func(c *court) { c.trial(deciding(stageA)) }},
-		"an execution": {"2026-11-10", func(c *court) {
+		"a review": {"2026-09-08", func(c *harness) { c.trial(deciding(stageA)) }},
+		"an execution": {"2026-11-10", func(c *harness) {
 			c.admit()
 			c.receive()
 			c.run(two(func(f *admission.Facts) { f.End = calendar.Date{} })) // it ends when it is revoked
@@ -97,7 +97,7 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 	} {
 		for _, still := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s, suspended: %t", name, still), func(t *testing.T) {
-				c := trialCourt(t)
+				c := trialHarness(t)
 				left, grown := c.footprint(), 0
 				if still {
 					c.order(x.day+" 10:00", suspending, "")
@@ -118,7 +118,7 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 
 // A suspended case can be ended.
 func TestSuspend_EndsWithTheCase(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-09 10:00", suspending, "")
 	c.order("2026-09-10 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: operator}, "")
 	c.trial(deciding(stageA))
@@ -127,7 +127,7 @@ func TestSuspend_EndsWithTheCase(t *testing.T) {
 
 // 补公示: the notice lies open again, for whole days after today, in the name of whoever ordered it.
 func TestRepublish_DisplaysANoticeAgain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	again := func(days int) procedure.Command {
 		return procedure.Command{Action: procedure.ActRepublish, Actor: operator, Days: days, Notice: &procedure.Posted{Title: "听雨花园：表决公告", Text: "全文"}}
 	}

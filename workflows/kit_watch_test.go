@@ -24,7 +24,7 @@ func pressed(c Case) (procedure.Outcome, error) {
 }
 
 func TestWatch_TheClockRunsOut(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.order("2026-09-09 10:00", pausing("review"), "")
 	c.order("2026-09-11 10:00", resuming, "") // two working days later
 	c.say("2026-09-17 10:00", "why", governor, procedure.Agree, "")
@@ -41,7 +41,7 @@ func TestWatch_TheClockRunsOut(t *testing.T) {
 }
 
 func TestWatch_StoppedInTime(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-14 23:59", "a", office, procedure.Agree, "")
 	c.say("2026-11-02 10:00", "c", meeting, procedure.Agree, "")
 
@@ -52,7 +52,7 @@ func TestWatch_StoppedInTime(t *testing.T) {
 
 // What a late clock has set going ends with the case, and nothing is recorded after the end.
 func TestWatch_EndsWithTheCase(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-16 10:00", "a", office, procedure.Agree, "")
 	c.say("2026-09-16 11:00", "c", meeting, procedure.Agree, "")
 
@@ -65,7 +65,7 @@ func TestWatch_EndsWithTheCase(t *testing.T) {
 
 // A case that ends in the very moment in which its clock runs out.
 func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 
 	o := c.trial(func(k Case) (procedure.Outcome, error) {
 		whole := k.Start("whole", "全程时限", *fiveDays, procedure.Basis{})
@@ -85,7 +85,7 @@ func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 
 // Taking back a decision does not call off what the late clock has set going.
 func TestWatch_IsNoPartOfAChain(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.say("2026-09-11 10:00", "a", office, procedure.Agree, "")
 	c.again("2026-09-15 10:00", "a", "", 0, procedure.Command{Action: takeBack, Actor: office}, "")
 	c.say("2026-09-15 11:00", "a", office, procedure.Agree, "")

@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// lane is one line of work of a case; Together and Each open more of them. What a chain has passed, and what can be taken back, belongs
-// to its lane: chains side by side know nothing of each other.
+// lane is one concurrent branch of a case; Together and Each open more of them. What a chain has passed, and what can be taken back,
+// belongs to its lane: chains side by side know nothing of each other.
 type lane struct {
 	name   string // numbered as an outline: 1, and below it 1.1 and 1.2
 	above  *lane  // that opened it
@@ -26,7 +26,7 @@ func (l *lane) branch() *lane {
 }
 
 // apart opens a lane that belongs to none of the others.
-func (f *file) apart() *lane {
+func (f *caseState) apart() *lane {
 	f.aside++
 	return &lane{name: strconv.Itoa(1 + f.aside)}
 }
@@ -47,7 +47,7 @@ func (l *lane) returns(stage string) []string {
 	return append([]string{}, chain[:max(0, slices.Index(chain, stage))]...)
 }
 
-// under tells whether a lane is another, or lies below it.
+// under reports whether a lane is another, or lies below it.
 func (l *lane) under(top *lane) bool {
 	for ; l != nil; l = l.above {
 		if l == top {
@@ -58,19 +58,19 @@ func (l *lane) under(top *lane) bool {
 }
 
 // on lists the open tasks of a lane and of those below it.
-func (f *file) on(l *lane) []*task {
+func (f *caseState) on(l *lane) []*task {
 	return slices.DeleteFunc(f.open(), func(t *task) bool { return !t.round.lane.under(l) })
 }
 
-// move marks a lane as having work to do, so that whoever caused it can wait until the case stands still again.
-func (f *file) move(l *lane) {
+// move marks a lane as busy, so that whoever caused that can wait until the case is idle again.
+func (f *caseState) move(l *lane) {
 	if !l.moving {
 		l.moving = true
 		f.moving++
 	}
 }
 
-func (f *file) rest(l *lane) {
+func (f *caseState) rest(l *lane) {
 	if l.moving {
 		l.moving = false
 		f.moving--

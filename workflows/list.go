@@ -23,7 +23,7 @@ func (c Case) PublishList(why string, changes []procedure.ListChange) {
 			req.Changed = append(req.Changed, change.Item.No)
 		}
 	}
-	if err := effect(c.ctx, "清单编号", do.NumberList, &n, req); err != nil {
+	if err := readActivity(c.ctx, "清单编号", do.NumberList, &n, req); err != nil {
 		c.fail(err)
 		return
 	}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// The workflows of messages (通知), and the id of the one that sends: there is one at a time.
+// The names of the notification workflows (通知). DeliveriesWorkflow is also the workflow id, so only one runs at a time.
 const (
 	MessagesWorkflow   = "messages"
 	DeliveriesWorkflow = "deliveries"
@@ -20,8 +20,9 @@ const (
 // maxBatches bounds one run: what is left is for the next one.
 const maxBatches = 100
 
-// Messages makes the deliveries of the messages that wait, and has them sent. Sending goes on by itself: a mail server that does
-// not answer must not keep messages from the screens. A run with nothing to do is a local activity and no more.
+// Messages is the workflow that creates the deliveries of pending messages and starts Deliveries to send them. Sending is a separate
+// workflow, so that a mail server that does not answer cannot keep messages from the screens. A run with nothing to do costs one
+// local activity.
 func Messages(ctx workflow.Context) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
 		ScheduleToCloseTimeout: 30 * time.Second, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
@@ -50,7 +51,7 @@ func Messages(ctx workflow.Context) error {
 	return err
 }
 
-// Deliveries sends what is to be sent now.
+// Deliveries is the workflow that sends the deliveries that are due.
 func Deliveries(ctx workflow.Context) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: activities.DeliveryLimit, HeartbeatTimeout: heartbeat, Summary: "发送通知",

@@ -21,18 +21,18 @@ type ownDeadline struct {
 	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
 }
 
-// countsOwn tells whether deadlines of tasks are counted at this point of a history. Earlier programs counted none.
-func (f *file) countsOwn(ctx workflow.Context) bool {
+// countsOwn reports whether deadlines of tasks are counted at this point of a history. Earlier programs counted none.
+func (f *caseState) countsOwn(ctx workflow.Context) bool {
 	return workflow.GetVersion(ctx, fmt.Sprintf("own-deadline#%d", f.seq), workflow.DefaultVersion, 1) > workflow.DefaultVersion
 }
 
-// late tells whether the holder of a task is late at a moment.
+// late reports whether the holder of a task is late at a moment.
 func (t *task) late(now time.Time) bool {
 	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
 // release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
-func (f *file) release(ctx workflow.Context, t *task) bool {
+func (f *caseState) release(ctx workflow.Context, t *task) bool {
 	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {
 		return false
 	}
@@ -69,7 +69,7 @@ func (k *clock) handedTo(to procedure.Holder) {
 }
 
 // takeOver notes that a holder can act on a task from now on. It returns the task's new deadline; nil: it has not changed.
-func (f *file) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
+func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	now := f.now(ctx)
 	t.unmanned = false
 	if !t.round.late(now) || t.round.stage.Silence != procedure.Duty {
@@ -101,7 +101,7 @@ func (t *task) deadline() *procedure.Redated {
 }
 
 // redated is the deadline of a task whose clock runs with new dates.
-func (f *file) redated(ctx workflow.Context, t *task) procedure.Redated {
+func (f *caseState) redated(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
@@ -119,7 +119,7 @@ func (f *file) redated(ctx workflow.Context, t *task) procedure.Redated {
 func (r *round) nextOwn() *task {
 	var first *task
 	for _, t := range r.tasks {
-		if t.state == opened && t.own != nil && t.own.alarm != nil && !r.clock.stands() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
+		if t.state == opened && t.own != nil && t.own.alarm != nil && !r.clock.paused() && (first == nil || t.own.alarm.At.Before(first.own.alarm.At)) {
 			first = t
 		}
 	}

@@ -28,15 +28,15 @@ func (c paperVote) untilOr(what, title string, moment time.Time, basis procedure
 	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
 }
 
-// vote waits for the day, has the ballots cast then, and tells what they came to.
+// vote waits for the day, has the ballots cast then, and tells the result.
 func (c paperVote) vote(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	c.until("polling", "投票日", day.Start(), c.counting.Basis)
 	return c.cast(n, kind, day)
 }
 
-// cast opens a ballot whose day has come, and tells what it came to.
+// cast opens a ballot whose day has come, and tells the result.
 func (c paperVote) cast(n int, kind count.Kind, day calendar.Date) procedure.Counted {
-	c.lasting("准备计票单", tally.OpenBallot, nil, c.ballot(n, kind, day))
+	c.writeActivity("准备计票单", tally.OpenBallot, nil, c.ballot(n, kind, day))
 	return c.count(n, kind, day)
 }
 
@@ -54,7 +54,7 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 			continue
 		}
 		if c.Decide(c.witnesses, DueOn(day), About(j.ForWitness())) != procedure.Agree {
-			c.lasting("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
+			c.writeActivity("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
 			continue
 		}
 		return c.announce(j)
@@ -62,7 +62,7 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 	return procedure.Counted{}
 }
 
-// announce puts a result on record and hangs it up.
+// announce records a result and publishes it.
 func (c paperVote) announce(j count.Judged) procedure.Counted {
 	if !c.over() {
 		c.emit(c.ctx, procedure.BallotCounted, procedure.SystemEngine, "", j.Counted)
@@ -73,14 +73,14 @@ func (c paperVote) announce(j count.Judged) procedure.Counted {
 
 // judge counts a ballot.
 func (c paperVote) judge(n int, kind count.Kind, day calendar.Date) (j count.Judged) {
-	c.lasting("计票", tally.CountBallot, &j, c.ballot(n, kind, day))
+	c.writeActivity("计票", tally.CountBallot, &j, c.ballot(n, kind, day))
 	return j
 }
 
 // sheetsAgree refuses the end of a count while the sheet of a station is missing, or two people have read it differently.
 func (c paperVote) sheetsAgree(k Case, _ string, _ procedure.Answer) error {
 	var h procedure.BlockReason
-	if err := effect(k.ctx, "核对计票单", tally.ReadyBallot, &h, c.filing.Case); err != nil || h.Why == "" {
+	if err := readActivity(k.ctx, "核对计票单", tally.ReadyBallot, &h, c.filing.Case); err != nil || h.Why == "" {
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, h.Code, "%s", h.Why)

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/party"
 )
 
-// Party carries the election of a community's Party organisation from the request to the handover.
+// Party is the workflow of the election of a community's Party organisation, from the request to the handover.
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter party.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {

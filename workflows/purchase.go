@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchase carries the purchase of a service from the need to the archive.
+// Purchase is the workflow of the purchase of a service, from the need to the archive.
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter purchase.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
@@ -25,7 +25,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		matter = amended
 		return Facts{Title: matter.Title, Communities: matter.Communities}, err
 	})
-	c.hearFamily() // 质疑 and 投诉 are cases of their own
+	c.receiveFamily() // 质疑 and 投诉 are cases of their own
 
 	c.hear()
 	switch c.review() {
@@ -69,7 +69,7 @@ func (c purchaseCase) on(k Case) purchaseCase {
 
 func (c purchaseCase) post(what string) { c.Post(c.matter.Paper(what)) }
 
-// hear lets the need hang, and asks the communities that will be served.
+// hear puts the need on display, and asks the communities that will be served.
 func (c purchaseCase) hear() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}

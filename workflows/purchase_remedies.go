@@ -36,7 +36,7 @@ func (c remedyCase) counted(s procedure.Stage) Option {
 	return DueOn(c.daysFrom(c.matter.Received.Start(), s.Title, period).Day)
 }
 
-// PurchaseInquiry has a question about a purchase answered.
+// PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
 func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Inquiries(), filing)
 	if err != nil {
@@ -47,7 +47,7 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 	return c.Close(procedure.Completed, "已答复询问")
 }
 
-// PurchaseChallenge has a 质疑 answered. It holds the purchase until then, unless it came outside its period.
+// PurchaseChallenge is the workflow that answers a 质疑. It holds the purchase until then, unless it came outside its period.
 func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Challenges(), filing)
 	if err != nil {
@@ -83,7 +83,7 @@ func (c remedyCase) rule(what string, a procedure.Answer) (procedure.Outcome, er
 	return c.Close(procedure.Rejected, what+"不成立")
 }
 
-// PurchaseComplaint carries a 投诉 from the letter to the decision of the finance department.
+// PurchaseComplaint is the workflow of a 投诉, from the letter to the decision of the finance department.
 func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Complaints(), filing)
 	if err != nil {

@@ -38,7 +38,7 @@ func (c purchaseCase) awaitService() bool {
 	return !c.over() && (c.terminated() || c.asked() == nil)
 }
 
-// terminated tells whether the contract was ended early.
+// terminated reports whether the contract was ended early.
 func (c purchaseCase) terminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // serve takes a purchase from the first day of service to the archive.

@@ -10,17 +10,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// hearCalendar reckons provisional deadlines anew whenever a year's days off have been loaded. Deadlines that rest on loaded
+// receiveCalendar computes provisional deadlines anew whenever a year's days off have been loaded. Deadlines that rest on loaded
 // years never move by themselves: that is for an administrator to decide (procedure.ActRedate).
-func (c Case) hearCalendar(ctx workflow.Context) {
+func (c Case) receiveCalendar(ctx workflow.Context) {
 	loaded := workflow.GetSignalChannel(ctx, procedure.CalendarSignal)
 	for {
 		var news procedure.CalendarNews
 		loaded.Receive(ctx, &news)
-		k := Case{ctx: ctx, lane: &lane{}, file: c.file}
+		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		for _, clock := range slices.Clone(c.clocks) {
 			switch {
-			case !clock.deadline.Provisional || clock.stopped || clock.stands() || c.over():
+			case !clock.deadline.Provisional || clock.stopped || clock.paused() || c.over():
 			case news.Version == "":
 				k.confirm(clock)
 			default:
@@ -40,7 +40,7 @@ func (c Case) confirm(k *clock) {
 		r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, On: k.deadline.Day}
 	}
 	p, ok := c.plan(r, k.title+"：按新的放假安排重算")
-	if !ok || k.stopped || k.stands() || c.over() {
+	if !ok || k.stopped || k.paused() || c.over() {
 		return
 	}
 	was := k.deadline.Day.String()
@@ -51,7 +51,7 @@ func (c Case) confirm(k *clock) {
 	c.redate(c.ctx, k, false)
 }
 
-// recalendar reckons a running deadline by the calendar in force, and tells whether its day has moved. Only then it is recorded. A day
+// recalendar computes a running deadline by the calendar in force, and tells whether its day has moved. Only then it is recorded. A day
 // that was announced, or that the matter itself names, stays.
 func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bool, err error) {
 	if k.fixed {
@@ -60,12 +60,12 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 	now := c.now(c.ctx)
 	var next calendar.Deadline
 	var alarms []procedure.Alarm
-	for version := -1; version != k.version; { // while the dates are reckoned the clock may be extended
+	for version := -1; version != k.version; { // while the dates are computed the clock may be extended
 		version = k.version
 		r := k.reminds
 		r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
 		p, err := c.planOn(c.ctx, r, k.title+"：按现行日历重算")
-		if err != nil || k.stopped || k.stands() || c.over() {
+		if err != nil || k.stopped || k.paused() || c.over() {
 			return false, err
 		}
 		next, alarms = *p.Deadline, p.Alarms
@@ -84,11 +84,11 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 	return true, nil
 }
 
-// redateAll reckons every running deadline of the case by the calendar in force: an administrator has decided it.
+// redateAll computes every running deadline of the case by the calendar in force: an administrator has decided it.
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, k := range slices.Clone(c.clocks) {
-		if k.stopped || k.stands() || c.over() {
+		if k.stopped || k.paused() || c.over() {
 			continue
 		}
 		ok, err := c.recalendar(k, cmd.Actor, cmd.ID)

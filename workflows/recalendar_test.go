@@ -13,14 +13,14 @@ import (
 var admin = person("水某", "XW-SJJ", procedure.Admin)
 
 // until2026 is the calendar before the notice for 2027.
-func (c *court) until2026() {
+func (c *harness) until2026() {
 	var err error
 	c.cal, err = calendar.New(calendar.Official().Years()[:2]...)
 	c.must(err)
 }
 
 // load puts a year into force: that of 2027 as published, with other days off and worked besides.
-func (c *court) load(off, work []string) {
+func (c *harness) load(off, work []string) {
 	table := calendar.Official().Years()[2]
 	table.Version = "test"
 	for _, d := range off {
@@ -34,8 +34,8 @@ func (c *court) load(off, work []string) {
 	c.must(err)
 }
 
-// moved lists the deadlines that the record says were reckoned anew.
-func (c *court) moved(by procedure.Actor) []string {
+// moved lists the deadlines that the record says were recomputed.
+func (c *harness) moved(by procedure.Actor) []string {
 	var moved []string
 	for _, e := range c.events {
 		if e.Type == procedure.ClockRedated {
@@ -49,7 +49,7 @@ func (c *court) moved(by procedure.Actor) []string {
 	return moved
 }
 
-// A deadline that runs into a year without a published table is provisional; when the table is loaded it is reckoned anew, and
+// A deadline that runs into a year without a published table is provisional; when the table is loaded it is recomputed, and
 // recorded only if its day has moved.
 func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 	t.Parallel()
@@ -68,7 +68,7 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := newCourt(t, "2026-12-28 09:00")
+			c := newHarness(t, "2026-12-28 09:00")
 			c.until2026()
 			c.at("2026-12-28 10:00", func() { c.answer("formal-review", office, procedure.Accept) })
 			c.at("2026-12-29 10:00", func() {
@@ -87,7 +87,7 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 
 func TestCalendar_LoadedYearsNeverMoveByThemselves(t *testing.T) {
 	t.Parallel()
-	c := newCourt(t, "2026-12-28 09:00")
+	c := newHarness(t, "2026-12-28 09:00")
 	c.at("2026-12-28 10:00", func() { c.answer("formal-review", office, procedure.Accept) })
 	c.at("2026-12-29 10:00", func() {
 		c.load([]string{"2027-01-04"}, nil)
@@ -101,7 +101,7 @@ func TestCalendar_LoadedYearsNeverMoveByThemselves(t *testing.T) {
 // A mistake in a table is mended by decision of an administrator, in whose name it is recorded.
 func TestRedate_MendsWhatAWrongTableDid(t *testing.T) {
 	t.Parallel()
-	c := newCourt(t, "2026-12-28 09:00")
+	c := newHarness(t, "2026-12-28 09:00")
 	c.load([]string{"2027-01-04", "2027-01-05", "2027-01-06"}, nil) // a mistake: these are worked
 	c.at("2026-12-28 10:00", func() { c.answer("formal-review", office, procedure.Accept) })
 	redate := procedure.Command{Action: procedure.ActRedate, Actor: admin}

@@ -14,7 +14,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Recall carries the recall of members of a residents' committee from the petition to the notice of who has left.
+// Recall is the workflow of the recall of members of a residents' committee, from the petition to the notice of who has left.
 func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter recall.Facts
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {

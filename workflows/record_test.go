@@ -51,23 +51,23 @@ const fast = 7200
 
 func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) {
 	t.Helper()
-	court := newCourt(t, s.start)
-	court.poll, court.paper, court.street, court.kin.refuses = s.poll, s.count, s.street, s.bars
+	harness := newHarness(t, s.start)
+	harness.poll, harness.paper, harness.street, harness.kin.refuses = s.poll, s.count, s.street, s.bars
 	w := worker.New(c, s.name, worker.Options{Identity: "recorder"})
 	for kind, carry := range carriers() {
 		w.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(carry), workflow.RegisterOptions{Name: string(kind)})
 	}
-	w.RegisterActivity(&activities.Activities{Recorder: court, Directory: court, Calendars: court, Lists: court})
-	w.RegisterActivity(&court.poll)
-	w.RegisterActivity(&activities.Family{Opener: &court.kin})
-	w.RegisterActivity(&court.paper)
+	w.RegisterActivity(&activities.Activities{Recorder: harness, Directory: harness, Calendars: harness, Lists: harness})
+	w.RegisterActivity(&harness.poll)
+	w.RegisterActivity(&activities.Family{Opener: &harness.kin})
+	w.RegisterActivity(&harness.paper)
 	require.NoError(t, w.Start())
 	defer w.Stop()
 
 	s.filing.Clock = procedure.Clock{Since: time.Now(), At: at(s.start), Speed: 1}
 	defer func() {
 		if t.Failed() {
-			t.Log(court.diary())
+			t.Log(harness.transcript())
 		}
 	}()
 	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{ID: "case:" + s.name, TaskQueue: s.name}, string(s.filing.Kind), s.filing)
@@ -79,9 +79,9 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 			require.NoError(t, c.SignalWorkflow(ctx, r.GetID(), r.GetRunID(), scene.signal, scene.news))
 			rest(ctx, t, c, r)
 		}
-		for _, cmd := range scene.acts(court) {
-			court.n++
-			cmd.ID, cmd.Case, cmd.Head = "command-"+time.Duration(court.n).String(), s.filing.Case, court.head()
+		for _, cmd := range scene.acts(harness) {
+			harness.n++
+			cmd.ID, cmd.Case, cmd.Head = "command-"+time.Duration(harness.n).String(), s.filing.Case, harness.head()
 			h, err := c.UpdateWorkflow(ctx, client.UpdateWorkflowOptions{WorkflowID: r.GetID(), UpdateID: cmd.ID,
 				UpdateName: procedure.ActUpdate, Args: []any{cmd}, WaitForStage: client.WorkflowUpdateStageCompleted})
 			require.NoError(t, err)
@@ -91,7 +91,7 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 				continue
 			}
 			require.NoError(t, h.Get(ctx, &reply), "%s: %+v", s.name, cmd)
-			_, err = court.Append(ctx, cmd.Case, reply.Events)
+			_, err = harness.Append(ctx, cmd.Case, reply.Events)
 			require.NoError(t, err)
 		}
 	}
@@ -101,7 +101,7 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 	var o procedure.Outcome
 	require.NoError(t, r.Get(ctx, &o))
 	require.Equal(t, s.state, o.State)
-	require.Empty(t, court.ledger().faults)
+	require.Empty(t, harness.ledger().faults)
 	keep(ctx, t, c, r, s.name)
 }
 

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/refusal"
 )
 
-// Refusal records a community's refusal of work that was never admitted. The receipt is valid at once; then everyone
-// concerned confirms having read it.
+// Refusal is the workflow that records a community's refusal of work that was never admitted. The receipt is valid at once;
+// then everyone concerned confirms having read it.
 func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts refusal.Facts
 	if err := json.Unmarshal(filing.Facts, &facts); err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/revision"
 )
 
-// Revision carries a change of the district's list from the office's proposal to the published version.
+// Revision is the workflow of a change of the district's list, from the office's proposal to the published version.
 func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var form revision.Form
 	if err := json.Unmarshal(filing.Facts, &form); err != nil {

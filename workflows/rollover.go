@@ -8,23 +8,23 @@ import (
 	"gongzhi/procedure"
 )
 
-// The engine counts the updates of a run and refuses those after 2,000; it suggests a new run at 1,800, or when the history is long.
-// A case that has carried out this many commands goes on in a new run at its next rest.
+// Temporal refuses updates after 2,000 in one run, and suggests continue-as-new at 1,800 or when the history is long. A case that
+// has applied this many commands continues as new when it is next idle.
 const manyCommands = 1200
 
-// remembered is how many commands a new run still knows: enough for every repetition that can be under way.
+// remembered is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
 const remembered = 300
 
-// ripe tells whether the workflow should go on in a new run: its history has grown long and nothing is open. It is asked between two
-// periods of execution only: where the approval of a case stands is the stack of its calls, which no new run can take up.
-func (c Case) ripe() bool {
+// shouldContinueAsNew reports whether the history has grown long and nothing is open. It is checked only between two periods of
+// execution: during approval the case's position is its call stack, which a new run cannot restore.
+func (c Case) shouldContinueAsNew() bool {
 	long := workflow.GetInfo(c.ctx).GetContinueAsNewSuggested() || len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
 	return long && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
 }
 
-// ContinueAsNew goes on in a new run of the same workflow. Nobody outside notices: number, record and commands go on. Commands may
-// come while it records: what they did is recorded too, since the new run counts on from there.
+// ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
+// may arrive while it records: their events are recorded too, since the new run numbers on from there.
 func (c Case) ContinueAsNew(period int) (procedure.Outcome, error) {
 	for again := true; again && !c.over(); again = c.recorded < c.seq || c.hasNews() {
 		c.move(c.lane)
@@ -52,7 +52,7 @@ func (c Case) ContinueAsNew(period int) (procedure.Outcome, error) {
 }
 
 // latest picks the commands that may still be repeated.
-func (f *file) latest() map[string]procedure.Receipt {
+func (f *caseState) latest() map[string]procedure.Receipt {
 	out := map[string]procedure.Receipt{}
 	for _, id := range f.sent[max(0, len(f.sent)-remembered):] {
 		out[id] = f.seen[id]
@@ -60,8 +60,8 @@ func (f *file) latest() map[string]procedure.Receipt {
 	return out
 }
 
-// takeUp goes on with what the run before has left.
-func (f *file) takeUp(r procedure.Resume) {
+// restore restores the state that the previous run passed on.
+func (f *caseState) restore(r procedure.Resume) {
 	f.seq, f.recorded, f.safe, f.executing, f.complaints = r.Seq, r.Seq, r.Seq, r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published
 	f.rounds, f.seen, f.suspended = r.Rounds, r.Seen, r.Suspended

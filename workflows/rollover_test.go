@@ -12,7 +12,7 @@ import (
 )
 
 // rollover plays a case until its workflow asks for a new run, and returns what the new run starts with.
-func (c *court) rollover(f procedure.Filing) procedure.Filing {
+func (c *harness) rollover(f procedure.Filing) procedure.Filing {
 	c.t.Helper()
 	c.RegisterWorkflowWithOptions(Admission, workflow.RegisterOptions{Name: string(f.Kind)})
 	c.ExecuteWorkflow(string(f.Kind), f)
@@ -27,7 +27,7 @@ func (c *court) rollover(f procedure.Filing) procedure.Filing {
 // A long execution goes on in a new run between two periods. The record, the rounds, the copies and the commands go on as if
 // nothing had happened.
 func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.say("2026-11-20 10:00", "progress", director("0101"), procedure.Report, "")
@@ -48,7 +48,7 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	require.ElementsMatch(t, []string{"0101", "0102"}, filing.Resume.Executing)
 	require.Len(t, filing.Resume.Copies, 1)
 
-	second := newCourt(t, "2026-11-26 00:00")
+	second := newHarness(t, "2026-11-26 00:00")
 	second.events, second.list, second.n = c.events, c.list, 1000
 	before := len(c.events)
 	second.at("2026-11-26 09:00", func() { second.send(report, second.must) }) // the relay repeats it across the runs
@@ -70,7 +70,7 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 // What comes while the old run writes its last lines is on record before the new run counts on from them, and a case that was
 // suspended at that moment stays so.
 func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.say("2026-11-20 10:00", "progress", director("0101"), procedure.Report, "")
@@ -86,7 +86,7 @@ func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 	require.Equal(t, int64(len(c.events)), filing.Resume.Seq, "the new run counts on from the last line")
 	require.Equal(t, c.of(procedure.CaseSuspended)[0].At, *filing.Resume.Suspended)
 
-	second := newCourt(t, "2026-11-27 00:00")
+	second := newHarness(t, "2026-11-27 00:00")
 	second.events, second.list, second.n = c.events, c.list, 1000
 	second.order("2026-11-27 09:00", suspending, "case.suspended")
 	second.say("2026-11-27 10:00", "progress", director("0101"), procedure.Report, "case.suspended")
@@ -99,7 +99,7 @@ func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 
 // A complaint that is still examined keeps the old run going: nothing open is ever carried over.
 func TestRollover_WaitsForARestingCase(t *testing.T) {
-	c := trialCourt(t)
+	c := trialHarness(t)
 	c.admit()
 	c.receive()
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")

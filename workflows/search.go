@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// whereabouts is what the engine was last told of where a case stands.
-type whereabouts struct {
+// searchAttributes are the search attributes that were last upserted.
+type searchAttributes struct {
 	holders, stages []string
 	due             string
 }
@@ -19,15 +19,15 @@ type whereabouts struct {
 // maxListed bytes keep a list below the engine's 2 KiB for a search attribute, with its quotes and commas.
 const maxListed = 1500
 
-// index tells the engine where a case stands that has come to rest, if that is news.
-func (f *file) index(ctx workflow.Context) {
+// index upserts the search attributes of an idle case if they have changed.
+func (f *caseState) index(ctx workflow.Context) {
 	if f.moving > 0 || !f.searched {
 		return
 	}
-	var now whereabouts
+	var now searchAttributes
 	for _, t := range f.open() {
 		now.holders, now.stages = append(now.holders, t.holder.Unit), append(now.stages, t.round.stage.Title)
-		if k := t.round.clock; k != nil && !k.stands() {
+		if k := t.round.clock; k != nil && !k.paused() {
 			day := k.deadline.Day.String()
 			now.due = min(day, cmp.Or(now.due, day))
 		}

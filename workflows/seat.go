@@ -8,14 +8,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// turn is a place in a stage: who holds it, and what keeps him from acting.
-type turn = procedure.Assignment
+// assignment is a place in a stage: who holds it, and what prevents them from acting.
+type assignment = procedure.Assignment
 
-// turns are the places that a plan gives out.
-func turns(p activities.Plan) []turn {
-	list := make([]turn, len(p.Holders))
+// assignments returns the places that a plan gives out.
+func assignments(p activities.Plan) []assignment {
+	list := make([]assignment, len(p.Holders))
 	for i, h := range p.Holders {
-		list[i] = turn{Holder: h, Vacant: slices.Contains(p.Unmanned, i)}
+		list[i] = assignment{Holder: h, Vacant: slices.Contains(p.Unmanned, i)}
 		if n := slices.IndexFunc(p.Recused, func(r procedure.Recused) bool { return r.From == h }); n >= 0 {
 			list[i].Recused = &p.Recused[n]
 		}
@@ -33,7 +33,7 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 
 // seats opens a task for each holder, or for the first only where they act in turn.
 func (c Case) seats(r *round, p activities.Plan, a asking) {
-	for _, s := range turns(p) {
+	for _, s := range assignments(p) {
 		kept := standing(a.kept, s.Holder)
 		switch {
 		case kept != nil:
@@ -48,13 +48,13 @@ func (c Case) seats(r *round, p activities.Plan, a asking) {
 		}
 	}
 	if len(p.Holders) == 0 { // no such post anywhere: somebody must be found, the case must not pass in silence
-		c.seat(r, turn{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
+		c.seat(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
 	}
 }
 
 // seat opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
 // once, never a silent pass.
-func (c Case) seat(r *round, s turn, command string) {
+func (c Case) seat(r *round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
 		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
@@ -82,15 +82,15 @@ func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 	c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, command, p)
 }
 
-// awaitsPosts tells whether a task stands, or stood, for a post that no unit had when its stage opened.
+// awaitsPosts reports whether a task stands, or stood, for a post that no unit had when its stage opened.
 func (t *task) awaitsPosts() bool {
 	return t.holder.Missing() && (t.live() || t.shut == procedure.WhySeated)
 }
 
 // unseated are those of some places that a round does not have yet.
-func (r *round) unseated(places []turn) []turn {
-	return slices.DeleteFunc(slices.Clone(places), func(s turn) bool {
-		return slices.ContainsFunc(r.waiting, func(o turn) bool { return o.Holder.Same(s.Holder) }) ||
+func (r *round) unseated(places []assignment) []assignment {
+	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
+		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.Same(s.Holder) }) ||
 			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.Missing() && o.seat.Same(s.Holder) })
 	})
 }

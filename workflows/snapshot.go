@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// snapshot is where the case stands, for the rules of who may do what (procedure.Snapshot). Of the tasks it holds those that a command can
-// depend on: a case has thousands when it has run for long.
+// snapshot returns the case's state for the permission check (procedure.Snapshot). It includes only the tasks that the command can depend on: a
+// long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
 		Of: c.def, Now: c.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.sealed, Bearers: c.executing,
@@ -32,27 +32,27 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	case cmd.Action == procedure.ActTakeBack: // who has acted after it?
 		d.Tasks = make([]procedure.TaskSnapshot, 0, len(c.order))
 		for _, id := range c.order {
-			d.Tasks = append(d.Tasks, c.tasks[id].snapshot(c.file))
+			d.Tasks = append(d.Tasks, c.tasks[id].snapshot(c.caseState))
 		}
 	default:
 		d.Tasks = make([]procedure.TaskSnapshot, 0, len(t.round.tasks))
 		for _, o := range t.round.tasks {
-			d.Tasks = append(d.Tasks, o.snapshot(c.file))
+			d.Tasks = append(d.Tasks, o.snapshot(c.caseState))
 		}
 	}
 	d.Clocks = make([]procedure.ClockSnapshot, 0, len(c.clocks))
 	for _, k := range c.clocks {
-		d.Clocks = append(d.Clocks, k.dial())
+		d.Clocks = append(d.Clocks, k.snapshot())
 	}
 	return d
 }
 
-func (k *clock) dial() procedure.ClockSnapshot {
-	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.stands(),
+func (k *clock) snapshot() procedure.ClockSnapshot {
+	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.paused(),
 		ByHand: k.ordered && !k.held, Fixed: k.fixed, Extended: k.extended}
 }
 
-func (t *task) snapshot(f *file) procedure.TaskSnapshot {
+func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 	r := t.round
 	u := procedure.TaskSnapshot{
 		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
@@ -69,8 +69,8 @@ func (t *task) snapshot(f *file) procedure.TaskSnapshot {
 		u.Shut = cmp.Or(t.shut, r.why())
 	}
 	if r.clock != nil && !r.clock.stopped {
-		dial := r.clock.dial()
-		u.Clock = &dial
+		snapshot := r.clock.snapshot()
+		u.Clock = &snapshot
 	}
 	if u.Alone = r.superior == nil; !u.Alone {
 		u.ToldTo = r.superior.Title()

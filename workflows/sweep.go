@@ -9,7 +9,7 @@ import (
 	"gongzhi/activities"
 )
 
-// Sweep lets every detector of standstill look once (运行监控).
+// Sweep is the scheduled workflow that runs every detector for stuck work once (运行监控).
 func Sweep(ctx workflow.Context) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Minute, HeartbeatTimeout: heartbeat, Summary: "检测卡住的事",

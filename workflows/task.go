@@ -63,11 +63,11 @@ func (t *task) label() string {
 	return procedure.Option{Answer: t.answer}.Word()
 }
 
-// live tells whether somebody still has to do something.
+// live reports whether somebody still has to do something.
 func (t *task) live() bool { return t.state == opened || t.state == blocked }
 
-// hindered tells what a blocked task waits for: an extra signer before it, or, for one added after, its parent.
-func (t *task) hindered(r *round) bool {
+// mustWait reports whether a blocked task still waits: for an extra signer before it, or, if it was added after, for its parent.
+func (t *task) mustWait(r *round) bool {
 	if t.added == after && t.parent.state != done {
 		return true
 	}
@@ -75,7 +75,7 @@ func (t *task) hindered(r *round) bool {
 }
 
 // issue opens a task of which the round and the people are given.
-func (f *file) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
+func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
 	t.id, t.read = f.taskID(), map[string]bool{}
 	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.stage.Does, Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
@@ -128,7 +128,7 @@ func (r *round) progress() int {
 	return n
 }
 
-// settled tells whether the step needs no further answers.
+// settled reports whether the step needs no further answers.
 func (r *round) settled() bool {
 	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		return true
@@ -150,7 +150,7 @@ func (r *round) settled() bool {
 	return false
 }
 
-// vetoes tells whether an answer ends its step. A signer added after a decision can refuse only where the stage knows a
+// vetoes reports whether an answer ends its step. A signer added after a decision can refuse only where the stage knows a
 // refusal; elsewhere his objection brings the decision back to the one who made it.
 func (t *task) vetoes() bool {
 	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect {
@@ -160,7 +160,7 @@ func (t *task) vetoes() bool {
 	return known
 }
 
-// pendingAfter tells whether a signer added after a decided task has still to sign.
+// pendingAfter reports whether a signer added after a decided task has still to sign.
 func (r *round) pendingAfter(t *task) bool {
 	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == after && o.live() })
 }

@@ -10,19 +10,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// conduct names the activities of a vote by method; its value is never used.
-var conduct *ballot.Activities
+// pollActivities names the activities of a vote by method; its value is never used.
+var pollActivities *ballot.Activities
 
 // voteBudget is how long closing and counting may take: a million ballots are counted one by one.
 const voteBudget = 5 * time.Minute
 
-// AwaitDisplay lets a period pass in which something is on display. It ends with the last day, whatever people do.
+// AwaitDisplay waits for a display period (公示). It ends with the last day, whatever people do.
 func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
-	c.lieOpen(c.Start(clock, title, span, basis), never)
+	c.awaitDisplay(c.Start(clock, title, span, basis), never)
 }
 
-// lieOpen lets a display pass, unless its object changes before: then it must begin anew.
-func (c Case) lieOpen(k *clock, changed func() bool) {
+// awaitDisplay waits for a display period, unless its subject changes first: then the display must restart.
+func (c Case) awaitDisplay(k *clock, changed func() bool) {
 	if k == nil {
 		return
 	}
@@ -64,8 +64,8 @@ type voting struct {
 	signed    string           // who publishes an extension; empty: the district
 }
 
-// Vote opens the window, lets it pass, extends it once where the notice says so, closes it and has the ballots counted. No ballot
-// comes by here: the history of a vote is as long for ten ballots as for a million.
+// Vote opens the voting window, waits for its end, extends it once where the notice says so, and closes it. Ballots never pass through the workflow:
+// the history of a vote is as long for ten ballots as for a million.
 func (c Case) Vote(v voting) {
 	k, opens := c.window(v)
 	if k == nil {
@@ -73,7 +73,7 @@ func (c Case) Vote(v voting) {
 	}
 	k.fixed = true
 	number := c.filing.Case
-	c.lasting("开始表决", conduct.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: k.deadline.Due})
+	c.writeActivity("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: k.deadline.Due})
 	closes := k.deadline.Due
 	wait := procedure.Waiting{What: k.name, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
 	c.Await(wait, never)
@@ -83,11 +83,11 @@ func (c Case) Vote(v voting) {
 		c.Await(wait, never)
 	}
 	c.Stop(k)
-	c.lasting("截止表决", conduct.ClosePoll, nil, number)
+	c.writeActivity("截止表决", pollActivities.ClosePoll, nil, number)
 }
 
 // window starts the clock of a vote and tells when it opens. The dates of the notice hold, unless they had passed before anything
-// could be opened: then the window is reckoned from now, and announced.
+// could be opened: then the window is computed from now, and announced.
 func (c Case) window(v voting) (*clock, time.Time) {
 	if c.over() {
 		return nil, time.Time{}
@@ -109,7 +109,7 @@ func (c Case) window(v voting) (*clock, time.Time) {
 func (c Case) extendVote(k *clock, closes time.Time, v voting) time.Time {
 	redated := c.since("extension-on-its-clock")
 	d := c.daysFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
-	c.lasting("延长表决期", conduct.ExtendPoll, nil, ballot.Window{Number: c.filing.Case, N: 1, Closes: d.Due})
+	c.writeActivity("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.filing.Case, N: 1, Closes: d.Due})
 	last := calendar.DateOf(procedure.LastMoment(d.Due))
 	if redated && !c.over() {
 		was := k.deadline.Day.String()
@@ -125,19 +125,19 @@ func (c Case) extendVote(k *clock, closes time.Time, v voting) time.Time {
 }
 
 func (c Case) quorate() (enough bool) {
-	c.lasting("核对参与比例", conduct.QuoratePoll, &enough, c.filing.Case)
+	c.writeActivity("核对参与比例", pollActivities.QuoratePoll, &enough, c.filing.Case)
 	return enough
 }
 
 // count has the ballots counted and judged.
 func (c Case) count() (t ballot.Tally) {
-	c.lasting("计票", conduct.CountPoll, &t, c.filing.Case)
+	c.writeActivity("计票", pollActivities.CountPoll, &t, c.filing.Case)
 	return t
 }
 
-// lasting changes something outside the record, for a verb.
-func (c Case) lasting(summary string, activity, result any, args ...any) {
+// writeActivity is the package's writeActivity for use in a verb.
+func (c Case) writeActivity(summary string, activity, result any, args ...any) {
 	if !c.over() {
-		c.fail(lasting(c.ctx, voteBudget, summary, activity, result, args...))
+		c.fail(writeActivity(c.ctx, voteBudget, summary, activity, result, args...))
 	}
 }

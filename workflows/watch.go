@@ -6,20 +6,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// Watch does something when a clock of the case runs out, unless it stops before: it tells whoever watches over the period (督办), or
-// ends the case. It returns at once; what it does runs beside everything else and is no part of any chain. A pause and an extension
-// move the moment.
+// Watch calls late when a clock of the case runs out before it is stopped, for example to notify a supervisor (督办) or to end the
+// case. It returns at once; late runs on its own lane, outside any chain. Pauses and extensions move the timer.
 func (c Case) Watch(k *clock, late func(Case)) {
 	if k == nil {
 		return
 	}
 	k.watched = true
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		side := Case{ctx: ctx, lane: c.apart(), file: c.file}
+		side := Case{ctx: ctx, lane: c.apart(), caseState: c.caseState}
 		defer c.rest(side.lane)
 		for expired := false; !expired; {
 			version, due := k.version, &k.deadline.Due
-			if k.stands() {
+			if k.paused() {
 				due = nil
 			}
 			expired = !side.park(due, k.title, func() bool { return k.stopped || k.version != version })
@@ -35,7 +34,7 @@ func (c Case) Watch(k *clock, late func(Case)) {
 	})
 }
 
-// Lapse ends the case at a moment unless it is lifted before: the returned function lifts it.
+// Lapse ends the case as lapsed after span, unless the returned function is called first.
 func (c Case) Lapse(title string, span procedure.Span, basis procedure.Basis, result string) (lift func()) {
 	k := c.Start(title, title, span, basis)
 	c.Watch(k, func(Case) {

@@ -56,14 +56,14 @@ func chaining(stages ...procedure.Stage) func(Case) (procedure.Outcome, error) {
 }
 
 // trial plays a procedure written in a test.
-func (c *court) trial(body func(Case) (procedure.Outcome, error)) procedure.Outcome {
+func (c *harness) trial(body func(Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.t.Helper()
 	f := e6()
 	f.Kind = "trial"
 	return c.trialOf(f, body)
 }
 
-func (c *court) trialOf(f procedure.Filing, body func(Case) (procedure.Outcome, error)) procedure.Outcome {
+func (c *harness) trialOf(f procedure.Filing, body func(Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.t.Helper()
 	return c.play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		return body(openCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, Facts{Title: "试办", Communities: communities}))
@@ -71,7 +71,7 @@ func (c *court) trialOf(f procedure.Filing, body func(Case) (procedure.Outcome, 
 }
 
 // fate is what must become of a command: a stable code, or success for "".
-func (c *court) fate(code string) func(error) {
+func (c *harness) fate(code string) func(error) {
 	if code == "" {
 		return c.must
 	}
@@ -79,7 +79,7 @@ func (c *court) fate(code string) func(error) {
 }
 
 // on gives a command about the open task of a stage at a unit at a moment.
-func (c *court) on(moment, stage, unit string, cmd procedure.Command, code string) {
+func (c *harness) on(moment, stage, unit string, cmd procedure.Command, code string) {
 	c.at(moment, func() {
 		cmd.Task = c.task(stage, unit).Task
 		c.send(cmd, c.fate(code))
@@ -87,17 +87,17 @@ func (c *court) on(moment, stage, unit string, cmd procedure.Command, code strin
 }
 
 // say has an actor answer the open task of his unit at a moment.
-func (c *court) say(moment, stage string, by procedure.Actor, a procedure.Answer, code string) {
+func (c *harness) say(moment, stage string, by procedure.Actor, a procedure.Answer, code string) {
 	c.on(moment, stage, by.Unit, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: a}, code)
 }
 
 // order gives a command about the case at a moment.
-func (c *court) order(moment string, cmd procedure.Command, code string) {
+func (c *harness) order(moment string, cmd procedure.Command, code string) {
 	c.at(moment, func() { c.send(cmd, c.fate(code)) })
 }
 
 // again gives a command about a task that may be closed: the nth that a stage opened at a unit, from 0.
-func (c *court) again(moment, stage, unit string, nth int, cmd procedure.Command, code string) {
+func (c *harness) again(moment, stage, unit string, nth int, cmd procedure.Command, code string) {
 	c.at(moment, func() {
 		cmd.Task = c.openedAt(stage, unit)[nth].Task
 		c.send(cmd, c.fate(code))
@@ -105,14 +105,14 @@ func (c *court) again(moment, stage, unit string, nth int, cmd procedure.Command
 }
 
 // openedAt lists the tasks a stage has opened at a unit, in order.
-func (c *court) openedAt(stage, unit string) []procedure.Opened {
+func (c *harness) openedAt(stage, unit string) []procedure.Opened {
 	return slices.DeleteFunc(all[procedure.Opened](c, procedure.TaskOpened), func(o procedure.Opened) bool {
 		return o.Stage != stage || unit != "" && o.Holder.Unit != unit
 	})
 }
 
 // all lists the payloads of the events of a type.
-func all[T any](c *court, kind procedure.EventType) []T {
+func all[T any](c *harness, kind procedure.EventType) []T {
 	var out []T
 	for _, e := range c.of(kind) {
 		out = append(out, payload[T](e))
@@ -121,7 +121,7 @@ func all[T any](c *court, kind procedure.EventType) []T {
 }
 
 // of lists the events of a type.
-func (c *court) of(kind procedure.EventType) []procedure.Event {
+func (c *harness) of(kind procedure.EventType) []procedure.Event {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var out []procedure.Event
@@ -134,7 +134,7 @@ func (c *court) of(kind procedure.EventType) []procedure.Event {
 }
 
 // one is the payload of the only event of a type.
-func one[T any](c *court, kind procedure.EventType) T {
+func one[T any](c *harness, kind procedure.EventType) T {
 	c.t.Helper()
 	found := all[T](c, kind)
 	require.Len(c.t, found, 1, "events of type %s", kind)
@@ -145,7 +145,7 @@ func one[T any](c *court, kind procedure.EventType) T {
 func when(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 // rungs says which alarms rang for the tasks of a stage, and when.
-func (c *court) rungs(stage string) []string {
+func (c *harness) rungs(stage string) []string {
 	mine := map[string]bool{}
 	for _, o := range c.openedAt(stage, "") {
 		mine[o.Task] = true
@@ -173,8 +173,8 @@ var (
 
 const monday = "2026-09-07 09:00"
 
-func trialCourt(t *testing.T) *court {
+func trialHarness(t *testing.T) *harness {
 	t.Helper()
 	t.Parallel()
-	return newCourt(t, monday)
+	return newHarness(t, monday)
 }

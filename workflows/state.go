@@ -15,8 +15,8 @@ import (
 // do names the activities by method; its value is never used.
 var do *activities.Activities
 
-// file is the state of one running case. All of it is rebuilt by replay; nothing in it is read from outside.
-type file struct {
+// caseState is the state of one running case. Replay rebuilds all of it; nothing in it is read from outside.
+type caseState struct {
 	def    procedure.Procedure
 	filing procedure.Filing
 	facts  Facts
@@ -46,7 +46,7 @@ type file struct {
 	cleanup   procedure.Cleanup  // what is still to do when the case ends early
 	expired   bool               // its time has come
 	asks      procedure.Answer   // what its result asks of the case that it is about
-	suspended *time.Time         // since when it lies still by an operator's order; nil: it does not
+	suspended *time.Time         // since when it is suspended by an operator; nil: it is not
 	published int                // list versions so far: the key of the next number
 	finished  bool
 	err       error
@@ -58,13 +58,13 @@ type file struct {
 	tasks   map[string]*task
 	copies  map[string]*copied // 抄送 by id
 	copyIDs []string           // in the order of sending
-	order   []string           // ticket ids in opening order: maps have no order a replay could rely on
+	order   []string           // task ids in opening order: map iteration is not deterministic
 	clocks  []*clock
 	seen    map[string]procedure.Receipt
 	sent    []string // ids of the commands carried out, in order
 
 	searched bool // it was started with search attributes
-	indexed  whereabouts
+	indexed  searchAttributes
 
 	family
 	amendments
@@ -73,20 +73,20 @@ type file struct {
 	executing  []string // units that carry the matter out: they may complain
 }
 
-// Facts are what every kind tells the kit about its case.
+// Facts are what every procedure must tell the shared workflow code about its case.
 type Facts struct {
 	Title       string   // of the case
 	Communities []string // unit codes concerned
 }
 
 // now is the time of the case.
-func (f *file) now(ctx workflow.Context) time.Time { return f.clock.Case(workflow.Now(ctx)) }
+func (f *caseState) now(ctx workflow.Context) time.Time { return f.clock.Case(workflow.Now(ctx)) }
 
-// over tells whether verbs must do nothing any more.
-func (f *file) over() bool { return f.err != nil || f.outcome != nil }
+// over reports whether verbs must do nothing any more.
+func (f *caseState) over() bool { return f.err != nil || f.outcome != nil }
 
-// emit gives an event its place in the record. It is durable only after flush.
-func (f *file) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
+// emit appends an event to the pending ones and gives it its sequence number. It is durable only after flush.
+func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
 	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
 	f.observe(kind, payload)
 	f.seq++
@@ -95,10 +95,10 @@ func (f *file) emit(ctx workflow.Context, kind procedure.EventType, by procedure
 	return f.seq
 }
 
-// flush puts what has happened into safe hands before the case waits or goes on. While a command is being carried out these are
-// the sender's: the events travel back in the reply, the engine has them with the command's acceptance, and the sender records
-// them before he answers anybody. What the clock has caused has no sender: the case records it itself.
-func (f *file) flush(ctx workflow.Context) {
+// flush makes the pending events durable before the case waits or continues. During a command that is the sender's job: the events go
+// back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
+// timers have no sender, so the workflow records them itself.
+func (f *caseState) flush(ctx workflow.Context) {
 	if f.carriers > 0 && len(f.pending) <= batchSize {
 		return
 	}
@@ -107,14 +107,14 @@ func (f *file) flush(ctx workflow.Context) {
 	}
 }
 
-// record puts on record everything that is not known to be there, in order: one writer at a time, everyone else waits until his
-// events are in. What a reply has carried is nearly always there, and is sent only when the record misses it. It runs on a disconnected
-// context, so that what happened is recorded although the case is being cancelled.
+// record writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
+// in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events
+// are recorded even while the case is being cancelled.
 //
-// Recording is a normal activity: the engine knows the events before the database does. As a local activity it would write them
-// before the engine has kept the workflow task that made them; after a crash the task is carried out again at another moment,
-// perhaps without the update that had caused it, and the record would be ahead of the case for ever.
-func (f *file) record(ctx workflow.Context) {
+// Recording is a regular activity, so Temporal has the events before the database does. A local activity would write them before the
+// workflow task that produced them is committed. After a crash that task would run again at another time, perhaps without the update
+// that caused it, and the event log would be ahead of the workflow for ever.
+func (f *caseState) record(ctx workflow.Context) {
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
@@ -147,7 +147,7 @@ func (f *file) record(ctx workflow.Context) {
 }
 
 // known forgets the events up to a sequence number that is on record.
-func (f *file) known(seq int64) {
+func (f *caseState) known(seq int64) {
 	if seq <= f.recorded || seq > f.seq {
 		return
 	}
@@ -159,9 +159,9 @@ func (f *file) known(seq int64) {
 // concerned.
 const batchSize = 100
 
-// effect reads something through a local activity with a small budget, and falls back to a normal one that operators can see and that
-// retries until the cause is mended. A failing local activity would be invisible and hold up the whole workflow.
-func effect(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
+// readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
+// which retries until the cause is fixed. A failing local activity would be invisible and block the whole workflow.
+func readActivity(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
 		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
@@ -170,12 +170,12 @@ func effect(ctx workflow.Context, summary string, activity any, result any, args
 	if err == nil || temporal.IsCanceledError(err) {
 		return err
 	}
-	return lasting(ctx, 30*time.Second, summary, activity, result, args...)
+	return writeActivity(ctx, 30*time.Second, summary, activity, result, args...)
 }
 
-// lasting changes something outside the record (a poll opens). It is an activity that operators can see, which retries until the
-// cause is mended: a local one could happen, be forgotten with its workflow task, and happen again at another moment.
-func lasting(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+// writeActivity runs an activity with side effects outside the event log (a poll opens). It is a regular one, which operators can see
+// and which retries until the cause is fixed: a local one could run, be lost with its workflow task, and run again at another time.
+func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
 	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: budget, Summary: summary,
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
@@ -190,22 +190,22 @@ type copied struct {
 }
 
 // copyTo sends the case to somebody for information and remembers it, so that he can be seen to have read it (已阅).
-func (f *file) copyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
+func (f *caseState) copyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
 	id := fmt.Sprintf("%s.c%d", f.filing.Case, f.seq+1)
 	f.remember(id, h)
 	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
 
 // taskID is the id of the task that the next event opens.
-func (f *file) taskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
+func (f *caseState) taskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.seq+1) }
 
-func (f *file) add(t *task) {
+func (f *caseState) add(t *task) {
 	f.tasks[t.id] = t
 	f.order = append(f.order, t.id)
 }
 
-// open lists the tickets that still want an answer, in opening order.
-func (f *file) open() []*task {
+// open lists the tasks that still need an answer, in opening order.
+func (f *caseState) open() []*task {
 	var out []*task
 	for _, id := range f.order {
 		if t := f.tasks[id]; t.live() {
@@ -215,7 +215,7 @@ func (f *file) open() []*task {
 	return out
 }
 
-func (f *file) remember(id string, to procedure.Holder) {
+func (f *caseState) remember(id string, to procedure.Holder) {
 	f.copies[id] = &copied{to: to}
 	f.copyIDs = append(f.copyIDs, id)
 }

@@ -33,8 +33,8 @@ type judge interface {
 	Helper()
 }
 
-// court plays a case against the clock: real calendar, real rule pack, invented posts, and a record kept in memory.
-type court struct {
+// harness plays a case against the clock: real calendar, real rule pack, invented posts, and a record kept in memory.
+type harness struct {
 	*testsuite.TestWorkflowEnvironment
 	t      judge
 	mu     sync.Mutex
@@ -72,10 +72,10 @@ func at(s string) time.Time {
 // patience is how long a workflow may think: a busy machine is no deadlock.
 const patience = time.Minute
 
-func newCourt(t judge, start string) *court {
+func newHarness(t judge, start string) *harness {
 	var s testsuite.WorkflowTestSuite
 	s.SetLogger(log.NewStructuredLogger(slog.New(slog.DiscardHandler)))
-	c := &court{TestWorkflowEnvironment: s.NewTestWorkflowEnvironment(), t: t, empty: map[string]bool{}, cal: calendar.Official(), list: 2}
+	c := &harness{TestWorkflowEnvironment: s.NewTestWorkflowEnvironment(), t: t, empty: map[string]bool{}, cal: calendar.Official(), list: 2}
 	c.SetStartTime(at(start))
 	c.SetTestTimeout(time.Minute)
 	c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: patience})
@@ -87,7 +87,7 @@ func newCourt(t judge, start string) *court {
 }
 
 // Append keeps the record and insists on what the store insists on: no gaps, no second version of a line.
-func (c *court) Append(_ context.Context, number string, events []procedure.Event) (int64, error) {
+func (c *harness) Append(_ context.Context, number string, events []procedure.Event) (int64, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.failed > 0 {
@@ -130,7 +130,7 @@ func holder(role procedure.Role, unit string) procedure.Holder {
 	return procedure.Holder{Unit: unit, UnitName: unitNames[unit], Role: role, RoleName: role.Title()}
 }
 
-func (c *court) Holders(_ context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
+func (c *harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	units := seats[q.Seat.Role]
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
@@ -151,11 +151,11 @@ func (c *court) Holders(_ context.Context, q record.HolderQuery) ([]procedure.Ho
 	return out, nil
 }
 
-func (c *court) Manned(_ context.Context, h procedure.Holder, _ string) (bool, error) {
+func (c *harness) Manned(_ context.Context, h procedure.Holder, _ string) (bool, error) {
 	return !c.empty[h.Unit], nil
 }
 
-func (c *court) Calendar(context.Context, string) (*calendar.Calendar, error) {
+func (c *harness) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.blind > 0 {
@@ -165,14 +165,14 @@ func (c *court) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	return c.cal, nil
 }
 
-func (c *court) AllocateListVersion(_ context.Context, _ string, year int, _ string) (string, string, error) {
+func (c *harness) AllocateListVersion(_ context.Context, _ string, year int, _ string) (string, string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.list++
 	return fmt.Sprintf("%d.%d", year, c.list), fmt.Sprintf("%d.%d", year, c.list-1), nil
 }
 
-func (c *court) List(context.Context, string, string) (record.ListVersion, error) {
+func (c *harness) List(context.Context, string, string) (record.ListVersion, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var v record.ListVersion
@@ -237,7 +237,7 @@ var (
 )
 
 // at schedules something at a moment of the case's time. The case must last until then: run insists.
-func (c *court) at(moment string, f func()) {
+func (c *harness) at(moment string, f func()) {
 	c.planned++
 	c.RegisterDelayedCallback(func() {
 		c.planned--
@@ -270,12 +270,12 @@ func (r *reply) finish() {
 }
 
 // send gives a command to the case and hands its fate to then.
-func (c *court) send(cmd procedure.Command, then func(error)) {
+func (c *harness) send(cmd procedure.Command, then func(error)) {
 	c.deliver(cmd, func(r *reply) { then(errors.Join(r.rejected, r.failed)) })
 }
 
 // deliver gives a command to the case and hands the whole reply to then. Every delivery must be answered: run insists.
-func (c *court) deliver(cmd procedure.Command, then func(*reply)) {
+func (c *harness) deliver(cmd procedure.Command, then func(*reply)) {
 	c.n++
 	if cmd.ID == "" {
 		cmd.ID = fmt.Sprintf("cmd-%d", c.n)
@@ -294,7 +294,7 @@ func (c *court) deliver(cmd procedure.Command, then func(*reply)) {
 }
 
 // carry records what a reply has brought, as its sender does; the relay tries again every minute.
-func (c *court) carry(events []procedure.Event) {
+func (c *harness) carry(events []procedure.Event) {
 	if c.deaf > 0 {
 		c.deaf--
 		return
@@ -305,16 +305,16 @@ func (c *court) carry(events []procedure.Event) {
 }
 
 // head is the last line on record.
-func (c *court) head() int64 {
+func (c *harness) head() int64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return int64(len(c.events))
 }
 
-func (c *court) must(err error) { require.NoError(c.t, err) }
+func (c *harness) must(err error) { require.NoError(c.t, err) }
 
 // refused expects a stable code.
-func (c *court) refused(code string) func(error) {
+func (c *harness) refused(code string) func(error) {
 	return func(err error) {
 		var e *temporal.ApplicationError
 		require.ErrorAs(c.t, err, &e, "expected a refusal %s", code)
@@ -324,7 +324,7 @@ func (c *court) refused(code string) func(error) {
 }
 
 // task finds the one open task of a stage, at a unit where several are open.
-func (c *court) task(stage, unit string) procedure.Opened {
+func (c *harness) task(stage, unit string) procedure.Opened {
 	c.t.Helper()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -352,7 +352,7 @@ func (c *court) task(stage, unit string) procedure.Opened {
 }
 
 // answer has an actor answer the open task of a stage of his unit.
-func (c *court) answer(stage string, by procedure.Actor, a procedure.Answer) {
+func (c *harness) answer(stage string, by procedure.Actor, a procedure.Answer) {
 	c.send(procedure.Command{Action: procedure.ActAnswer, Task: c.task(stage, by.Unit).Task, Actor: by, Answer: a}, c.must)
 }
 
@@ -365,12 +365,12 @@ func member(unit string) procedure.Actor {
 }
 
 // run plays the case and returns the outcome.
-func (c *court) run(f procedure.Filing) procedure.Outcome {
+func (c *harness) run(f procedure.Filing) procedure.Outcome {
 	return c.play(Admission, f)
 }
 
 // play plays any workflow of the kit.
-func (c *court) play(wf Func, f procedure.Filing) procedure.Outcome {
+func (c *harness) play(wf Func, f procedure.Filing) procedure.Outcome {
 	c.t.Helper()
 	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(wf), workflow.RegisterOptions{Name: string(f.Kind)})
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).Return(c.kin.hear)
@@ -385,11 +385,11 @@ func (c *court) play(wf Func, f procedure.Filing) procedure.Outcome {
 	return o
 }
 
-// diary writes the record as a lawyer reads it. Lines of one instant are sorted: the order of parallel branches is not fixed.
-func (c *court) diary() string {
+// transcript writes the record as a lawyer reads it. Lines of one instant are sorted: the order of parallel branches is not fixed.
+func (c *harness) transcript() string {
 	var lines []string
 	for _, e := range c.events {
-		if line := diaryLine(e); line != "" {
+		if line := transcriptLine(e); line != "" {
 			at := e.At.In(calendar.Zone)
 			form := "01-02 15:04 "
 			if at.Year() != c.events[0].At.In(calendar.Zone).Year() {
@@ -402,7 +402,7 @@ func (c *court) diary() string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-func diaryLine(e procedure.Event) string {
+func transcriptLine(e procedure.Event) string {
 	switch e.Type {
 	case procedure.CaseStarted:
 		return "发起 " + payload[procedure.Started](e).Title
@@ -449,7 +449,7 @@ func diaryLine(e procedure.Event) string {
 }
 
 // count tells how many events of a type there are.
-func (c *court) count(t procedure.EventType) int {
+func (c *harness) count(t procedure.EventType) int {
 	n := 0
 	for _, e := range c.events {
 		if e.Type == t {

@@ -9,22 +9,22 @@ import (
 )
 
 // perform plays a script against the clock.
-func perform(t *testing.T, s script) *court {
+func perform(t *testing.T, s script) *harness {
 	t.Helper()
-	return performBefore(t, s, func(*court) {})
+	return performBefore(t, s, func(*harness) {})
 }
 
 // performBefore plays a script for somebody who has prepared to watch.
-func performBefore(t *testing.T, s script, prepare func(*court)) *court {
+func performBefore(t *testing.T, s script, prepare func(*harness)) *harness {
 	t.Helper()
-	c := newCourt(t, s.start)
+	c := newHarness(t, s.start)
 	prepare(c)
 	c.playScenes(s)
 	return c
 }
 
-// playScenes plays a script on a court that has been prepared.
-func (c *court) playScenes(s script) {
+// playScenes plays a script on a harness that has been prepared.
+func (c *harness) playScenes(s script) {
 	c.t.Helper()
 	c.poll, c.paper, c.street, c.kin.refuses = s.poll, s.count, s.street, s.bars
 	c.poll.missing = maps.Clone(s.poll.missing) // the play uses it up
@@ -50,13 +50,13 @@ func (c *court) playScenes(s script) {
 	require.Equal(c.t, s.state, c.play(carriers()[s.filing.Kind], s.filing).State)
 }
 
-func TestDiaries(t *testing.T) {
+func TestTranscripts(t *testing.T) {
 	t.Parallel()
 	for _, s := range scripts() {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			c := perform(t, s)
-			golden(t, s.name, c.diary())
+			golden(t, s.name, c.transcript())
 			require.Empty(t, c.ledger().faults)
 			c.lastIsClose(c.events[len(c.events)-1].Actor)
 		})
@@ -64,12 +64,12 @@ func TestDiaries(t *testing.T) {
 }
 
 // The order in which parallel lanes get their plans is the engine's, so the lines of one instant are compared sorted.
-func TestDiaries_TheSameEveryTime(t *testing.T) {
+func TestTranscripts_TheSameEveryTime(t *testing.T) {
 	t.Parallel()
 	for _, s := range scripts() {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, perform(t, s).diary(), perform(t, s).diary())
+			require.Equal(t, perform(t, s).transcript(), perform(t, s).transcript())
 		})
 	}
 }
@@ -89,7 +89,7 @@ func TestRecord_TheSameToTheLastByte(t *testing.T) {
 }
 
 // totals are the hashes of the lines, chained as the store chains them.
-func (c *court) totals() []string {
+func (c *harness) totals() []string {
 	var out []string
 	prev := ""
 	for _, e := range c.events {

@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// input are what a person wrote with an action. They stay in the database and never pass through the engine.
+// input is what a user entered with an action. It stays in the database and never passes through the engine.
 type input struct {
 	Opinion string
 	files   []string
@@ -22,7 +22,7 @@ type input struct {
 	form    json.RawMessage // as it was typed; only a draft keeps it
 }
 
-// Prepared is an action that has been checked, with the command as which it is stored.
+// Prepared is a validated action with the command to store for it.
 type Prepared struct {
 	Case    record.Case
 	Task    *record.Task // of an action on a task
@@ -36,7 +36,7 @@ type Prepared struct {
 func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	if err != nil {
-		return s.impossible(ctx, a, err)
+		return s.refuseOrReplay(ctx, a, err)
 	}
 	out, err := s.submit(ctx, a.Case, a.Task, a.Command, a.Input)
 	if err == nil && out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
@@ -45,7 +45,7 @@ func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (
 	return out, err
 }
 
-// PrepareOnTask checks an action on a task. Nothing is stored.
+// PrepareOnTask validates an action on a task and returns its command. Nothing is stored.
 func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (Prepared, error) {
 	w := input{Opinion: b.Opinion, files: b.Files, fields: b.Fields}
 	m, t, err := s.loadTask(ctx, id)
@@ -56,7 +56,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		w.form = b.Form
 	}
 	a := Prepared{Case: m.Case, Task: &t, Input: w, Place: m.place()}
-	if b.Action == procedure.ActExtend { // only this stands on the clocks
+	if b.Action == procedure.ActExtend { // only this depends on the clocks
 		if m.deadlines, err = s.Deadlines(ctx, t.Case); err != nil {
 			return a, err
 		}
@@ -119,7 +119,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		}
 	}
 	a.Command = c
-	return a, s.enough(ctx, a.action, a.Input, t.Case)
+	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 
 // disputing puts on record which fields of the application must be corrected.
@@ -137,19 +137,20 @@ func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
 	return json.Marshal(map[string][]string{"disputed": fields})
 }
 
-// ActOnCase is ActOnTask for an action on the whole case. prove is asked before an action that cannot be undone.
+// ActOnCase is ActOnTask for an action on the whole case. prove is called to re-authenticate the user before an
+// irreversible action.
 func (s *Service) ActOnCase(ctx context.Context, number string, action CaseAction, prove func(context.Context) error) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnCase(ctx, number, action)
 	if err == nil && a.Command.Action == procedure.ActTerminate {
 		err = prove(ctx)
 	}
 	if err != nil {
-		return s.impossible(ctx, a, err)
+		return s.refuseOrReplay(ctx, a, err)
 	}
 	return s.submit(ctx, a.Case, nil, a.Command, a.Input)
 }
 
-// CaseActions checks an action on a case. Nothing is stored.
+// PrepareOnCase validates an action on a case and returns its command. Nothing is stored.
 func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction) (Prepared, error) {
 	w := input{Opinion: b.Opinion, files: b.Files}
 	m, err := s.Load(ctx, number)
@@ -182,7 +183,7 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
 		return a, rest.Invalid("ground.unexpected", "只有暂停时钟才需要选择事由。")
 	}
-	if c.Notice, c.Days, err = m.displaying(a.action, b.Notice, b.Days); err != nil {
+	if c.Notice, c.Days, err = m.republishing(a.action, b.Notice, b.Days); err != nil {
 		return a, err
 	}
 	if c.Target, err = s.Target(ctx, a.action, b.Target); err != nil {
@@ -192,10 +193,10 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 		return a, no
 	}
 	a.Command = c
-	return a, s.enough(ctx, a.action, w, m.Case.Number)
+	return a, s.validateInput(ctx, a.action, w, m.Case.Number)
 }
 
-// ReadCopy marks a copy as read (已阅). The id of a copy is «number.seq», as that of a task.
+// ReadCopy marks a copy as read (已阅). The id of a copy has the form number.seq, like that of a task.
 func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[ActionResult], error) {
 	if out, err := s.repeated(ctx); out != nil || err != nil {
 		return out, err
@@ -222,7 +223,7 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 		return nil, rest.ErrNotFound
 	}
 	if copies[n].ReadAt != nil {
-		return s.impossible(ctx, Prepared{}, rest.Conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
+		return s.refuseOrReplay(ctx, Prepared{}, rest.Conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
 	}
 	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
 	if !kase.State.Open() {
@@ -243,7 +244,7 @@ func (s *Service) readClosed(ctx context.Context, c procedure.Command) (*rest.St
 	return s.deliver(ctx, stored, nil)
 }
 
-// Unexpected refuses choices that an action does not ask for.
+// Unexpected returns an error if the request has parameters that the action does not take.
 func Unexpected(o Action, b TaskAction) error {
 	switch {
 	case len(o.Needs.ReturnTo) == 0 && (b.ReturnTo != "" || b.Mode != ""):
@@ -256,8 +257,8 @@ func Unexpected(o Action, b TaskAction) error {
 	return nil
 }
 
-// displaying is the notice that is displayed again, and for how many days.
-func (m Loaded) displaying(o Action, id string, days int) (*procedure.Posted, int, error) {
+// republishing returns the notice to display again, and for how many days.
+func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
 			return nil, 0, rest.Invalid("notice.unexpected", "只有补公示才需要选择公告和天数。")
@@ -272,7 +273,7 @@ func (m Loaded) displaying(o Action, id string, days int) (*procedure.Posted, in
 	return &procedure.Posted{Title: n.Title, Text: n.Text, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
 }
 
-// Target resolves to whom something is handed: a post that exists in a unit, or an active person of the unit.
+// Target resolves the target of an action to a holder: an existing post of a unit, or an active person in it.
 func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.Holder, error) {
 	if !o.Needs.Target {
 		if t != nil {
@@ -303,7 +304,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 			return nil, rest.Invalid("target.role", "没有「%s」这种岗位。", t.Role)
 		}
 		h.Role, h.RoleName = t.Role, t.Role.Title()
-		return &h, toAnother(access.From(ctx), o, h)
+		return &h, requireOtherHolder(access.From(ctx), o, h)
 	}
 	user, _, err := s.Reader.UserByLogin(ctx, t.User)
 	if err != nil {
@@ -320,7 +321,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {
 		h.Role = to.Role // he is named for this post
 	}
-	return &h, toAnother(access.From(ctx), o, h)
+	return &h, requireOtherHolder(access.From(ctx), o, h)
 }
 
 // levelOf is the level of a unit.
@@ -329,8 +330,8 @@ func (s *Service) levelOf(ctx context.Context, code string) (procedure.Level, er
 	return units[code].Level, err
 }
 
-// toAnother: an operator hands the work of others to others (改派), never to a post of his own.
-func toAnother(who *access.Principal, o Action, h procedure.Holder) error {
+// requireOtherHolder refuses an operator's reassignment (改派) of others' work to the operator's own post.
+func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) error {
 	mine := func(p record.Post) bool {
 		return h.Competent(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
 	}
@@ -340,8 +341,8 @@ func toAnother(who *access.Principal, o Action, h procedure.Holder) error {
 	return nil
 }
 
-// enough refuses an action without the opinion or the file it needs, and files that may not be used here.
-func (s *Service) enough(ctx context.Context, o Action, w input, number string) error {
+// validateInput refuses an action without the opinion or the file that it needs, and files that may not be used here.
+func (s *Service) validateInput(ctx context.Context, o Action, w input, number string) error {
 	p := rest.NewProblem(http.StatusUnprocessableEntity, "input.required", "")
 	if o.Needs.Opinion && strings.TrimSpace(w.Opinion) == "" {
 		p.Errors = append(p.Errors, rest.ProblemError{Path: "opinion", Code: "opinion.required", Message: "「" + o.Label + "」必须填写意见。"})

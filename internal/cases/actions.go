@@ -9,11 +9,11 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Action is an ActionView with the refusal behind its why_not.
+// Action is an ActionView with the error behind its WhyNot.
 type Action struct {
 	ActionView
 	refusal *procedure.Error // nil when allowed
-	// says is the opinion that is recorded where nobody writes another.
+	// says is the default opinion, recorded if the user writes none.
 	says string
 }
 
@@ -25,39 +25,41 @@ func (o Action) refuse(err *procedure.Error) Action {
 	return o
 }
 
-// ask puts an offer before the rules that the case asks too. Beyond them it says where there would be no use in it.
-func (m Loaded) ask(o Action, by procedure.Actor) Action {
+// authorize checks an action with the permission rules that the workflow also uses. It also refuses actions that
+// would have no effect.
+func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
 	return o.refuse(m.snapshot.May(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
 }
 
-func views(offers []Action) []ActionView {
-	out := make([]ActionView, 0, len(offers))
-	for _, o := range offers {
+func views(actions []Action) []ActionView {
+	out := make([]ActionView, 0, len(actions))
+	for _, o := range actions {
 		out = append(out, o.ActionView)
 	}
 	return out
 }
 
-// allActions are the offers of the case's page: those of each open task, what one may still do about one's answers, then those of the case.
+// allActions returns the actions of the case's page: those of each open task, those on the user's past answers, then
+// those of the case.
 func (m Loaded) allActions() []Action {
 	m = m.withSnapshot()
-	var offers []Action
+	var actions []Action
 	for _, t := range m.Tasks {
 		if t.Unfinished() {
-			offers = append(offers, m.TaskActions(t)...)
+			actions = append(actions, m.TaskActions(t)...)
 			continue
 		}
 		for _, o := range []Action{m.takeBack(t), m.removeSigner(t)} { // what can still be done about an answer
 			if t.State == record.TaskDone && o.Allowed {
-				offers = append(offers, o)
+				actions = append(actions, o)
 			}
 		}
 	}
-	return append(offers, m.CaseActions()...)
+	return append(actions, m.CaseActions()...)
 }
 
-// place is where a case stands: the tasks that are open.
+// place returns a key for the case's position: its open tasks.
 func (m Loaded) place() string {
 	var open []string
 	for _, t := range m.Tasks {
@@ -81,28 +83,28 @@ func (m Loaded) as(t record.Task) procedure.Actor {
 	return m.who.Actor()
 }
 
-// TaskActions are the offers of one task: its answers first, then what else one can do.
+// TaskActions returns the actions on one task, its answers first.
 func (m Loaded) TaskActions(t record.Task) []Action {
 	m = m.withSnapshot()
-	var offers []Action
+	var actions []Action
 	main := false
 	for _, option := range t.Answers() {
 		o := m.answer(t, option)
 		if o.Allowed && !main && option.Effect == procedure.Forward && !option.Danger {
 			o.Main, main = true, true
 		}
-		offers = append(offers, o)
+		actions = append(actions, o)
 	}
-	return append(offers, m.hand(t, procedure.ActTransfer), m.hand(t, procedure.ActDelegate), m.hand(t, procedure.ActAddBefore),
-		m.hand(t, procedure.ActAddAfter), m.removeSigner(t), m.takeBack(t), m.urge(t), m.read(t), m.escalate(t), m.extend(t), m.sendBack(t))
+	return append(actions, m.reassign(t, procedure.ActTransfer), m.reassign(t, procedure.ActDelegate), m.reassign(t, procedure.ActAddBefore),
+		m.reassign(t, procedure.ActAddAfter), m.removeSigner(t), m.takeBack(t), m.urge(t), m.read(t), m.escalate(t), m.extend(t), m.sendBack(t))
 }
 
-// shown drops what only an operator is offered from the page of everybody else.
-func shown(offers []Action, who procedure.Role) []Action {
+// shown removes operator-only actions for other roles.
+func shown(actions []Action, who procedure.Role) []Action {
 	if who == procedure.Operator {
-		return offers
+		return actions
 	}
-	return slices.DeleteFunc(offers, func(o Action) bool {
+	return slices.DeleteFunc(actions, func(o Action) bool {
 		return slices.Contains([]procedure.Action{procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack,
 			procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish}, o.Action)
 	})
@@ -115,7 +117,7 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told && m.Case.InitiatorRole == procedure.Resident, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
 			Form: m.corrects(t) && option.Effect == procedure.Forward}, Next: m.next(option, t),
 	}}
-	o = m.ask(o, m.as(t))
+	o = m.authorize(o, m.as(t))
 	stage, _ := m.proc.Stage(t.Stage)
 	o.Many = stage.Many && option.Leads() && t.Added == "" && t.Owner == nil
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
@@ -195,7 +197,7 @@ func (m Loaded) within(span procedure.Span) string {
 	return "，" + period.String() + "内"
 }
 
-// earlier are the stages to which the matter can be sent back from a task.
+// earlier returns the stages to which the case can be sent back from a task.
 func (m Loaded) earlier(t record.Task) []StageRef {
 	var refs []StageRef
 	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
@@ -209,13 +211,13 @@ func (m Loaded) earlier(t record.Task) []StageRef {
 	return refs
 }
 
-// FindAction picks the offer that an action asks for.
-func FindAction(offers []Action, action procedure.Action, answer procedure.Answer) (Action, error) {
-	i := slices.IndexFunc(offers, func(o Action) bool {
+// FindAction returns the action that a request names, or answer.unknown.
+func FindAction(actions []Action, action procedure.Action, answer procedure.Answer) (Action, error) {
+	i := slices.IndexFunc(actions, func(o Action) bool {
 		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)
 	})
 	if i < 0 {
 		return Action{}, rest.Invalid("answer.unknown", "这件待办没有这个选项。")
 	}
-	return offers[i], nil
+	return actions[i], nil
 }

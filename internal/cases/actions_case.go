@@ -9,17 +9,17 @@ import (
 
 func displayed(n record.Notice) bool { return n.Until != "" }
 
-// CaseActions are the offers of the case itself.
+// CaseActions returns the actions on the case itself.
 func (m Loaded) CaseActions() []Action {
 	m = m.withSnapshot()
-	offers := []Action{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
-	return append(offers, m.amendments()...)
+	actions := []Action{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
+	return append(actions, m.amendments()...)
 }
 
 // caseAction is one action on the case.
 func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
-	return m.ask(o, m.who.Actor())
+	return m.authorize(o, m.who.Actor())
 }
 
 func (m Loaded) suspend() Action {
@@ -70,7 +70,7 @@ func (m Loaded) withdraw() Action {
 		o.Label = m.proc.Ending(procedure.Cancelled)
 	}
 	by, _ := m.initiator()
-	return m.ask(o, by)
+	return m.authorize(o, by)
 }
 
 func (m Loaded) terminate() Action {

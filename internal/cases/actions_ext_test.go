@@ -40,20 +40,20 @@ func TestSuspended(t *testing.T) {
 	}
 }
 
-// TestOffersAreComplete: a page shows every action there is, one main button at most, and what each needs.
-func TestOffersAreComplete(t *testing.T) {
+// TestActionsAreComplete: a page shows every action there is, one main button at most, and what each needs.
+func TestActionsAreComplete(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Stock()
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期", Amends: &procedure.Amendment{}})
 	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
-	offers := m.AllActions()
+	actions := m.AllActions()
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
-		require.True(t, slices.ContainsFunc(offers, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
+		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
 	}
 	mains := 0
-	for _, o := range offers {
+	for _, o := range actions {
 		if o.Main {
 			mains++
 			require.Equal(t, procedure.Agree, o.Answer)
@@ -66,7 +66,7 @@ func TestOffersAreComplete(t *testing.T) {
 		}
 	}
 	require.Equal(t, 1, mains)
-	_, err = cases.FindAction(offers, procedure.ActAnswer, procedure.Silent)
+	_, err = cases.FindAction(actions, procedure.ActAnswer, procedure.Silent)
 	require.ErrorContains(t, err, "answer.unknown")
 }
 

@@ -9,10 +9,10 @@ import (
 	"gongzhi/server/rest"
 )
 
-// operate is an offer to whoever sets going again what stands still. Each needs a reason.
+// operate returns an operator's action on a task. Each needs a reason.
 func (m Loaded) operate(t record.Task, action procedure.Action, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
-	return m.ask(o, m.as(t))
+	return m.authorize(o, m.as(t))
 }
 
 func (m Loaded) escalate(t record.Task) Action {
@@ -71,19 +71,19 @@ var afterHanding = map[procedure.Action]string{
 	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
 }
 
-// hand are the offers that give a task to another: 转办, 委派, 前加签, 后加签.
-func (m Loaded) hand(t record.Task, action procedure.Action) Action {
+// reassign returns an action that passes a task to another holder: 转办, 委派, 前加签, 后加签.
+func (m Loaded) reassign(t record.Task, action procedure.Action) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = afterHanding[action]
 	if action == procedure.ActTransfer && m.who.Active.Role == procedure.Operator && !m.mine(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
 	}
 	o.Next += m.staysPrivate(t, action)
-	return m.ask(o, m.as(t))
+	return m.authorize(o, m.as(t))
 }
 
 func (m Loaded) removeSigner(t record.Task) Action {
-	o := m.ask(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.as(t))
+	o := m.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.as(t))
 	for _, other := range m.Tasks {
 		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
 			o.Needs.Removable = append(o.Needs.Removable, TaskRef{Task: other.ID, Title: other.Holder.Title() + " " + other.Title})
@@ -94,14 +94,14 @@ func (m Loaded) removeSigner(t record.Task) Action {
 
 func (m Loaded) takeBack(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActTakeBack, Task: t.ID, Label: procedure.ActTakeBack.Title(), Next: "下一步：待办回到您这里，重新决定。"}}
-	return m.ask(o, m.as(t))
+	return m.authorize(o, m.as(t))
 }
 
 func (m Loaded) urge(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActUrge, Task: t.ID, Label: procedure.ActUrge.Title(), Next: "下一步：提醒" + t.Holder.Title() + "，并记录送达。"}}
-	return m.ask(o, m.as(t))
+	return m.authorize(o, m.as(t))
 }
 
 func (m Loaded) read(t record.Task) Action {
-	return m.ask(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.as(t))
+	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.as(t))
 }

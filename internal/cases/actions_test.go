@@ -15,7 +15,7 @@ import (
 )
 
 // TestOffers is the table of all actions: who, in which state, may do what, and why not.
-func TestOffers(t *testing.T) {
+func TestActions(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 9, 20, 9, 0, 0, 0, time.UTC)
 	later := at.Add(time.Hour)
@@ -153,7 +153,7 @@ func TestOffers(t *testing.T) {
 	}
 }
 
-// Somebody to whom a task was delegated (委派) advises; the decision is not offered to him.
+// Somebody to whom a task was delegated (委派) advises; he has no action to decide.
 func TestAHelperDoesNotDecide(t *testing.T) {
 	t.Parallel()
 	owner := procedure.Holder{Unit: "XW-SF", Role: procedure.AdmissionMember}

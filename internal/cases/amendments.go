@@ -53,24 +53,24 @@ type windows struct {
 	units   []string // that have had a part in the case, and those above them
 }
 
-// amendments are the offers to open an amendment.
-func (m Loaded) amendments() (offers []Action) {
+// amendments returns the actions that open an amendment.
+func (m Loaded) amendments() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
-		offers = append(offers, o.refuse(m.snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})))
+		actions = append(actions, o.refuse(m.snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})))
 	}
-	return offers
+	return actions
 }
 
-// amendment is the offer that a request to amend asks for.
+// amendment returns the action that a request to amend names.
 func (m Loaded) amendment(stage string) (Action, error) {
-	offers := m.withSnapshot().amendments()
-	i := slices.IndexFunc(offers, func(o Action) bool { return o.Stage == stage })
+	actions := m.withSnapshot().amendments()
+	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
 	if i < 0 {
 		return Action{}, procedure.NoAmendment(m.proc)
 	}
-	return offers[i], nil
+	return actions[i], nil
 }
 
 // decider is as whom the person opens an amendment: in the decider's post where he can, otherwise in the active one.

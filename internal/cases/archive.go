@@ -12,13 +12,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// ArchivePart is a part of the file of a case (档案): the papers that came in during a part of the matter.
+// ArchivePart is a section of a case's archive (档案): the documents of one phase of the case.
 type ArchivePart struct {
 	Title  string        `json:"title"`
 	Papers []ArchiveFile `json:"papers"`
 }
 
-// ArchiveFile is a paper, or a page of the console that stands for one.
+// ArchiveFile is a document, or a link to the console page that represents it.
 type ArchiveFile struct {
 	Name string    `json:"name"`
 	What string    `json:"what" doc:"how it came in"`
@@ -30,9 +30,10 @@ type ArchiveFile struct {
 	By      procedure.Actor                       `json:"-"` // whom What names
 }
 
-// Archive collects papers under the titles of their parts.
+// Archive groups documents by section title.
 type Archive []ArchivePart
 
+// Add appends a document to a section, and creates the section if needed.
 func (a *Archive) Add(part string, p ArchiveFile) {
 	i := slices.IndexFunc(*a, func(o ArchivePart) bool { return o.Title == part })
 	if i < 0 {
@@ -41,17 +42,18 @@ func (a *Archive) Add(part string, p ArchiveFile) {
 	(*a)[i].Papers = append((*a)[i].Papers, p)
 }
 
+// CasePage returns the console path of a case, followed by query.
 func CasePage(number, query string) string { return "/cases/" + url.PathEscape(number) + query }
 
-// Archive is every paper of a case in one list, with those of the cases that were filed about it, the offers and the contract: what an
-// auditor asks for. It shows nobody more than the pages from which it is taken.
+// Archive returns all documents of a case for an auditor, including those of linked cases, the suppliers' offers and
+// the contract. It shows nobody more than the pages from which they are taken.
 func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	var list Archive
-	for _, segment := range m.proc.Segments { // in the order of the matter, whatever comes in first
+	for _, segment := range m.proc.Segments { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
 	for _, part := range []func(context.Context, Loaded, *Archive) error{s.ownFiles, s.moduleFiles, s.linkedFiles} {

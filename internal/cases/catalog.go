@@ -24,8 +24,8 @@ func (s *Service) Procedure(kind procedure.Kind) (procedure.Procedure, bool) {
 	return all[i], true
 }
 
-// ProcedureOf is the procedure of a case: of one that is written as data, the version with which it began. A case whose procedure has left
-// the catalogue stays readable.
+// ProcedureOf returns the procedure of a case; for one defined as data, the version with which the case began. A case
+// stays readable after its procedure has left the catalogue.
 func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
 	p, ok := s.Procedure(kind)
 	if ok && (p.Definition == "" || p.Version == version) {
@@ -38,7 +38,7 @@ func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version 
 	return published.Procedure, nil
 }
 
-// ProcedureAt is the same for a row of a list, which reads nothing: the versions before the one in the catalogue are at hand.
+// ProcedureAt is ProcedureOf for a task in a list. It makes no query, because earlier versions are already in memory.
 func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
 	p, _ := s.Procedure(t.Kind)
 	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
@@ -47,7 +47,7 @@ func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
 	return p
 }
 
-// IntakeOf is the judge of a procedure's applications.
+// IntakeOf returns the intake that validates a procedure's applications.
 func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
 	if intake := s.Intakes[p.Kind]; intake != nil {
 		return intake, nil
@@ -59,11 +59,12 @@ func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedur
 	return published.Intake(s.FormReads), nil
 }
 
+// ErrRetired returns the error for filing under a retired procedure.
 func ErrRetired(p procedure.Procedure) *procedure.Error {
 	return rest.Conflict("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
 }
 
-// MayStartKind says why a person may not start a procedure, or nil. posts are those that may.
+// MayStartKind returns why a principal may not start a procedure, or nil. posts reports which roles may.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	switch {
 	case p.Retired:
@@ -80,9 +81,10 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	return nil
 }
 
+// ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.
 var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
 
-// CheckFiling judges an application before it is filed. It never writes.
+// CheckFiling validates an application before it is filed. It never writes.
 func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
 	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.Starts)
 	if err != nil {
@@ -96,7 +98,7 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor is the judge of applications of a kind, for whoever is in a post that may file one.
+// IntakeFor returns the intake of a kind of procedure and the session as its filer, if may allows the session's role.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	who := access.From(ctx)
@@ -113,9 +115,10 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 	return FilingIntake{intake, p}, procedure.Filer{Actor: who.Actor(), District: who.District}, nil
 }
 
+// IsBlocking reports whether a finding prevents filing.
 func IsBlocking(f procedure.Finding) bool { return f.Level == procedure.Block }
 
-// Admissible runs the check that the form showed all along once more, and blocks.
+// Admissible repeats the validation that the form showed, and returns an error for any blocking finding.
 func (s *Service) Admissible(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
@@ -143,7 +146,7 @@ func blockedFiling(c procedure.Check) error {
 	return p
 }
 
-// Filed is what a case was started with: its facts, and the figures of the day.
+// Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day.
 func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, error) {
 	events, err := s.Reader.Events(ctx, number, 0, 1)
 	if err != nil || len(events) == 0 {

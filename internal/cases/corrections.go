@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// CheckCorrection judges an application while its applicant corrects it (补正). It never writes.
+// CheckCorrection validates an application while its applicant corrects it (补正). It never writes.
 func (s *Service) CheckCorrection(ctx context.Context, task string, form json.RawMessage) (*procedure.Check, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -29,13 +29,13 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 
 var errNoCorrection = rest.Invalid("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
-// corrects tells whether the holder of a task answers it with the application itself.
+// corrects reports whether the holder of a task answers it with the application itself.
 func (m Loaded) corrects(t record.Task) bool {
 	stage, _ := m.proc.Stage(t.Stage)
 	return stage.Corrects && t.Added == "" && t.Owner == nil
 }
 
-// disputes tells whether an answer sends the application back to somebody else, to be corrected.
+// disputes reports whether an answer sends the application back to somebody else, to be corrected.
 func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
 	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
@@ -63,7 +63,7 @@ func (s *Service) filingOf(ctx context.Context, m Loaded) (FilingView, error) {
 	}, err
 }
 
-// fills tells whether the person can answer a task with the form now.
+// fills reports whether the person can answer a task with the form now.
 func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(t) && m.mine(t) }
 
 // correction is the form of a case as an answer would leave it.

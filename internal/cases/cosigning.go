@@ -11,7 +11,7 @@ import (
 
 // Each seat of a 会签 is signed by a different person, so nobody is given a second one: he could not sign it.
 
-// Cosigned names the 会签 in which a task is a seat; empty: it is none.
+// Cosigned returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
 func Cosigned(t record.Task) string {
 	if !t.Sign.Unanimous() || t.Parent != "" {
 		return ""
@@ -19,6 +19,7 @@ func Cosigned(t record.Task) string {
 	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)
 }
 
+// SecondSeat returns the error for giving a holder a second seat in one 会签.
 func SecondSeat(to procedure.Holder, stage string) *procedure.Error {
 	return procedure.Errorf(procedure.Invalid, "target.cosigner",
 		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())

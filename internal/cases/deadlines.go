@@ -36,8 +36,8 @@ func settled(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error)
 	return d, err
 }
 
-// Deadlines are the clocks of a case. One that stands is reckoned again with its pause: the record has the day from before it,
-// and a reader asks what remains.
+// Deadlines returns the clocks of a case. A paused one is recomputed with its pause, because the record has the day
+// from before the pause and readers want the time remaining.
 func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.CaseDeadlines(ctx, number)
 	if err != nil {
@@ -78,19 +78,19 @@ func (s *Service) applicant(ctx context.Context, number string) (string, error) 
 	return cmp.Or(kase.UnitName, procedure.Applicant), err
 }
 
-// CaseRow is a case with what is left of its nearest deadline.
+// CaseRow is a case with the time remaining to its nearest deadline.
 type CaseRow struct {
 	record.Case
 	Left *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
 }
 
-// DeadlineView is a clock of a case with what is left of it.
+// DeadlineView is a clock of a case with its remaining time.
 type DeadlineView struct {
 	record.Deadline
 	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it runs"`
 }
 
-// WaitView is a wait of a case with what is left of it.
+// WaitView is a wait of a case with its remaining time.
 type WaitView struct {
 	record.Wait
 	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it has an end"`
@@ -125,6 +125,7 @@ func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provision
 	return &l
 }
 
+// SayLeft formats a remaining time for display. It returns nil for nil.
 func SayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	if l == nil {
 		return nil
@@ -133,7 +134,7 @@ func SayLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	return &said
 }
 
-// TaskLeft is what is left of a task's deadline.
+// TaskLeft returns the time remaining to a task's deadline.
 func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left {
 	stage, _ := s.ProcedureAt(t).Stage(t.Stage)
 	return s.left(stage.UnitUntil(t.Due), t.Day, t.Due, known(cal, t).Provisional, cal)
@@ -148,7 +149,8 @@ func (s *Service) delay(t record.Task, cal *calendar.Calendar) *procedure.Delay 
 	return &procedure.Delay{By: t.Overdue.By, Left: s.TaskLeft(t, cal)}
 }
 
-// CaseLeft is what is left of the nearest deadline of a case, whose row names the stage by its title.
+// CaseLeft returns the time remaining to a case's nearest deadline. It finds the stage by the title in the case's
+// row.
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
@@ -159,8 +161,8 @@ func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.Tim
 	return SayLeft(s.left(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
 }
 
-// Rows are cases as lists show them. While nobody has a task, a case waits for a time to end or for people outside: the row names
-// that, as the page of the case does.
+// Rows returns cases as list rows. For a case without open tasks, the row names the period or the outside party that
+// it waits for, as the case's page does.
 func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -211,7 +213,7 @@ func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) Deadli
 	return v
 }
 
-// ClockTime writes a moment as a screen shows it now: «10月12日(周一) 09:00», with the year of another one.
+// ClockTime formats a time for display: 10月12日(周一) 09:00, with the year if it is not that of now.
 func ClockTime(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
 }

@@ -15,13 +15,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// SendBudget is how long a request waits for the engine. After it the answer is 202: the stored command will be repeated.
+// SendBudget is how long a request waits for the engine. After that the response is 202, and the stored command is
+// retried.
 const SendBudget = 5 * time.Second
 
-// followBudget is how long the server goes on waiting after that. By then the relay has taken over.
-const followBudget = time.Minute
+// followTimeout is how long the server goes on waiting after that. By then the relay has taken over.
+const followTimeout = time.Minute
 
-// repeated answers a request whose key is already stored, whatever the state of the case: the first request has changed it.
+// repeated returns the response for an idempotency key that is already stored, whatever the case's state, since the
+// first request has changed it.
 func (s *Service) repeated(ctx context.Context) (*rest.StatusReply[ActionResult], error) {
 	stored, err := s.storedCommand(ctx)
 	if stored == nil || err != nil {
@@ -30,17 +32,17 @@ func (s *Service) repeated(ctx context.Context) (*rest.StatusReply[ActionResult]
 	return s.deliver(ctx, *stored, nil)
 }
 
-// impossible answers an action that cannot be done now, unless the reason is that the same request has done it, even a moment ago. While an
-// action is possible nobody need look for its key: storing it finds the first.
-func (s *Service) impossible(ctx context.Context, a Prepared, why error) (*rest.StatusReply[ActionResult], error) {
+// refuseOrReplay refuses an action that is not possible now, unless that is because the same request already did it,
+// even a moment ago. A possible action needs no lookup of its key: storing it finds the duplicate.
+func (s *Service) refuseOrReplay(ctx context.Context, a Prepared, why error) (*rest.StatusReply[ActionResult], error) {
 	if out, err := s.repeated(ctx); out != nil || err != nil {
 		return out, err
 	}
 	return nil, s.keep(ctx, a.Case, a.Task, a.Input, why)
 }
 
-// StoredOnce is the command of the request's key; store checks and stores it if there is none. What stands in its way may be the same
-// request, a moment ago.
+// StoredOnce returns the command stored under the request's idempotency key, or calls store to validate and store it.
+// If store fails it looks again, because a concurrent duplicate may be the cause.
 func (s *Service) StoredOnce(ctx context.Context, store func() (*record.Command, error)) (*record.Command, error) {
 	stored, err := s.storedCommand(ctx)
 	if stored != nil || err != nil {
@@ -70,6 +72,7 @@ func (s *Service) storedCommand(ctx context.Context) (*record.Command, error) {
 	return &stored, nil
 }
 
+// ErrKeyReused is returned when an idempotency key is reused for a different request.
 var ErrKeyReused = rest.Conflict("idempotency.conflict", "这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
 
 // submit stores a command, sends it, and answers with the state of the case after it.
@@ -124,8 +127,8 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	return &rest.StatusReply[ActionResult]{Status: http.StatusOK, Body: out}, nil
 }
 
-// Send gives a command to the engine. A finished command gives its stored receipt; a refused one the *Problem that its sender
-// was answered.
+// Send delivers a command to the engine. For a finished command it returns the stored receipt, and for a refused one
+// the *rest.Problem that its sender got.
 func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	switch c.State {
 	case record.CommandDone:
@@ -147,7 +150,7 @@ func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt
 // follow waits for a command that its request has stopped waiting for. Only a sender records what comes of a command: without one, an
 // answer that is a second late would show a minute later. A refusal is left to the relay.
 func (s *Service) follow(ctx context.Context, c record.Command) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), followBudget)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), followTimeout)
 	go func() {
 		defer cancel()
 		_, _ = s.Engine.Send(ctx, c) // whatever fails, the command stays pending

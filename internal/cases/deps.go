@@ -42,12 +42,12 @@ type Service struct {
 type Reader interface {
 	procedure.Staffing
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
 	CaseCopies(ctx context.Context, number string) ([]record.Copy, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
-	// CaseDesk is a case with its tasks and stages, as of one moment.
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
@@ -56,28 +56,29 @@ type Reader interface {
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	// Family gives the cases linked with a case that the scope sees; nil: it has none.
+	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
-	// Filers tells who filed each of some cases.
+	// Filers returns who filed each of the cases.
 	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
-	// OpenDesks gives the cases with open tasks, each with these and with the tasks that stood for a missing post.
+	// OpenDesks returns the cases with open tasks, each with those tasks and with the placeholder tasks for missing
+	// posts.
 	OpenDesks(ctx context.Context) ([]record.Desk, error)
-	// OpenWaits gives the waits that go on in some cases.
+	// OpenWaits returns the open waits of the cases.
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
-	// PostsOf gives the posts that are in force on a day.
+	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
-	// Visible tells which of the cases a scope sees.
+	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 }
 
 // Definitions reads published definitions.
 type Definitions interface {
-	// Published is one version; nil: there is none.
+	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 }
 
@@ -94,10 +95,10 @@ type Filed struct {
 	Files   []string
 }
 
-// Commands stores what officials do before it is sent to the engine.
+// Commands stores officials' commands before they are sent to the engine.
 type Commands interface {
-	// SubmitCommand stores a command once. The same id with the same Request digest gives the stored one, fresh = false;
-	// with another digest it is refused with idempotency.conflict.
+	// SubmitCommand stores a command idempotently. For a known id with the same Request digest it returns the stored
+	// command and fresh = false; with another digest, idempotency.conflict.
 	SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
 	// StartCase also allocates the number of the case and stores the form. It is idempotent in the same way. It refuses with
 	// case.reapplied when the case that the form names has been applied for again already.
@@ -105,20 +106,20 @@ type Commands interface {
 	// ReadCopy stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
 	// same way.
 	ReadCopy(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
-	// SettleCommand records the end of a command that is pending; the first end stands.
+	// SettleCommand records the outcome of a pending command. The first outcome wins.
 	SettleCommand(ctx context.Context, id string, end record.CommandEnd) error
 }
 
-// Drafts stores what is not sent yet. The server gives the ids. A save with an old Version is refused with draft.stale; Version
-// 0 creates.
+// Drafts stores unsent forms. The server assigns the ids. Saving with an old Version fails with draft.stale; Version
+// 0 creates a draft.
 type Drafts interface {
 	SaveDraft(ctx context.Context, d record.Draft) (record.Draft, error)
-	// KeepOpinion keeps as a draft what was written with an action that was refused, in place of what was kept of the same task.
+	// KeepOpinion saves the text of a refused action as a draft, replacing the earlier draft for the same task.
 	KeepOpinion(ctx context.Context, c record.Command) error
 	DeleteDraft(ctx context.Context, user, id string) error
 }
 
-// Files stores what is known about an attachment; its content goes to the Blobs.
+// Files stores the metadata of attachments. Their content is in Blobs.
 type Files interface {
 	SaveAttachment(ctx context.Context, a record.Attachment) error
 }
@@ -129,7 +130,7 @@ type Engine interface {
 	Send(ctx context.Context, c record.Command) (procedure.Receipt, error)
 }
 
-// Blobs keeps contents under their hash. A *blob.Bucket needs a few lines to satisfy it.
+// Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.
 type Blobs interface {
 	Put(ctx context.Context, key string, content []byte, contentType string) error
 	Open(ctx context.Context, key string) (io.ReadCloser, error)

@@ -7,7 +7,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Counts are the numbers of the desk, with the unread messages of the person.
+// Counts returns the counters of a principal's workbench, including unread messages.
 func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Counts, error) {
 	c, err := s.Reader.Counts(ctx, who.Scope, s.Clock.Today())
 	if err != nil {
@@ -17,7 +17,7 @@ func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Cou
 	return c, err
 }
 
-// Desk returns where a case stands for the session: its deadlines, and its open tasks with the answers that are blocked.
+// Desk returns a case's current state for the session: its deadlines, and its open tasks with their blocked answers.
 func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 	m, err := s.Load(ctx, number)
 	m = m.withSnapshot()
@@ -41,13 +41,13 @@ func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 	return d, err
 }
 
-// Desk is where a case stands: its deadlines, and its open tasks.
+// Desk is the current state of a case: its deadlines and open tasks.
 type Desk struct {
 	Deadlines []record.Deadline
 	Tasks     []OpenTask
 }
 
-// OpenTask is an open task. Refused says of a task that is one's own why answers cannot be given.
+// OpenTask is an open task. If it is the session's own, Refused lists the blockers of its answers.
 type OpenTask struct {
 	record.Task
 	Next    string // what its holder does next, as a button says it

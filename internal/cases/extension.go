@@ -12,7 +12,7 @@ import (
 
 // Extension is what a module adds to the cases of its procedures. Every function but Serves may be nil.
 type Extension struct {
-	// Serves tells whether the extension is for a procedure. A procedure has at most one.
+	// Serves reports whether the extension applies to a procedure. A procedure has at most one.
 	Serves func(procedure.Procedure) bool
 	// Blockers returns the answers of an open task that wait for something which the module keeps.
 	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)

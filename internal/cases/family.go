@@ -15,13 +15,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// OpenCase files a child and starts it. It may be repeated: the child is filed under a key that its parent gives it, which no request can
-// use. What the person would be refused with is in Refused; any other error is a fault.
+// OpenCase files and starts a child case. It is idempotent: the key comes from the parent, and no request can use it.
+// A refusal that the user would get is returned in Child.Refused; any error is a fault.
 func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
 	stored, err := s.childFiling(ctx, o)
-	if why := whole(err); why != "" {
+	if why := refusalText(err); why != "" {
 		child.Refused = why
 		return child, nil
 	}
@@ -119,8 +119,8 @@ func announceEndingChildren(actions []ActionView, children []record.Case, events
 	}
 }
 
-// whole is what a person is told of a refusal, with everything that is wrong with a form.
-func whole(err error) string {
+// refusalText returns the full message of a refusal, including every error of a form.
+func refusalText(err error) string {
 	var p *rest.Problem
 	if !errors.As(err, &p) || len(p.Errors) == 0 {
 		return rest.Refusal(err)

@@ -19,7 +19,7 @@ func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attac
 	return s.Reader.Attachments(ctx, ids)
 }
 
-// KeepFile stores a file of whoever makes the request.
+// KeepFile stores an attachment uploaded by the session's user.
 func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
 	sum := sha256.Sum256(content)
 	who := access.From(ctx)
@@ -33,7 +33,8 @@ func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byt
 	return a, s.Files.SaveAttachment(ctx, a)
 }
 
-// UsableFiles proves that every file exists and was uploaded by the person.
+// UsableFiles returns the attachments, or an error unless each exists and was
+// uploaded by the session's user.
 func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -52,7 +53,8 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// SeesFile refuses a file of a case to whoever may not see it.
+// SeesFile returns an error unless the session may read an attachment of a
+// case.
 func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {

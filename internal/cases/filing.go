@@ -38,7 +38,7 @@ func withRefused(check procedure.Check, err error, refused []procedure.Finding) 
 	return check, err
 }
 
-// Start files a case: the check that the form showed all along is run once more, and blocks.
+// Start files a case. It repeats the validation that the form showed, and refuses on a blocking finding.
 func (s *Service) Start(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
 	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
 	if err != nil {
@@ -66,7 +66,7 @@ func (s *Service) file(ctx context.Context, in CaseInput, parent *procedure.Pare
 	return s.StoreFiling(ctx, intake, in, who, parent)
 }
 
-// StoreFiling keeps an application that has been checked.
+// StoreFiling stores a validated application.
 func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
 	now := s.Clock.Now()
 	filing, title, err := intake.File(ctx, in.Form, who, now)

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// CaseInput files a case.
+// CaseInput is a request to file a case.
 type CaseInput struct {
 	Kind  procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
 	Form  json.RawMessage `json:"form"`
@@ -14,14 +14,15 @@ type CaseInput struct {
 	Draft string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, removed when the case is filed"`
 }
 
-// Target is to whom: a post in a unit, or a person in a unit.
+// Target is the recipient of an action: a role in a unit, or a person in a
+// unit.
 type Target struct {
 	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
 	Role procedure.Role `json:"role,omitempty" maxLength:"64"`
 	User string         `json:"user,omitempty" maxLength:"64"`
 }
 
-// CaseAction is an action on a case.
+// CaseAction is a request for an action on a case.
 type CaseAction struct {
 	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,amend"`
 	Stage   string           `json:"stage,omitempty" maxLength:"64" doc:"the amendment to open; the result names its task"`
@@ -33,7 +34,7 @@ type CaseAction struct {
 	Files   []string         `json:"files,omitempty" maxItems:"50"`
 }
 
-// TaskAction is an action on a task.
+// TaskAction is a request for an action on a task.
 type TaskAction struct {
 	Action   procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back"`
 	Answer   procedure.Answer     `json:"answer,omitempty" maxLength:"32"`

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Load reads a case within the scope of the session, with what its offers are computed from.
+// Load reads a case within the session's scope, with the data from which its actions are computed.
 func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 	m, err := s.loadWithoutDeadlines(ctx, number)
 	if err == nil {
@@ -36,7 +36,7 @@ func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, er
 	return m, err
 }
 
-// loadWithoutDeadlines is a matter without its deadlines: what is offered on a task does not depend on them.
+// loadWithoutDeadlines is Load without the deadlines, on which the actions on a task do not depend.
 func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -49,7 +49,7 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 	return m, err
 }
 
-// Loaded is what the offers of a case are computed from. It is pure data: no reader, no clock.
+// Loaded is a case with the data from which its actions are computed. It is pure data, with no reader and no clock.
 type Loaded struct {
 	who       *access.Principal
 	now       time.Time // case time
@@ -59,7 +59,7 @@ type Loaded struct {
 	stages    []record.Stage
 	deadlines []record.Deadline
 	Notices   []record.Notice
-	blockers  map[string]map[procedure.Answer]Blocker // of the tasks of a vote
+	blockers  map[string]map[procedure.Answer]Blocker // by task id
 	windows   windows
 	parties   []procedure.Party // whom its form names
 	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
@@ -67,7 +67,7 @@ type Loaded struct {
 	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
 }
 
-// withSnapshot is the matter with its docket made up. It is made once for all offers of a page.
+// withSnapshot returns m with its snapshot built, so that all actions of a page share one.
 func (m Loaded) withSnapshot() Loaded {
 	if m.snapshot == nil {
 		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Snapshot(m.proc, m.deadlines, m.now)
@@ -88,8 +88,8 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	return m, err
 }
 
-// alone is the matter of a task of which only the task is known. Its case is open as long as the task is.
-func (s *Service) alone(who *access.Principal, t record.Task) Loaded {
+// taskOnly returns a Loaded built from one task alone. Its case counts as open while the task is.
+func (s *Service) taskOnly(who *access.Principal, t record.Task) Loaded {
 	kind := s.ProcedureAt(t)
 	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
 }

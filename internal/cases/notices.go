@@ -10,7 +10,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// NoticeViews says of each notice whether it is still open, whether the session may see the case behind it, and where everybody reads it.
+// NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its
+// public link.
 func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]NoticeView, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

@@ -12,14 +12,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// PreviewInput is an answer that somebody is about to give, with the application as he is filling it in.
+// PreviewInput is an answer that the user is about to give, with the form as currently filled in.
 type PreviewInput struct {
 	Answer  procedure.Answer `json:"answer" maxLength:"40"`
 	Opinion string           `json:"opinion,omitempty" maxLength:"20000"`
 	Form    json.RawMessage  `json:"form,omitempty"`
 }
 
-// NoticePreview is a notice as it will hang, shown to whoever is about to publish it.
+// NoticePreview is the preview of a notice, shown to the person about to publish it.
 type NoticePreview struct {
 	Series string            `json:"series,omitempty"`
 	No     string            `json:"no,omitempty"`
@@ -29,7 +29,8 @@ type NoticePreview struct {
 	Day    string            `json:"day" doc:"civil day on which it would be published"`
 }
 
-// PreviewNotices are the notices that an answer publishes, in the words of the case and with the names that the recorder will add.
+// PreviewNotices returns the notices that an answer would publish, with the workflow's text and the names that the
+// recorder will add.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
 	m, t, err := s.loadTask(ctx, task)
 	if err != nil {

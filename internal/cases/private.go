@@ -20,7 +20,7 @@ import (
 // examiners read the whole of a case: it is their duty to check how it was handled.
 var examiners = []procedure.Role{procedure.Auditor, procedure.Supervision}
 
-// Examines tells whether the session reads the whole of what it sees.
+// Examines reports whether the session's role reads the private fields of every case that it sees.
 func Examines(ctx context.Context) bool {
 	return slices.Contains(examiners, access.From(ctx).Active.Role)
 }
@@ -45,7 +45,7 @@ func (m Loaded) hidden() ([]string, error) {
 	return slices.DeleteFunc(hidden, func(field string) bool { return slices.Contains(entered, field) }), err
 }
 
-// party tells whether the form names the session's person, or his unit, as a party. Who has filed the case himself is none.
+// party reports whether the form names the session's person, or his unit, as a party. Who has filed the case himself is none.
 func (m Loaded) party() bool {
 	if len(m.parties) == 0 || m.who.User.ID == m.Case.Initiator {
 		return false
@@ -53,7 +53,7 @@ func (m Loaded) party() bool {
 	return procedure.Recusal{Parties: m.parties}.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), "") != ""
 }
 
-// inPostOf tells whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
+// inPostOf reports whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
 func (m Loaded) inPostOf(t record.Task) bool {
 	stage, known := m.proc.Stage(t.Stage)
 	post := t.Post()

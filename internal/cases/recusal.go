@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// HandedTask is an open task of somebody who leaves.
+// HandedTask is an open task of a departing user, to be handed over.
 type HandedTask struct {
 	Task    string `json:"task"`
 	Case    string `json:"case"`
@@ -22,7 +22,8 @@ type HandedTask struct {
 	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
 }
 
-// Recusal (回避) at the door: who may not act on a task, and to whom it may not be given. cases_seating.go moves the tasks.
+// This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
+// seating.go reassigns the tasks.
 
 // parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
 func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string) ([]procedure.Party, error) {
@@ -114,7 +115,8 @@ func (m Loaded) recusedFrom(t record.Task) *procedure.Error {
 var deciding = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
 	procedure.ActRemoveSigner, procedure.ActSendBack}
 
-// barred says why the session may not do something that the docket admits. These refusals are the server's alone.
+// barred returns why the session may not do something that the snapshot allows. Only the server makes these checks,
+// not the workflow.
 func (m Loaded) barred(c procedure.Command) *procedure.Error {
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(deciding, c.Action) {
@@ -132,8 +134,8 @@ func (m Loaded) barred(c procedure.Command) *procedure.Error {
 	return m.recusedFrom(t)
 }
 
-// Recused refuses the session where it must recuse itself from a stage of a case that it sees. It is for routes that do the work of a
-// stage beside its task: count sheets, handing out ballots.
+// Recused returns an error if the session must recuse itself from a stage of a case that it sees. It is for routes
+// that do a stage's work outside its task, such as entering count sheets and issuing ballot papers.
 func (s *Service) Recused(ctx context.Context, number, stage string) error {
 	m, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {
@@ -158,7 +160,7 @@ func (s *Service) seating(m Loaded, name string, staffing procedure.Staffing) pr
 		Sign: stage.Sign, Above: stage.EscalateTo}
 }
 
-// fitLevel refuses to give a matter to a post in a kind of unit that has no such post, where the answer itself names no levels.
+// fitLevel refuses to give a task to a post in a kind of unit that has no such post, where the answer itself names no levels.
 func fitLevel(to *procedure.Addressee, c procedure.Command) error {
 	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
 		return nil

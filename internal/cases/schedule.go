@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// PlansDays tells whether the cases of an intake are planned from one day.
+// PlansDays reports whether an intake plans its cases from one key date.
 func PlansDays(intake procedure.Intake) bool {
 	switch intake.(type) {
 	case procedure.RecordPlanner, procedure.DayPlanner:
@@ -34,14 +34,14 @@ func stagesDone(kind procedure.Procedure, c record.Case, stages []record.Stage) 
 	return done
 }
 
-// DayMark is a day of an election: where the law or the plan puts it, and whether it is over.
+// DayMark is one date of a case's schedule, set by law or by the plan, with its status.
 type DayMark struct {
 	procedure.DayStep
 	State string `json:"state" enum:"done,late,today,coming,running,held" doc:"running: somebody has the task; held: a linked case makes it wait, or did"`
 	Risk  string `json:"risk,omitempty" doc:"what the law has against the day as it stands"`
 }
 
-// Schedule is the plan of a case whose days all follow from one, with what it was computed from.
+// Schedule is the plan of a case whose dates all follow from one key date, with the inputs of the computation.
 type Schedule struct {
 	Plan  procedure.DayPlan
 	Line  []DayMark
@@ -76,7 +76,7 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 	return out, err
 }
 
-// FiledForm is a case as it was filed, and its form as it is in force.
+// FiledForm returns a case's original filing and its current form.
 func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filing, []byte, error) {
 	filed, err := s.Filed(ctx, number)
 	if err != nil {

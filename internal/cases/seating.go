@@ -13,15 +13,16 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Open tasks follow the people: a post is filled or left, or its holders become parties. The server compares the tasks with the posts
-// of today, and sends a command for each difference. It looks after every change that it makes itself, and once a minute for all others.
+// Open tasks are reconciled with the staff: a post is filled or vacated, or its holders become parties. The server
+// compares the tasks with today's posts and sends a command for each difference. It does so after each change that it
+// makes itself, and once a minute for all others.
 
 // Incumbents implements procedure.Staffing.
 func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	return s.Reader.Incumbents(ctx, h, day)
 }
 
-// Parties are those whom the form of a case names. The case need not have begun its record.
+// Parties returns the parties that a case's form names. The case need not have any event yet.
 func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error) {
 	p, err := s.ProcedureOf(ctx, kind, version)
 	if err != nil {
@@ -30,7 +31,8 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 	return s.parties(ctx, p, number)
 }
 
-// StaffChanged follows every request that has changed posts or accounts. What it leaves undone the next sweep does.
+// StaffChanged invalidates the account cache and reconciles open tasks. Call it after every request that changes
+// posts or accounts. The next sweep finishes what it leaves undone.
 func (s *Service) StaffChanged(ctx context.Context) {
 	s.Access.Forget()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
@@ -47,13 +49,13 @@ func (s *Service) formChanged(ctx context.Context, number string) {
 	}
 }
 
-// Reseat brings every open task in line with the posts and parties of today. It may be repeated.
+// Reseat reconciles every open task with today's posts and parties. It is idempotent.
 func (s *Service) Reseat(ctx context.Context) error {
 	desks, err := s.Reader.OpenDesks(ctx)
 	if err != nil {
 		return err
 	}
-	// A pass may run out of time: the cases that stand still come first.
+	// A pass may run out of time: blocked cases come first.
 	rank := map[bool]int{false: 1}
 	slices.SortStableFunc(desks, func(a, b record.Desk) int { return rank[a.Case.Unmanned] - rank[b.Case.Unmanned] })
 	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
@@ -73,7 +75,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 	return errors.Join(append(faults, ctx.Err())...)
 }
 
-// confirming tells whether an open task confirms the work of another stage, and so depends on who answered that.
+// confirming reports whether an open task confirms the work of another stage, and so depends on who answered that.
 func (s *Service) confirming(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		stage, _ := s.ProcedureAt(t).Stage(t.Stage)
@@ -200,7 +202,7 @@ func (m Loaded) newPosts(ctx context.Context, seating procedure.Seating, t recor
 	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.Same) }), seated)
 }
 
-// newcomer tells whether everybody in the post of an overdue task was appointed after its last day.
+// newcomer reports whether everybody in the post of an overdue task was appointed after its last day.
 func (m Loaded) newcomer(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
 	if stage, _ := m.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil

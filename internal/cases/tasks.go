@@ -41,8 +41,8 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				return nil, err
 			}
 		}
-		// A row offers the answers only; the rest of the offers needs the whole case and is on its page.
-		m := s.alone(who, t)
+		// A row has the answers only. The other actions need the whole case and are on its page.
+		m := s.taskOnly(who, t)
 		if by := filers[t.Case]; t.Unfinished() && m.mine(t) {
 			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
 			if m.parties, err = s.parties(ctx, m.proc, t.Case); err != nil {
@@ -84,7 +84,7 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 	return v
 }
 
-// asked is what the holder of a task must know first: what he was asked, or why the matter was sent to him.
+// asked is what the holder of a task must know first: what he was asked, or why the case was sent to him.
 func (m Loaded) asked(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
@@ -105,12 +105,12 @@ func (m Loaded) asked(t record.Task) *Asked {
 	return &Asked{By: last.ActorName, How: last.Label, Text: last.Opinion, Disputed: last.Disputed}
 }
 
-// markMain marks the one button of a row: the first answer that leads on.
-func markMain(offers []ActionView, options []procedure.Option) {
-	for i := range offers {
+// markMain marks the primary action of a row: the first answer that moves the case forward.
+func markMain(actions []ActionView, options []procedure.Option) {
+	for i := range actions {
 		for _, o := range options {
-			if o.Answer == offers[i].Answer && o.Effect == procedure.Forward && !o.Danger && offers[i].Allowed {
-				offers[i].Main = true
+			if o.Answer == actions[i].Answer && o.Effect == procedure.Forward && !o.Danger && actions[i].Allowed {
+				actions[i].Main = true
 				return
 			}
 		}
@@ -137,7 +137,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	return &TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who.Active.Role))}, err
 }
 
-// sayTask says in whose court a task is, or how it ended.
+// sayTask says who is responsible for a task, or how it ended.
 func (s *Service) sayTask(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
 	if t.Unfinished() {
 		p := s.pending(t, cal)

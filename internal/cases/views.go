@@ -37,12 +37,12 @@ type TaskView struct {
 	Kept  *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
 }
 
-// Asked is who brought a task to its holder, and what he said: the question of a 加签, the reason of a return.
+// Asked is who sent a task to its holder and with what message: the question of a 加签, or the reason for a return.
 type Asked struct {
 	By   string `json:"by"`
 	How  string `json:"how" doc:"前加签, or the answer that led here"`
 	Text string `json:"text"`
-	// Disputed are the fields of the application that he wants corrected.
+	// Disputed are the fields of the application that the sender wants corrected.
 	Disputed []string `json:"disputed,omitempty"`
 }
 
@@ -53,11 +53,11 @@ type FilingView struct {
 	UI          json.RawMessage     `json:"ui"`
 	Attachments []record.Attachment `json:"attachments"`
 	FormHash    string              `json:"form_hash"`
-	// Versions are all wordings of an application that was corrected, from the first; the form is the last.
+	// Versions are all versions of a corrected application, oldest first. Form is the last.
 	Versions []record.FormVersion `json:"versions,omitempty"`
 }
 
-// Head is the end of a case's chain.
+// Head is the last event of a case's hash chain.
 type Head struct {
 	Seq  int64  `json:"seq"`
 	Hash string `json:"hash"`
@@ -81,7 +81,7 @@ type CaseDetail struct {
 	Contract  *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
 }
 
-// ActionView is one action on a page: every action is shown, also one that may not be used, with the reason.
+// ActionView is one action on a page. An action that is not allowed is listed too, with the reason.
 type ActionView struct {
 	Action  procedure.Action `json:"action"`
 	Task    string           `json:"task,omitempty"`
@@ -95,11 +95,11 @@ type ActionView struct {
 	First   *FirstStep       `json:"first,omitempty" doc:"what has to be done before"`
 	Needs   Needs            `json:"needs"`
 	Next    string           `json:"next,omitempty"`
-	// Many: the same answer may be given to several such matters at once.
+	// Many means that the same answer may be given to several such tasks at once.
 	Many bool `json:"many,omitempty"`
 }
 
-// Needs is what an action asks of the person.
+// Needs describes the input that an action requires.
 type Needs struct {
 	Opinion    bool        `json:"opinion"`
 	Attachment bool        `json:"attachment"`
@@ -137,20 +137,20 @@ type TaskRef struct {
 	Title string `json:"title"`
 }
 
-// Ground is a reason for which a clock may stand still.
+// Ground is a reason for which a clock may be paused.
 type Ground struct {
 	Ground string `json:"ground"`
 	Title  string `json:"title"`
 }
 
-// TaskRow is one line of the desk (工作台).
+// TaskRow is a row of the workbench (工作台).
 type TaskRow struct {
 	Task     TaskView           `json:"task"`
 	Sentence procedure.Sentence `json:"sentence"`
 	Actions  []ActionView       `json:"actions"`
 }
 
-// TaskDetail is a task with everything one can do to it.
+// TaskDetail is a task with all its actions.
 type TaskDetail struct {
 	Task     TaskView           `json:"task"`
 	Sentence procedure.Sentence `json:"sentence"`
@@ -174,6 +174,7 @@ type Verification struct {
 	Broken []Broken `json:"broken"`
 }
 
+// VerificationOf converts the store's result to the API's.
 func VerificationOf(found record.Verification) Verification {
 	v := Verification{OK: found.Whole(), Events: found.Events, Head: found.Head, Broken: []Broken{}}
 	for _, b := range found.Broken {
@@ -188,7 +189,8 @@ type Broken struct {
 	Why string `json:"why"`
 }
 
-// ActionResult is the answer to an action. With status 202 the engine has not answered yet: Where says where to look.
+// ActionResult is the response to an action. With status 202 the engine has not responded yet, and Where is the path
+// to poll.
 type ActionResult struct {
 	Command string              `json:"command"`
 	State   record.CommandState `json:"state" enum:"pending,done,refused"`
@@ -198,7 +200,8 @@ type ActionResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// FilingResult is the answer to a filing. With status 202 the engine has not answered yet: Where says where to look.
+// FilingResult is the response to a filing. With status 202 the engine has not responded yet, and Where is the path
+// to poll.
 type FilingResult struct {
 	Command string              `json:"command"`
 	State   record.CommandState `json:"state" enum:"pending,done"`
@@ -207,7 +210,7 @@ type FilingResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// NoticeView is a notice, and what it means today to whoever reads it.
+// NoticeView is a notice with its current status for the reader.
 type NoticeView struct {
 	record.Notice
 	DistrictName string              `json:"district_name"`

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Procedure is a procedure with the shapes that actions depend on.
+// Procedure returns a procedure with the features that actions depend on.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: "admission", Version: 1, Name: "社区工作准入", Prefix: "ZR", Initiator: procedure.DepartmentClerk,
@@ -21,7 +21,7 @@ func Procedure() procedure.Procedure {
 	}
 }
 
-// Options are the answers of its first stage.
+// Options returns the answers of the procedure's first stage.
 func Options() []procedure.Option {
 	return []procedure.Option{
 		{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward},

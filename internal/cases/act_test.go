@@ -384,7 +384,8 @@ func TestVerifyAndEvents(t *testing.T) {
 	require.Equal(t, "区财政局「会审」", lines[0].About)
 }
 
-// An answer may name to whom the matter goes (派单). The page learns who may be named, and what it sends is checked and travels.
+// An answer may name to whom the case goes (派单). The page learns who may be named, and what it sends is checked and
+// travels.
 func TestAnswerNamesSomebody(t *testing.T) {
 	t.Parallel()
 	to := &procedure.Addressee{Role: procedure.CommunityDirector, Levels: []procedure.Level{procedure.Community}}
@@ -406,9 +407,9 @@ func TestAnswerNamesSomebody(t *testing.T) {
 			w := servertest.New(t)
 			w.TaskRows[1].Options = []procedure.Option{{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward, To: to}}
 			client := w.As("member")
-			offers := servertest.Read[cases.TaskDetail](t, client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
-			require.True(t, offers[0].Needs.Target)
-			require.Equal(t, to, offers[0].Needs.To)
+			actions := servertest.Read[cases.TaskDetail](t, client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
+			require.True(t, actions[0].Needs.Target)
+			require.Equal(t, to, actions[0].Needs.To)
 			body := map[string]any{"action": "answer", "answer": "accept"}
 			if c.target != nil {
 				body["target"] = c.target

@@ -26,7 +26,8 @@ type plannedElection struct {
 	left     string // who has left the committee, where that is what the case is about
 }
 
-// plannedElections keeps what was reckoned last: the days of an election are the same until something happens in it, or the day ends.
+// plannedElections caches computed schedules. An election's schedule stays valid until it has a new event or the day
+// ends.
 type plannedElections struct {
 	mu  sync.Mutex
 	all map[string]keptElection
@@ -149,7 +150,7 @@ func turnout(all map[string]count.Held, number string) *TurnoutView {
 	return v
 }
 
-// planned reckons the days of an election.
+// planned computes the days of an election.
 func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, error) {
 	all, err := s.plannedAll(ctx, []record.Case{c})
 	if err != nil {
@@ -158,7 +159,7 @@ func (s *Service) planned(ctx context.Context, c record.Case) (plannedElection, 
 	return all[0], nil
 }
 
-// plannedAll reckons the days of many elections by one calendar.
+// plannedAll computes the days of many elections by one calendar.
 func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]plannedElection, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -173,7 +174,7 @@ func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]planne
 	return all, nil
 }
 
-// plannedBy reckons the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
+// plannedBy computes the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
 func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	planner := s.Cases.Intakes[c.Kind]
@@ -262,7 +263,7 @@ type trialInput struct {
 	Day string `query:"day" required:"true" maxLength:"10" doc:"the election day to try: 2026-12-06"`
 }
 
-// ElectionTrial is what another election day would change. Nothing is stored.
+// ElectionTrial is a preview of what another election day would change. Nothing is stored.
 type ElectionTrial struct {
 	Day      string              `json:"day"`
 	Line     []cases.DayMark     `json:"line"`

@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Committees are the committees that were elected last, in numbers (统计).
+// Committees holds the statistics (统计) of the most recently elected committees.
 type Committees struct {
 	Total CommitteeFigures `json:"total"`
 	Items []CommitteeView  `json:"items"`
@@ -28,7 +28,7 @@ type CommitteeView struct {
 	CommitteeFigures
 }
 
-// CommitteeFigures count people. What nobody has said of somebody is counted apart: it is no zero.
+// CommitteeFigures counts committee members. Unknown values are counted separately, not as zero.
 type CommitteeFigures struct {
 	Committees int `json:"committees"`
 	People     int `json:"people"`

@@ -27,7 +27,7 @@ type Deps struct {
 	Terms        Terms
 	TableAnswers roll.TableAnswers
 	Readings     roll.Readings
-	// PeopleKey returns the key under which the people of a scope are recognised on two rolls.
+	// PeopleKey returns the digest key by which the people of a scope are matched across rolls.
 	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)
 	Clock     clock.Clock
 	Logger    *slog.Logger
@@ -60,10 +60,10 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
-	// CaseDesk is a case with its tasks and stages, as of one moment.
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)

@@ -17,15 +17,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Counting keeps what is counted on paper.
+// Counting stores the counts of paper ballots.
 type Counting interface {
 	count.Reader
-	// LastBallots tells of many cases how far their voting has come. Those without a ballot are left out.
+	// LastBallots returns the voting progress of many cases. Cases without a ballot are omitted.
 	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
 }
 
-// ElectionRow is the election of one community on the board of those who follow many.
+// ElectionRow is one community's election on the overview board.
 type ElectionRow struct {
 	Case    cases.CaseRow   `json:"case"`
 	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
@@ -64,12 +64,12 @@ type ElectionBoard struct {
 	May      ElectionRights      `json:"may"`
 }
 
-// ElectionRights is what the session may do.
+// ElectionRights is what the session may do in an election.
 type ElectionRights struct {
 	Enter bool `json:"enter" doc:"count sheets of the last ballot"`
 }
 
-// ElectionBallot is one time that people vote.
+// ElectionBallot is one round of voting.
 type ElectionBallot struct {
 	N        int                    `json:"n"`
 	Title    string                 `json:"title"`
@@ -81,13 +81,13 @@ type ElectionBallot struct {
 	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
 }
 
-// ContestView is an office on the paper.
+// ContestView is an office on the ballot paper.
 type ContestView struct {
 	rules.Contest
 	Label string `json:"label"`
 }
 
-// CountedView is what a ballot came to.
+// CountedView is the result of a round of voting.
 type CountedView struct {
 	Text     string        `json:"text"`
 	Issued   int64         `json:"issued"`
@@ -99,13 +99,13 @@ type CountedView struct {
 	At       time.Time     `json:"at"`
 }
 
-// SeatView is who has a seat on the committee.
+// SeatView is an elected member of the committee.
 type SeatView struct {
 	Name  string `json:"name"`
 	Label string `json:"label" doc:"office"`
 }
 
-// OfficeVotes are the votes for an office, the most first.
+// OfficeVotes holds the votes for an office, in descending order.
 type OfficeVotes struct {
 	Office rules.Office `json:"office" doc:"recalled: it was voted on a recall, and elected are those who are recalled"`
 	Label  string       `json:"label"`
@@ -113,7 +113,7 @@ type OfficeVotes struct {
 	Votes  []PersonVote `json:"votes"`
 }
 
-// PersonVote is what somebody was given.
+// PersonVote is the votes that one person received.
 type PersonVote struct {
 	rules.Votes
 	Elected bool `json:"elected"`
@@ -147,7 +147,7 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// blockReason is why an answer that stands on something cannot be given yet, and where people do that first.
+// blockReason returns why an answer's precondition is not met, and where the user can meet it.
 func (s *Service) blockReason(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case procedure.OnSheets:

@@ -15,7 +15,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// TableVoter is a voter as the table of a polling station looks for him: whether he has a ballot paper already, and who may collect it for him.
+// TableVoter is a voter as looked up at a polling station: whether a ballot paper was already issued, and who may
+// collect it as proxy.
 type TableVoter struct {
 	No      string              `json:"no"`
 	Name    string              `json:"name"`
@@ -46,7 +47,7 @@ type handoutInput struct {
 	Body HandoutInput
 }
 
-// HandoutInput is where a voter has collected his ballot paper.
+// HandoutInput names the station at which a voter collected a ballot paper.
 type HandoutInput struct {
 	Station string `json:"station" minLength:"1" maxLength:"30"`
 }
@@ -216,14 +217,14 @@ func mismatch(came, issued int64) string {
 	return fmt.Sprintf("领票登记 %d 人，计票单上发出选票 %d 张，相差 %d", came, issued, max(came-issued, issued-came))
 }
 
-// VotingNow is who has come to vote in the communities that vote now.
+// VotingNow is the live turnout of the communities that are voting.
 type VotingNow struct {
 	Voters      int                   `json:"voters"`
 	Came        int                   `json:"came"`
 	Communities []CommunityAttendance `json:"communities" doc:"the lowest share first"`
 }
 
-// CommunityAttendance is that of one community.
+// CommunityAttendance is the live turnout of one community.
 type CommunityAttendance struct {
 	Number string `json:"number" doc:"of the case"`
 	Title  string `json:"title"`

@@ -50,7 +50,7 @@ type boardNotice struct {
 	Masked bool   // names are shortened to the surname
 }
 
-// isNoticeBoard tells whether a request asks for the public page of an election. Votes have their pages under the same path.
+// isNoticeBoard reports whether a request asks for the public page of an election. Votes have their pages under the same path.
 func (s *Service) isNoticeBoard(r *http.Request) bool {
 	_, err := s.boardCase(r)
 	return err == nil

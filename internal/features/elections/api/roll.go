@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ElectorateView is the voters' roll of an election: how it stands, how it came to be, and what was said against it.
+// ElectorateView is the voters' roll of an election: its state, its versions and the objections to it.
 type ElectorateView struct {
 	electorate.Roll
 	Groups     []electorate.ResidentGroup `json:"groups"`
@@ -26,14 +26,14 @@ type ElectorateView struct {
 	Former     *electorate.Former         `json:"former,omitempty" doc:"the last roll of the community, which a by-election can take over"`
 }
 
-// TwiceView is somebody on two rolls.
+// TwiceView is a person who is on two rolls.
 type TwiceView struct {
 	No        string `json:"no"`
 	Name      string `json:"name"`
 	Community string `json:"community" doc:"name of the other one"`
 }
 
-// ElectorateRights is what the session may do.
+// ElectorateRights is what the session may do with a roll.
 type ElectorateRights struct {
 	People bool `json:"people" doc:"see who is on the roll"`
 	Change bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
@@ -200,7 +200,7 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 	return rest.Answer(page), nil
 }
 
-// CorrectionInput corrects a roll person by person.
+// CorrectionInput is a request to strike off and add individual voters.
 type CorrectionInput struct {
 	Strike []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
 	Add    []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
@@ -267,7 +267,7 @@ func (s *Service) struckNominees(ctx context.Context, f franchise, strike []stri
 	return warnings, err
 }
 
-// RollObjectionInput is what somebody says against the roll, at the counter or in writing.
+// RollObjectionInput is an objection to the roll, made at the counter or in writing.
 type RollObjectionInput struct {
 	Who   string `json:"who" minLength:"1" maxLength:"50"`
 	Voter string `json:"voter,omitempty" maxLength:"10" doc:"number on the roll; empty: somebody who is missing"`

@@ -13,7 +13,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Electorates keeps the voters' rolls of elections.
+// Electorates stores the voters' rolls of elections.
 type Electorates interface {
 	electorate.Reader
 	BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
@@ -59,7 +59,7 @@ type electorateImportInput struct {
 	}]
 }
 
-// ElectorateReport is what a file would make of the roll. Nothing is stored.
+// ElectorateReport is the result of a dry run of a roll import.
 type ElectorateReport struct {
 	electorate.Report
 	Good        int                        `json:"good"`

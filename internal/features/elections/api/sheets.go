@@ -31,14 +31,15 @@ type countInput struct {
 	Body CountInput
 }
 
-// CountInput is what somebody read from the count sheet of a polling station.
+// CountInput is one person's entry of a polling station's count sheet.
 type CountInput struct {
 	Station string           `json:"station" minLength:"1" maxLength:"30"`
 	Count   rules.CountSheet `json:"count"`
 	Women   []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
 }
 
-// CountSheetView is the count sheet of a polling station. What others have entered is not in it until two people have.
+// CountSheetView is the count sheet of a polling station. Others' entries are hidden until two people have entered
+// it.
 type CountSheetView struct {
 	Station     string             `json:"station"`
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
@@ -79,7 +80,8 @@ func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Acto
 	return by, enters, nil
 }
 
-// recusedOn refuses the session where it must recuse itself from the stage that stands on some work: the count sheets, or the roll.
+// recusedOn refuses the session where it must recuse itself from the stage that depends on some work: the count
+// sheets, or the roll.
 func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
@@ -90,7 +92,7 @@ func (s *Service) recusedOn(ctx context.Context, kase record.Case, work procedur
 	return nil
 }
 
-// unrecused tells whether the session may do some work, for the buttons of a page.
+// unrecused reports whether the session may do some work, for the buttons of a page.
 func (s *Service) unrecused(ctx context.Context, kase record.Case, work procedure.Precondition) (bool, error) {
 	h, err := procedure.Mendable(s.recusedOn(ctx, kase, work))
 	return h.Why == "", err

@@ -11,14 +11,14 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Terms keeps when the terms of committees end (届满).
+// Terms stores the end dates of committees' terms (届满).
 type Terms interface {
 	Terms(ctx context.Context) ([]procedure.Term, error)
 	TermRules() (procedure.TermRules, error)
 	EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error
 }
 
-// TermList is the present terms of the committees that the session may see, the first to end in front.
+// TermList is the current terms of the committees that the session may see, earliest end first.
 type TermList struct {
 	Items []TermView `json:"items"`
 	Years int        `json:"years" doc:"of a term"`
@@ -41,12 +41,12 @@ type termsInput struct {
 	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
 }
 
-// TermsInput are the last days of terms as somebody knows them.
+// TermsInput is a request to enter the last days of terms.
 type TermsInput struct {
 	Items []TermInput `json:"items" minItems:"1" maxItems:"2000"`
 }
 
-// TermInput is one of them.
+// TermInput is the last day of one community's term.
 type TermInput struct {
 	Community string `json:"community" minLength:"1" maxLength:"32"`
 	Ends      string `json:"ends" maxLength:"10" doc:"2027-03-01; empty takes back what was entered"`

@@ -11,23 +11,24 @@ import (
 	"gongzhi/rules"
 )
 
-// Activities does what the workflow of an election asks for: its methods are the activities, under the names that histories know. Everything
-// it does can be repeated. What people have to mend is an answer (Why), not an error: the engine would try it again for ever. No name passes
-// through it.
+// Activities holds the Temporal activities of an election's count. Recorded histories depend on the method names.
+// Every activity is idempotent. A problem that people must fix is returned as a result (Why), not as an error, which
+// the engine would retry for ever. No name passes through the engine.
 type Activities struct {
 	Store Store
-	// Filed finds a case with its application as it stands.
+	// Filed returns a case with its current application.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
-	// Elector finds what knows the ballots of a kind of case.
+	// Elector returns the procedure.Elector of a kind of case.
 	Elector func(procedure.Kind) (procedure.Elector, error)
-	// Vacater finds what knows who is left after a kind of case; nil: it ends nobody's office.
+	// Vacater returns the procedure.Vacater of a kind of case, or nil if that kind ends nobody's office.
 	Vacater func(procedure.Kind) procedure.Vacater
-	// Voters is how many stand on the settled roll of an election; 0: it has none, and the application says it.
+	// Voters returns the number of voters on an election's settled roll. It is 0 if there is no roll; the application
+	// then gives the number.
 	Voters func(ctx context.Context, number string) (int64, error)
 	Now    func() time.Time // case time
 }
 
-// Opening asks for a ballot.
+// Opening is the input of OpenBallot and CountBallot.
 type Opening struct {
 	Number  string           `json:"number"`
 	N       int              `json:"n"`
@@ -37,7 +38,7 @@ type Opening struct {
 	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
 }
 
-// Judged is what a ballot came to.
+// Judged is the result of CountBallot.
 type Judged struct {
 	procedure.Counted
 	Why string `json:"why,omitempty"` // what people have to mend before it can be counted
@@ -47,7 +48,7 @@ type Judged struct {
 	Unlisted int `json:"unlisted,omitempty"`
 }
 
-// ForWitness is what the witness is asked to confirm.
+// ForWitness returns the text that the witness is asked to confirm.
 func (j Judged) ForWitness() string {
 	if j.Excess == 0 || j.State == rules.ElectionVoid {
 		return j.Text()
@@ -136,12 +137,12 @@ func (c *Activities) elect(ctx context.Context, number string, figures map[strin
 	return e, stations, err
 }
 
-// ReadyBallot says why a count cannot end yet; empty: it can.
+// ReadyBallot returns why a count cannot end yet, or the zero value if it can.
 func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
 	return procedure.Mendable(Ready(ctx, c.Store, number))
 }
 
-// Ready refuses the end of a count while sheets are missing or differ. Page and case both ask it.
+// Ready returns a refusal while count sheets are missing or differ. Both the API and the workflow use it.
 func Ready(ctx context.Context, r Reader, number string) error {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil {
@@ -158,7 +159,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.Ready(sheets)
 }
 
-// CountBallot counts the last ballot. It may be asked again when somebody's election has become void.
+// CountBallot counts the last ballot. It may be called again after somebody's election has become void.
 func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
@@ -196,12 +197,12 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 
-// RecountBallot sets the sheets of a ballot aside: they are entered anew.
+// RecountBallot sets a ballot's sheets aside, so that they are entered again.
 func (c *Activities) RecountBallot(ctx context.Context, number string, n int) error {
 	return c.Store.SettleBallot(ctx, number, n, nil)
 }
 
-// Counted is a ballot that was counted, in numbers.
+// Counted returns the summary of a counted ballot.
 func (b Ballot) Counted() procedure.Counted { return b.Result.summary(b) }
 
 // summary is a result in numbers.

@@ -1,5 +1,5 @@
-// Package count keeps what is counted on paper: the ballots of an election, and for each polling station a count sheet (计票单) that two people
-// enter apart. What a voter has chosen never comes here: there is no place where a voter and a choice meet.
+// Package count tallies paper ballots: the rounds of an election, and for each polling station a count sheet (计票单)
+// that two people enter independently. It never holds an individual's choice: no data links a voter to a vote.
 package count
 
 import (
@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Codes of refusals.
+// Error codes.
 const (
 	CodeBallot  = "count.ballot"  // there is no such ballot, or it is counted
 	CodeStation = "count.station" // no such polling station
@@ -39,10 +39,10 @@ const (
 
 var titles = map[Kind]string{First: "选举", Recall: "罢免表决", Again: "重新投票", Tied: "得票相同的重新投票", Second: "另行选举"}
 
-// Title is the kind in Chinese.
+// Title returns the kind in Chinese.
 func (k Kind) Title() string { return titles[k] }
 
-// Ballot is one time that people vote.
+// Ballot is one round of voting.
 type Ballot struct {
 	N        int                 `json:"n"` // from 1
 	Kind     Kind                `json:"kind"`
@@ -54,7 +54,7 @@ type Ballot struct {
 	Round    int                 `json:"round,omitempty"` // how often its sheets were set aside, to count again
 }
 
-// Contests is what the paper asks.
+// Contests returns the offices and candidates on the ballot paper.
 func (b Ballot) Contests() []rules.Contest {
 	if b.Tie != nil {
 		return []rules.Contest{{Office: b.Tie.Office, Seats: b.Tie.Seats, Candidates: b.Tie.Names}}
@@ -62,14 +62,14 @@ func (b Ballot) Contests() []rules.Contest {
 	return b.Election.Contests
 }
 
-// Result is what a ballot came to.
+// Result is the result of a ballot.
 type Result struct {
 	Sheet rules.CountSheet `json:"sheet"`          // all stations together
 	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
 	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
 	Excess []string             `json:"excess,omitempty"`
 	Result rules.ElectionResult `json:"result"`
-	// Open is what the next ballot is about, before any further nomination; empty: none follows.
+	// Open holds the contests of the next ballot, before any further nomination. It is empty if no ballot follows.
 	Open   []rules.Contest `json:"open,omitempty"`
 	Women  []string        `json:"women,omitempty"`
 	Barred []string        `json:"barred,omitempty"`
@@ -79,14 +79,16 @@ type Result struct {
 	At       time.Time `json:"at"`
 }
 
-// Held is how far the voting of a case has come: its last ballot with its sheets, and the last result, which may be of an earlier one.
+// Held is the voting progress of a case: its last ballot with the sheets, and the last result, which may be that of
+// an earlier ballot.
 type Held struct {
 	Ballot Ballot
 	Sheets []Sheet
 	Result *Result
 }
 
-// Turnout is how many ballots were given out and came back. While people count, it is that of the stations whose sheets are agreed on.
+// Turnout returns how many ballot papers were issued and returned. During the count it covers only stations whose
+// sheets are agreed.
 func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
@@ -99,13 +101,13 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 	return issued, returned, stations
 }
 
-// Entry is what one person read from the paper of a polling station.
+// Entry is one person's transcription of a polling station's count sheet.
 type Entry struct {
 	By    string           `json:"by"`
 	Name  string           `json:"name"`
 	At    time.Time        `json:"at"`
 	Count rules.CountSheet `json:"count"`
-	// Women are those among others than the candidates whom ballots name (另选他人).
+	// Women lists the women among the write-in candidates (另选他人).
 	Women []string `json:"women,omitempty"`
 }
 
@@ -116,12 +118,12 @@ type Sheet struct {
 	Second  *Entry `json:"second,omitempty"`
 }
 
-// Agreed tells whether two people have entered the same.
+// Agreed reports whether two people have entered the same.
 func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter takes one person's reading. Whoever has entered the sheet enters it anew; nobody enters both.
+// Enter adds one person's entry (double entry). It replaces that person's earlier entry; nobody can make both.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	switch {
 	case s.Agreed():
@@ -136,14 +138,14 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 	return s, nil
 }
 
-// Difference is a number that two people have read differently.
+// Difference is a number that two people entered differently.
 type Difference struct {
 	What   string `json:"what"` // 主任 张三 赞成
 	First  int64  `json:"first"`
 	Second int64  `json:"second"`
 }
 
-// Differences lists the numbers on which the two readings differ; nil while there is only one.
+// Differences returns the numbers on which the two entries differ, or nil while there is only one.
 func (s Sheet) Differences() []Difference {
 	if s.First == nil || s.Second == nil {
 		return nil
@@ -194,8 +196,8 @@ func figures(e Entry, known spellings) []figure {
 	return all
 }
 
-// HandsOut refuses to note who collects a ballot paper at a station that has none to give, or whose poll is closed: two people have agreed on
-// what came out of its box.
+// HandsOut returns an error unless a station may issue ballot papers: it must belong to the ballot, and its poll must
+// not be closed by an agreed count sheet or a result.
 func (b Ballot) HandsOut(station string, sheets []Sheet) error {
 	if err := b.has(station); err != nil {
 		return err
@@ -213,7 +215,7 @@ func (b Ballot) has(station string) error {
 	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)
 }
 
-// Check finds what cannot be on a sheet of this ballot.
+// Check validates a station's count sheet against this ballot.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
 	if err := b.has(station); err != nil {
 		return err
@@ -253,7 +255,7 @@ func (b Ballot) Ready(sheets []Sheet) error {
 	return nil
 }
 
-// Next is the ballot that the result of this one asks for.
+// Next returns the follow-up ballot that this one's result requires.
 func (b Ballot) Next(kind Kind) Ballot {
 	next := Ballot{N: b.N + 1, Kind: kind, Election: b.Election, Stations: b.Stations}
 	switch kind {
@@ -271,21 +273,21 @@ func (b Ballot) Next(kind Kind) Ballot {
 
 // Reader reads counts.
 type Reader interface {
-	// ElectionBallots are those of a case, in order.
+	// ElectionBallots returns the ballots of a case, in order.
 	ElectionBallots(ctx context.Context, number string) ([]Ballot, error)
-	// CountSheets are those of a ballot, by station.
+	// CountSheets returns the sheets of a ballot, by station.
 	CountSheets(ctx context.Context, number string, n int) ([]Sheet, error)
 }
 
-// Store keeps counts.
+// Store persists counts.
 type Store interface {
 	Reader
-	// OpenBallot adds a ballot. The same again changes nothing.
+	// OpenBallot adds a ballot. It is idempotent.
 	OpenBallot(ctx context.Context, number string, b Ballot) error
-	// EnterCount adds one person's reading to the sheet of a station.
+	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
-	// SettleBallot keeps the result of a ballot; nil sets its sheets aside, to count again.
+	// SettleBallot stores the result of a ballot. A nil result sets its sheets aside for a recount.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
-	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. The same again changes nothing.
+	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. It is idempotent.
 	ReopenSheets(ctx context.Context, number string, n, round int) error
 }

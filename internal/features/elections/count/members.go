@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// CountMembers tells how many members a recall or a departure leaves on its committee.
+// CountMembers returns how many members a recall or a departure leaves on its
+// committee.
 func (c *Activities) CountMembers(ctx context.Context, number string) (procedure.Remaining, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {

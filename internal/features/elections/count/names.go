@@ -79,7 +79,7 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	return nil
 }
 
-// RemarkedWriteIns are the names on a sheet that are not on the ballot paper and have a remark in brackets.
+// RemarkedWriteIns returns the names on a sheet that are not on the ballot paper and have a remark in brackets.
 func (b Ballot) RemarkedWriteIns(s rules.CountSheet) (names []string) {
 	for _, o := range s.Offices {
 		for _, v := range o.Votes {
@@ -91,7 +91,7 @@ func (b Ballot) RemarkedWriteIns(s rules.CountSheet) (names []string) {
 	return names
 }
 
-// Renamed is the entry with some names replaced. Lines that are then about one person are added up.
+// Renamed returns the entry with some names replaced. Lines that are then about one person are added up.
 func (e Entry) Renamed(names map[string]string) Entry {
 	if len(names) == 0 {
 		return e
@@ -104,7 +104,7 @@ func (e Entry) Renamed(names map[string]string) Entry {
 	return e
 }
 
-// isCandidate tells whether a name is on the ballot paper.
+// isCandidate reports whether a name is on the ballot paper.
 func (b Ballot) isCandidate(name string) bool {
 	return slices.ContainsFunc(b.Contests(), func(c rules.Contest) bool { return containsName(c.Candidates, name) })
 }

@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a vote among equals settles the ballot
-// on which they were equal. Sheets that are impossible together are refused with CodeResult.
+// Count counts a ballot from the sheets of its stations. former are the ballots before it, in order: a run-off
+// settles the ballot that was tied. Sheets that are impossible together are refused with CodeResult.
 func (b Ballot) Count(former []Ballot, sheets []Sheet, barred []string) (Result, error) {
 	if err := b.Ready(sheets); err != nil {
 		return Result{}, err

@@ -29,11 +29,12 @@ import (
 )
 
 const (
+	// AtStation is the request body of a handout; RefillNumber is the case number of the by-election.
 	AtStation    = `{"station":"第一投票站"}`
 	RefillNumber = "XW-BX-2026-001"
 )
 
-// OnTheDay is an election on its day: who may vote is settled, and nobody has come yet.
+// OnTheDay returns an election on its day: the roll is settled, and nobody has voted yet.
 func OnTheDay(t *testing.T) *servertest.Stored {
 	t.Helper()
 	w := Enrolled(t)
@@ -42,7 +43,7 @@ func OnTheDay(t *testing.T) *servertest.Stored {
 	return w
 }
 
-// Refilling is a by-election after that election, whose roll has not begun.
+// Refilling returns a by-election after that election, without a roll yet.
 func Refilling(t *testing.T) *servertest.Stored {
 	t.Helper()
 	w := OnTheDay(t)
@@ -54,10 +55,11 @@ func Refilling(t *testing.T) *servertest.Stored {
 	return w
 }
 
+// VotersFile is a roll of three people.
 const VotersFile = "姓名,证件号码,居民小组,房号,类别,登记参选\n示例-陈一,990101196103020015,1组,3-1-201,本地户籍,是\n示例-林二,99010119881120002X,1组,3-1-202,非户籍常住,是\n" +
 	"示例-吴四,990101200811230046,2组,5-2-102,本地户籍,是\n"
 
-// Enrolled is an election whose voters' roll was brought.
+// Enrolled returns an election with an imported roll.
 func Enrolled(t *testing.T) *servertest.Stored {
 	t.Helper()
 	w := Electing(t)
@@ -65,15 +67,18 @@ func Enrolled(t *testing.T) *servertest.Stored {
 	return w
 }
 
+// Bring imports a roll through the API as a user.
 func Bring(v *servertest.Stored, t *testing.T, login, number, file string, fields map[string]string) {
 	t.Helper()
 	r := v.As(login).Roll("/elections/"+number+"/roll", "名单.csv", []byte(file), fields)
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 }
 
+// ElectionNumber is the case number of the sample election.
 const ElectionNumber = "XW-XJ-2026-001"
 
-// Electing is a world in which the residents of 槐荫 have voted, and nobody has entered a count sheet yet.
+// Electing returns a world in which the residents of 槐荫 have voted, and nobody has entered a count
+// sheet yet.
 func Electing(t *testing.T) *servertest.Stored {
 	t.Helper()
 	v := servertest.NewStored(t, With)
@@ -95,7 +100,7 @@ func Electing(t *testing.T) *servertest.Stored {
 	return v
 }
 
-// Files has the street begin a case about elections, and returns its number.
+// Files files an election case as the street office, and returns its number.
 func Files(v *servertest.Stored, t *testing.T, kind procedure.Kind, prefix string, form, facts any) string {
 	t.Helper()
 	pack, err := rules.Load(election.PackID)
@@ -117,7 +122,8 @@ func Files(v *servertest.Stored, t *testing.T, kind procedure.Kind, prefix strin
 	return stored.Case
 }
 
-// Tallying is who opens and counts the first ballot, as the workflow would.
+// Tallying returns the activities and the input with which the workflow would open and count the first
+// ballot.
 func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Opening) {
 	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
 	require.NoError(t, err)
@@ -131,7 +137,7 @@ func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Open
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
 
-// CountSheet is a count sheet of the only station. Somebody who was no candidate has votes too.
+// CountSheet returns the request body of the only station's count sheet. It includes a write-in.
 func CountSheet(returned int) string {
 	raw, _ := json.Marshal(electionapi.CountInput{Station: "第一投票站", Women: []string{"丙"}, Count: rules.CountSheet{Issued: 80, Returned: int64(returned), Offices: []rules.OfficeCount{
 		{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: 50}, {Name: "乙", For: 20}}},

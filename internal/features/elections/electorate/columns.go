@@ -85,7 +85,8 @@ var spec = func() table.Spec {
 	return s
 }()
 
-// Template is an empty roll to fill in and import, as "xlsx" or "csv".
+// Template returns an empty roll to fill in and import. format is "xlsx" or
+// "csv".
 func Template(format string) ([]byte, error) {
 	guides := make([]table.Guide, len(columns))
 	for i, c := range columns {

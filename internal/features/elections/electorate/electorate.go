@@ -1,5 +1,5 @@
-// Package electorate keeps the voters' roll (选民名单) of an election: who may vote, read from the tables that people bring, corrected person by
-// person, and settled before anybody votes. How somebody voted never comes here.
+// Package electorate maintains the voters' roll (选民名单) of an election: it is imported from tables, corrected
+// person by person, and settled before anybody votes. It never holds how anybody voted.
 package electorate
 
 import (
@@ -30,10 +30,10 @@ const (
 
 var kindWords = map[Kind]string{Local: "本地户籍", Resident: "非户籍常住", Worker: "社区工作者"}
 
-// Label is the kind in Chinese.
+// Label returns the kind in Chinese.
 func (k Kind) Label() string { return kindWords[k] }
 
-// Elector is one person on the roll. The day of birth is looked at when the roll is read, and not kept.
+// Elector is one person on the roll. The date of birth is checked on import and not stored.
 type Elector struct {
 	No    string `json:"no"`   // 0001
 	Name  string `json:"name"` // as written
@@ -45,7 +45,7 @@ type Elector struct {
 	Prints
 }
 
-// Prints are the digests by which a person is found on two rolls. They need a key, and tell nobody a number.
+// Prints are the keyed digests by which a person is matched across rolls. They do not reveal the identity number.
 type Prints struct {
 	Number string `json:"number,omitempty" hidden:"true"` // of the complete number; empty: it was masked
 	Shown  string `json:"shown,omitempty" hidden:"true"`  // of the name and of what a masked number shows
@@ -60,7 +60,7 @@ func printed(key identity.Key, name string, n identity.Number) Prints {
 	return p
 }
 
-// Same tells whether two entries are one person, as far as their numbers tell.
+// Same reports whether two entries are the same person, as far as their numbers show.
 func (p Prints) Same(o Prints) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.Number == o.Number
@@ -68,16 +68,16 @@ func (p Prints) Same(o Prints) bool {
 	return p.Shown == o.Shown
 }
 
-// Roll is where the roll of an election stands.
+// Roll is the state of an election's roll.
 type Roll struct {
 	Version int  `json:"version"` // 0: none was brought
 	Voters  int  `json:"voters"`
 	Settled bool `json:"settled"` // it counts, and nobody changes it any more
-	// Anonymous: its period is over, and who was on it is erased.
+	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
 }
 
-// Edition is a state of the roll. A correction makes a new one; none is ever changed.
+// Edition is an immutable version of the roll. A correction creates a new one.
 type Edition struct {
 	Version     int       `json:"version"`
 	Fingerprint string    `json:"fingerprint" doc:"hex SHA-256 over the voters: see Fingerprint"`
@@ -101,7 +101,7 @@ type Twice struct {
 	Community string `json:"community"` // unit
 }
 
-// Appeal is what somebody says against the roll (申诉).
+// Appeal is an objection to the roll (申诉).
 type Appeal struct {
 	ID       string     `json:"id"`
 	Who      string     `json:"who"`
@@ -115,7 +115,7 @@ type Appeal struct {
 	By       string     `json:"by,omitempty"`
 }
 
-// Place is where a roll belongs: what other rolls are looked through for the same people.
+// Place identifies a roll's community and election day, which determine the rolls that are searched for duplicates.
 type Place struct {
 	District  string `json:"district"`
 	Community string `json:"community"`
@@ -129,7 +129,7 @@ type Former struct {
 	Voters int    `json:"voters"`
 }
 
-// Filter chooses voters.
+// Filter selects voters.
 type Filter struct {
 	Group string
 	Text  string // part of a name, a home or a number
@@ -138,51 +138,52 @@ type Filter struct {
 // Reader reads rolls. An election without one has the zero Roll.
 type Reader interface {
 	Electorate(ctx context.Context, number string) (Roll, error)
-	// ElectorateVersions are those of a roll, newest first.
+	// ElectorateVersions returns the versions of a roll, newest first.
 	ElectorateVersions(ctx context.Context, number string) ([]Edition, error)
-	// ElectorateGroups are the groups of the newest version, in the order in which its voters stand.
+	// ElectorateGroups returns the groups of the newest version, in voter order.
 	ElectorateGroups(ctx context.Context, number string) ([]ResidentGroup, error)
-	// RollVoters are those of the newest version, by number, after one.
+	// RollVoters returns a page of the newest version's voters, by number.
 	RollVoters(ctx context.Context, number string, f Filter, after string, limit int) ([]Elector, error)
 	// OnRolls finds people on the newest rolls of other communities of the district that elect within a year of the same day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
-	// Namesakes are the voters of the newest version who have one of some names, as Called compares them, by number.
+	// Namesakes returns the voters of the newest version who have one of the names, compared with Called, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error)
-	// RollObjections are those to a roll, oldest first.
+	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
-	// FormerRoll is the one by which a community voted last before a day; the zero value: there is none here.
+	// FormerRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.
 	FormerRoll(ctx context.Context, number string, p Place) (Former, error)
-	// Compositions are those of the newest rolls of some cases. Cases without a roll are left out.
+	// Compositions returns the composition of each case's newest roll. Cases without a roll are omitted.
 	Compositions(ctx context.Context, numbers []string) (map[string]Composition, error)
-	// Handouts are the ballot papers that some voters have collected, by their numbers.
+	// Handouts returns the ballot papers that the given voters have collected, by voter number.
 	Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]Handout, error)
-	// Attendance is who has collected a ballot paper, by the roll that stood then.
+	// Attendance returns how many have collected a ballot paper, against the roll of that time.
 	Attendance(ctx context.Context, number string, ballot int) (Attendance, error)
-	// Came is how many papers were collected in each ballot of some cases.
+	// Came returns how many papers were collected in each ballot of the cases.
 	Came(ctx context.Context, numbers []string) (map[string]map[int]int, error)
 }
 
-// Store keeps rolls. Every write is whole or not at all; a settled roll refuses them with CodeSettled.
+// Store persists rolls. Every write is atomic. A settled roll refuses writes with CodeSettled.
 type Store interface {
 	Reader
-	// BringElectorate stores a roll anew. The newest version again, as after a cut connection, adds none.
+	// BringElectorate stores an imported roll as a new version. Importing the newest version again, as in a retry,
+	// adds none.
 	BringElectorate(ctx context.Context, number string, p Place, voters []Elector, v Edition) (Edition, error)
 	// CorrectElectorate strikes voters off the newest version and adds others, who get the next numbers.
 	CorrectElectorate(ctx context.Context, number string, strike []string, add []Elector, v Edition) (Edition, error)
-	// SettleElectorate makes the newest version the one that counts, and tells how many may vote; 0: no roll was brought.
+	// SettleElectorate finalizes the newest version and returns the number of voters, or 0 if no roll was imported.
 	SettleElectorate(ctx context.Context, number string) (int64, error)
 	// ReopenElectorate lets a settled roll be changed again: it is verified anew for a later election day.
 	ReopenElectorate(ctx context.Context, number string) error
 	AddRollObjection(ctx context.Context, number string, o Appeal) (Appeal, error)
 	AnswerRollObjection(ctx context.Context, number string, o Appeal) error
-	// HandOut notes that a voter has collected a ballot paper. Told twice by the same person, it is one; anybody else is refused with
-	// CodeHandout, because nobody gets a second paper.
+	// HandOut records that a voter collected a ballot paper. It is idempotent for the same official; anybody else
+	// gets CodeHandout, because no voter gets a second paper.
 	HandOut(ctx context.Context, number string, h Handout) (Handout, error)
-	// TakeBackHandout takes a mistake back: the voter of h has not come. By, Name and At are those of whoever says so.
+	// TakeBackHandout undoes a handout that was recorded by mistake. By, Name and At identify who undoes it.
 	TakeBackHandout(ctx context.Context, number string, h Handout) error
 }
 
-// Codes of refusals.
+// Error codes.
 const (
 	CodeNone      = "electorate.none"      // no roll, or no such voter
 	CodeSettled   = "electorate.settled"   // the roll counts already
@@ -194,8 +195,8 @@ const (
 	CodeHandout   = "electorate.handout"   // a second ballot paper, or one before the roll is settled
 )
 
-// Ready refuses to settle a roll while an objection has no answer, or somebody is on the roll of another community too (art. 16). Page and
-// case both ask it. An election without a roll of its own has nothing to settle.
+// Ready refuses to settle a roll while an objection has no answer, or somebody is on the roll of another community
+// too (art. 16). Both the API and the workflow use it. An election without a roll of its own has nothing to settle.
 func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	roll, err := r.Electorate(ctx, number)
 	if err != nil || roll.Version == 0 || roll.Settled {
@@ -218,7 +219,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 // eachPage is how many voters are held in memory at a time where all are looked through.
 const eachPage = 2000
 
-// Pages are all voters of a roll, some thousand at a time.
+// Pages iterates over all voters of a roll, in pages.
 func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, error] {
 	return func(yield func([]Elector, error) bool) {
 		for after := ""; ; {
@@ -247,10 +248,11 @@ func OnOthers(ctx context.Context, r Reader, number string, p Place) ([]Twice, e
 	return all, nil
 }
 
-// Called is a name as it is compared with others.
+// Called normalizes a name for comparison.
 func Called(name string) string { return identity.BareName(name) }
 
-// Number gives the voters of a new roll their numbers, in the order of groups and homes: whoever goes from door to door finds them so.
+// Number assigns numbers to the voters of a new roll, sorted by group and home, which is the order of door-to-door
+// visits.
 func Number(voters []Elector) {
 	type place struct{ group, home string }
 	order := make(map[string]place, len(voters))
@@ -271,11 +273,12 @@ func Number(voters []Elector) {
 	}
 }
 
-// No writes the n-th number of a roll. As texts, numbers are in their order.
+// No formats the n-th voter number, zero-padded so that numbers sort as text.
 func No(n int) string { return fmt.Sprintf("%05d", n) }
 
-// Fingerprint is what the notice prints of a roll: the hex SHA-256 over its voters as JSON, one a line, in the order of their numbers, after
-// the line «gongzhi voters 1». The digests of people are not part of it, so that whoever has the roll can reckon it.
+// Fingerprint returns the hash of a roll that its notice prints: the hex SHA-256 of the line "gongzhi voters 1"
+// followed by the voters as JSON, one per line, sorted by number. It excludes the keyed digests, so that anybody with
+// the roll can recompute it.
 func Fingerprint(voters []Elector) string {
 	lines := make([][]byte, len(voters))
 	for i, v := range voters {

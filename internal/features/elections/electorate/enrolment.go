@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Enrolment is one person who is added to a roll (补登), as he would stand in a table.
+// Enrolment is one person added to a roll (补登), with the fields of a table row.
 type Enrolment struct {
 	Name  string `json:"name" minLength:"1" maxLength:"30"`
 	ID    string `json:"id" minLength:"1" maxLength:"60" doc:"complete: it is compared, and then the day of birth is hidden"`
@@ -19,7 +19,7 @@ type Enrolment struct {
 	Since string `json:"since,omitempty" maxLength:"10" doc:"of a worker: since when he works here"`
 }
 
-// Voter judges a person by the rules of the table. Who may not vote is refused with the reason.
+// Voter validates the person by the rules of an import. If the person may not vote, the error gives the reason.
 func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	cells := make([]table.Cell, len(columns))
 	for col, text := range map[int]string{

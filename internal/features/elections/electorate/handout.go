@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Handout is a ballot paper that a voter has collected (领票), himself or through whoever votes for him. What is written on it never comes here.
+// Handout records that a voter collected a ballot paper (领票), in person or by proxy. It never holds what is written
+// on the paper.
 type Handout struct {
 	Ballot  int       `json:"ballot"` // which vote of the case, from 1
 	No      string    `json:"no"`     // of the voter on the roll
@@ -21,11 +22,11 @@ type Attendance struct {
 	Voters int               `json:"voters"`
 	Came   int               `json:"came"`
 	Groups []GroupAttendance `json:"groups" doc:"the lowest share first"`
-	// Stations is how many each polling station has handed out.
+	// Stations is the number of papers that each polling station issued.
 	Stations map[string]int `json:"-"`
 }
 
-// GroupAttendance is that of a group of residents.
+// GroupAttendance is the attendance of one group of residents.
 type GroupAttendance struct {
 	ResidentGroup
 	Came int `json:"came"`
@@ -38,7 +39,7 @@ type HandedOut struct {
 	Came      int
 }
 
-// NewAttendance puts together who is on a roll and who has come. A group with a lower share stands before others.
+// NewAttendance combines a roll's groups with the papers issued. Groups with a lower turnout come first.
 func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 	t := Attendance{Groups: make([]GroupAttendance, len(groups)), Stations: map[string]int{}}
 	at := map[string]int{}
@@ -57,7 +58,7 @@ func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 	return t
 }
 
-// Lower compares two shares, came of voters, without dividing.
+// Lower compares the ratios came/voters and otherCame/otherVoters without dividing.
 func Lower(came, voters, otherCame, otherVoters int) int {
 	return cmp.Compare(came*otherVoters, otherCame*voters)
 }

@@ -13,16 +13,16 @@ import (
 	"gongzhi/rules"
 )
 
-// Occasion is what a roll is read for.
+// Occasion holds the parameters for reading a roll.
 type Occasion struct {
-	Day     calendar.Date // election day, to which ages and months of work are reckoned
+	Day     calendar.Date // election day, to which ages and months of work are computed
 	Mode    rules.ElectionMode
 	Months  int64             // of work here that a community worker needs
 	Key     identity.Key      // under which people are found on two rolls: one for all elections of a district
 	Answers map[string]string // to the questions of an earlier reading, by their IDs
 }
 
-// Report is what an import would bring. Reading stores nothing.
+// Report is the result of reading a roll file. Nothing is stored.
 type Report struct {
 	Voters    []Elector        `json:"-"` // numbered
 	Rows      int              `json:"rows"`
@@ -42,7 +42,7 @@ type Excluded struct {
 	Why   string `json:"why"`
 }
 
-// BadRow is one thing that is wrong with one row.
+// BadRow is one validation error in one row.
 type BadRow struct {
 	Sheet  string `json:"sheet,omitempty"`
 	Row    int    `json:"row"`

@@ -9,15 +9,16 @@ import (
 	"gongzhi/internal/table"
 )
 
-// Traits are what is reported of voters (统计). They come from columns that a table need not have: what it does not say is empty, and nobody
-// guesses it.
+// Traits are the voter attributes used in statistics (统计). Their columns are optional; a missing value stays empty
+// and is never guessed.
 type Traits struct {
 	Sex    string `json:"sex,omitempty"`    // female or male
 	Party  string `json:"party,omitempty"`  // member of the Communist Party, or none
 	People string `json:"people,omitempty"` // minority or han
 }
 
-// Composition is how many voters are women, Party members and of a minority (少数民族), and of how many nobody has said it.
+// Composition counts the voters who are women, Party members and of an ethnic minority (少数民族), and for each trait
+// those for whom it is unknown.
 type Composition struct {
 	Voters                         int
 	Women, Party, Minority         int

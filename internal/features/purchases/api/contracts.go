@@ -26,12 +26,12 @@ type contractsInput struct {
 	ContractFilter
 }
 
-// ContractFilter chooses contracts.
+// ContractFilter selects contracts.
 type ContractFilter struct {
 	Unit string `query:"unit" maxLength:"32" doc:"buyer or community, with everything below it"`
 }
 
-// ContractView is one contract with everything that was written down about it.
+// ContractView is one contract with all its ledger entries.
 type ContractView struct {
 	ID          string                 `json:"id"`
 	Terms       contracts.Terms        `json:"terms"`
@@ -87,7 +87,7 @@ type ContractAccount struct {
 	Fen     int64             `json:"fen"`
 }
 
-// ContractLine is one entry of the book.
+// ContractLine is one entry of the contract's ledger.
 type ContractLine struct {
 	Seq   int                 `json:"seq"`
 	What  string              `json:"what"`
@@ -98,7 +98,7 @@ type ContractLine struct {
 	Undo  bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
 }
 
-// ContractRights is what the session may write down.
+// ContractRights is which entries the session may add.
 type ContractRights struct {
 	Buy   bool `json:"buy" doc:"everything"`
 	Serve bool `json:"serve" doc:"records of service"`
@@ -106,7 +106,7 @@ type ContractRights struct {
 
 var serving = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// sees tells whether the session may see what concerns some units.
+// sees reports whether the session may see what concerns some units.
 func (s *Service) sees(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	return slices.ContainsFunc(codes, func(code string) bool {
 		return slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {

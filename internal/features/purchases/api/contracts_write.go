@@ -13,7 +13,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ContractEntry is one thing to write into the book of a contract: exactly one of the parts.
+// ContractEntry is a request to add an entry to a contract's ledger. Exactly one field is set.
 type ContractEntry struct {
 	Work       *contracts.Work       `json:"work,omitempty"`
 	Acceptance *contracts.Acceptance `json:"acceptance,omitempty"`

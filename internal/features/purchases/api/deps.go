@@ -29,7 +29,8 @@ type Deps struct {
 	Bidding   bidding.Safe
 	Contracts contracts.Store
 	Outbox    Outbox
-	// Channels are the ways of reaching people that are set up. Post sends one message by mail or SMS at once; nil: neither is set up.
+	// Channels are the configured notification channels. Post sends one email or SMS synchronously; it is nil if
+	// neither is configured.
 	Channels []notify.Channel
 	Post     func(ctx context.Context, way notify.Channel, p notify.Parcel) error
 	Proxies  rest.Proxies
@@ -64,10 +65,10 @@ func (s *Service) Module() module.Module {
 // Reader is the part of the store that this package reads.
 type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
-	// Calendar gives the calendar of a version; the empty version is the current one.
+	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
-	// CaseDesk is a case with its tasks and stages, as of one moment.
+	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
@@ -76,7 +77,7 @@ type Reader interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 }
 
-// Outbox takes messages to officials. One whose source and holder it has already is ignored.
+// Outbox queues messages to officials. Tell is idempotent by source and holder.
 type Outbox interface {
 	Tell(ctx context.Context, list []notify.Message) error
 }

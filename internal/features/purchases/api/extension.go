@@ -11,7 +11,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// servesPurchase tells whether a procedure takes offers or leads to a contract.
+// servesPurchase reports whether a procedure takes offers or leads to a contract.
 func (s *Service) servesPurchase(p procedure.Procedure) bool {
 	switch s.Cases.Intakes[p.Kind].(type) {
 	case procedure.Tenderer, procedure.Contractor, procedure.Settler:

@@ -15,7 +15,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// CaseOffers is what suppliers have handed in for a purchase. Until the offers are opened nobody learns even how many there are.
+// CaseOffers lists the offers submitted for a purchase. Until they are opened, even their number is secret.
 type CaseOffers struct {
 	State  string        `json:"state" enum:"none,sealed,open" doc:"none: suppliers were not invited; or the session does not open offers"`
 	Until  *time.Time    `json:"until,omitempty" doc:"when offers can be opened"`
@@ -25,7 +25,7 @@ type CaseOffers struct {
 	Former []FormerOffer `json:"former,omitempty" doc:"those that were replaced or taken back before the opening"`
 }
 
-// FormerOffer is an offer that no longer stood when the others were opened. Nobody learns what it said.
+// FormerOffer is an offer that was replaced or withdrawn before the opening. Its content is never disclosed.
 type FormerOffer struct {
 	Print    string    `json:"print" doc:"that of the supplier's receipt"`
 	At       time.Time `json:"at"`

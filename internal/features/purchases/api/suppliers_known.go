@@ -16,7 +16,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// KnownSupplier is a supplier as those who buy see him.
+// KnownSupplier is a supplier as buyers see it.
 type KnownSupplier struct {
 	ID      string        `json:"id"`
 	Code    string        `json:"code" doc:"统一社会信用代码"`
@@ -28,7 +28,7 @@ type KnownSupplier struct {
 	Mandate *MandateView  `json:"mandate,omitempty" doc:"his last 授权委托书"`
 }
 
-// MandateView is a mandate with what was found.
+// MandateView is a mandate with the result of its review.
 type MandateView struct {
 	ID      string     `json:"id"`
 	Name    string     `json:"name" doc:"of the file"`
@@ -80,7 +80,8 @@ type verdictInput struct {
 	Body    MandateVerdict
 }
 
-// MandateVerdict says whether a supplier acts for his organisation.
+// MandateVerdict is an official's decision on whether an account acts for its
+// organisation.
 type MandateVerdict struct {
 	Confirmed bool   `json:"confirmed"`
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed: the supplier reads it"`

@@ -175,7 +175,7 @@ type letterInput struct {
 	Body   LetterJudgement
 }
 
-// LetterJudgement is what the buyer adds to a letter.
+// LetterJudgement is the buyer's assessment of a letter.
 type LetterJudgement struct {
 	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }

@@ -36,7 +36,7 @@ type tenderView struct {
 	last    procedure.TenderRound
 }
 
-// Paper is what is handed in.
+// Paper returns the name of the document that suppliers submit.
 func (t tenderView) Paper() string {
 	if t.Call != nil {
 		return "项目申报书"
@@ -44,7 +44,7 @@ func (t tenderView) Paper() string {
 	return "响应文件"
 }
 
-// Most is what one project of a call may ask for, in yuan.
+// Most formats the maximum that one project of a call may request, in yuan.
 func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
 
 // receiptView is the receipt of one's own offer.

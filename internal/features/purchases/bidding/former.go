@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Former is an offer that was replaced or taken back: that it was there, and nothing of what it said.
+// Former records that an offer was replaced or withdrawn, without its content.
 type Former struct {
 	Bidder      string // stands for the supplier within the round
 	At          time.Time
@@ -20,7 +20,7 @@ type Former struct {
 	Files       []byte    // their keys, sealed; nil once they are deleted, or where there were none
 }
 
-// Keep is for how long the files of such an offer stay.
+// Keep returns how long the files of a replaced or withdrawn offer are retained.
 func Keep() (time.Duration, error) {
 	pack, err := rules.Load("purchase")
 	return time.Duration(pack.Values()["former_offers"]) * 24 * time.Hour, err
@@ -43,7 +43,7 @@ func (k Key) sealFiles(bidder string, files []File) ([]byte, error) {
 	return k.lock(Round{}).Seal("files "+bidder, padded(text)), nil
 }
 
-// Formers are the offers of a supplier that no longer stand, by the place of the round in the list.
+// Formers returns a supplier's replaced and withdrawn offers, by index in rounds.
 func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map[int][]Former, error) {
 	at, bidders, err := s.bidders(ctx, rounds, supplier)
 	if err != nil {
@@ -57,7 +57,7 @@ func (s Safe) Formers(ctx context.Context, rounds []Round, supplier string) (map
 	return all, err
 }
 
-// Replaced are all offers of a round that no longer stood when it ended. Before its end it refuses.
+// Replaced returns all replaced and withdrawn offers of a round. It refuses before the round's deadline.
 func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -70,7 +70,8 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Former, error) {
 	return s.Store.FormerOffersOf(ctx, round)
 }
 
-// Clear deletes the files of former offers whose time has come, and tells how many offers it was. That these were there stays on record.
+// Clear deletes the files of former offers whose retention is over, and returns the number of offers. Their records
+// are kept.
 func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	due, err := s.Store.UnclearedOffers(ctx, s.Clock)
 	if err != nil {

@@ -25,7 +25,7 @@ type Letter struct {
 // Key is the id of the command that files the letter as a case. No request can use it, so the letter is filed once.
 func (l Letter) Key() string { return "letter." + l.ID }
 
-// Content is the letter as a procedure reads it.
+// Content returns the letter in the form that a procedure reads.
 func (l Letter) Content() procedure.Letter {
 	return procedure.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
 }
@@ -33,7 +33,7 @@ func (l Letter) Content() procedure.Letter {
 // MaxLetters is how many letters a supplier may write about one purchase.
 const MaxLetters = 20
 
-// Check refuses a letter that says nothing, and gives it its id: the same letter sent twice is one.
+// Check validates a letter and sets its id from its content, so that sending it twice is idempotent.
 func (l Letter) Check() (Letter, error) {
 	if !slices.Contains(procedure.LetterAbouts, l.About) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")

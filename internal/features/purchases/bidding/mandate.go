@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Mandate is a letter with the seal of an organisation (授权委托书): somebody acts for it. An official compares it with the account.
+// Mandate is a letter of authorisation (授权委托书) with an organisation's seal. An official compares it with the
+// account.
 type Mandate struct {
 	ID       string    `json:"id"`
 	Supplier string    `json:"supplier"` // id
@@ -20,7 +21,7 @@ type Mandate struct {
 	Verdicts []Verdict `json:"verdicts,omitempty"` // the last one counts
 }
 
-// Verdict is what an official has found.
+// Verdict is the result of an official's review of a mandate.
 type Verdict struct {
 	Confirmed bool      `json:"confirmed"`
 	Why       string    `json:"why,omitempty"`
@@ -28,7 +29,7 @@ type Verdict struct {
 	At        time.Time `json:"at"`
 }
 
-// Trust is whether a supplier is known to act for his organisation.
+// Trust is the verification state of a supplier's authority to act for its organisation.
 type Trust string
 
 // The states of trust, in the order in which an account goes through them.
@@ -39,7 +40,7 @@ const (
 	Distrust  Trust = "refused"
 )
 
-// Trust is what a mandate has come to; that of a supplier is that of his last one.
+// Trust returns the mandate's verification state. A supplier's state is that of its last mandate.
 func (m Mandate) Trust() Trust {
 	switch {
 	case m.ID == "":
@@ -52,7 +53,7 @@ func (m Mandate) Trust() Trust {
 	return Distrust
 }
 
-// Last is the verdict that counts; the zero value: there is none.
+// Last returns the verdict in force, or the zero value if there is none.
 func (m Mandate) Last() Verdict {
 	if len(m.Verdicts) == 0 {
 		return Verdict{}
@@ -60,7 +61,7 @@ func (m Mandate) Last() Verdict {
 	return m.Verdicts[len(m.Verdicts)-1]
 }
 
-// Judge adds a verdict. The same again changes nothing.
+// Judge adds a verdict. Repeating the last verdict changes nothing.
 func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	v.Why = strings.TrimSpace(v.Why)
 	if !v.Confirmed && v.Why == "" || utf8.RuneCountInString(v.Why) > 200 {
@@ -73,8 +74,9 @@ func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	return m, nil
 }
 
-// MayOffer refuses an offer of somebody who has not shown that he acts for the organisation. A mandate that nobody has looked at yet is enough:
-// a supplier does not depend on how quickly an official is. Offers that were accepted before stay valid whatever becomes of it.
+// MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough, so
+// that a supplier does not depend on how quickly an official works. Offers already accepted stay valid whatever the
+// review finds.
 func (t Trust) MayOffer() error {
 	switch t {
 	case Unproven:

@@ -9,15 +9,16 @@ import (
 	"gongzhi/rules"
 )
 
-// Round is where offers of a purchase are handed in. A purchase that begins anew has another one.
+// Round is one bidding round of a purchase. A purchase that starts again has a new one.
 type Round struct {
 	Case string
 	No   int // from 1
-	// Until is the moment at which offers are opened: one that comes then is late.
+	// Until is the deadline, at which offers are opened. An offer that arrives exactly then is
+	// late.
 	Until time.Time
 }
 
-// Offer is what a supplier hands in (响应文件). The price is in fen.
+// Offer is a supplier's bid (响应文件). The price is in fen.
 type Offer struct {
 	Supplier  Supplier  `json:"supplier"`
 	Price     int64     `json:"price"`
@@ -26,11 +27,11 @@ type Offer struct {
 	Statement string    `json:"statement"`
 	Files     []File    `json:"files"`
 	At        time.Time `json:"at"` // it came, by the clock of the database
-	// Fingerprint is that of the receipt.
+	// Fingerprint is the same as on the receipt.
 	Fingerprint string `json:"-"`
 }
 
-// File is a file of an offer. What the place of the files keeps of it is sealed too.
+// File is a file of an offer. Its content is encrypted in the blob store.
 type File struct {
 	Name string `json:"name"`
 	Type string `json:"type"`
@@ -38,7 +39,8 @@ type File struct {
 	Key  string `json:"key"` // under which the sealed content is kept
 }
 
-// Receipt says that an offer came, and when. Whoever opens the offers sees the same fingerprint.
+// Receipt confirms that an offer arrived, and when. Whoever opens the offers sees the same
+// fingerprint.
 type Receipt struct {
 	At          time.Time
 	Fingerprint string
@@ -47,7 +49,7 @@ type Receipt struct {
 // maxStatement is how long the words of an offer are; whatever is longer belongs into a file.
 const maxStatement = 5000
 
-// Check refuses what is no offer.
+// Check validates the price and the statement.
 func (o Offer) Check() error {
 	if err := rules.CheckMoney("报价", o.Price); err != nil {
 		return procedure.Errorf(procedure.Invalid, CodePrice, "%s。", strings.TrimSuffix(err.Error(), "。"))
@@ -60,7 +62,7 @@ func (o Offer) Check() error {
 	return nil
 }
 
-// ReadYuan is rules.ReadYuan with the refusal of an offer.
+// ReadYuan is rules.ReadYuan with this package's error code.
 func ReadYuan(typed string) (int64, error) {
 	fen, err := rules.ReadYuan(typed)
 	if err != nil {

@@ -19,7 +19,7 @@ const (
 	maxName  = 60
 )
 
-// ReadLines reads a budget as people type it: a line for each, with the sum at its end.
+// ReadLines parses a typed budget: one item per line, with the amount at the end.
 func ReadLines(typed string) (all []Line, err error) {
 	for text := range strings.Lines(typed) {
 		words := strings.Fields(strings.NewReplacer("：", " ", ":", " ", "\t", " ").Replace(text))
@@ -40,8 +40,8 @@ func ReadLines(typed string) (all []Line, err error) {
 	return all, nil
 }
 
-// Proposes returns an offer as the answer to a call. It refuses a project without a name, one that asks for more than the call grants, and a budget
-// whose lines do not make the sum.
+// Proposes validates an offer as a proposal for a call and returns it normalized. It refuses a project without a
+// name, one that asks for more than the call grants, and a budget whose lines do not add up to the sum.
 func (o Offer) Proposes(c procedure.Call) (Offer, error) {
 	if c.Social && !o.Supplier.Social() {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
@@ -63,5 +63,6 @@ func (o Offer) Proposes(c procedure.Call) (Offer, error) {
 	return o, nil
 }
 
-// Social tells whether a supplier is a social organisation: the first sign of the code is who has registered it, 5 for civil affairs (GB 32100-2015).
+// Social reports whether a supplier is a social organisation. The first character of its code names the registering
+// authority, 5 for civil affairs (GB 32100-2015).
 func (s Supplier) Social() bool { return strings.HasPrefix(s.Code, "5") }

@@ -12,15 +12,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// Blobs keeps contents under their hash.
+// Blobs is a content-addressed blob store.
 type Blobs interface {
 	Put(ctx context.Context, key string, content []byte, contentType string) error
 	Open(ctx context.Context, key string) (io.ReadCloser, error)
-	// Delete deletes one; there may be none.
+	// Delete removes a blob. A missing one is not an error.
 	Delete(ctx context.Context, key string) error
 }
 
-// Safe takes offers, and opens them when their time has come. There is no other way to read one.
+// Safe stores offers encrypted, and decrypts them only after their round's deadline. The API has no other way to read
+// one.
 type Safe struct {
 	Store Store
 	Blobs Blobs // of the files; a safe without them hands out none
@@ -29,7 +30,7 @@ type Safe struct {
 	Keep  time.Duration             // see Keep
 }
 
-// Put seals an offer and hands it in, in place of the supplier's former one. The files of an offer that is refused are deleted.
+// Put encrypts and stores an offer, replacing the supplier's earlier one. The files of a refused offer are deleted.
 func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
@@ -64,7 +65,7 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body)}, nil
 }
 
-// Drop takes the offer of a supplier back.
+// Drop withdraws a supplier's offer.
 func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -74,7 +75,7 @@ func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	return s.Store.DropOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Keep: s.Keep}, s.Clock)
 }
 
-// Receipts are those of a supplier, by the place of the round in the list.
+// Receipts returns a supplier's receipts, by index in rounds.
 func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (map[int]Receipt, error) {
 	at, bidders, err := s.bidders(ctx, rounds, supplier)
 	if err != nil {
@@ -88,7 +89,7 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 	return all, err
 }
 
-// Open opens the offers of a round, in the order in which they came. Before its end it refuses.
+// Open decrypts the offers of a round, in order of arrival. It refuses before the round's deadline.
 func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -108,7 +109,7 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	return offers, nil
 }
 
-// PutFile seals a file of an offer and keeps it.
+// PutFile encrypts and stores a file of an offer.
 func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string, content []byte) (File, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -123,7 +124,7 @@ func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string,
 	return f, nil
 }
 
-// File opens a file of an offer that Open has given.
+// File decrypts a file of an offer that Open returned.
 func (s Safe) File(ctx context.Context, r Round, o Offer, f File) ([]byte, error) {
 	sealed, err := s.Blobs.Open(ctx, f.Key)
 	if err != nil {

@@ -12,10 +12,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Key is what offers are sealed with: whoever reads the database, or a copy of it, learns neither what was offered nor by whom.
+// Key encrypts offers at rest, so that the database or a copy of it reveals neither what was offered nor by whom.
 type Key seal.Key
 
-// Keys are those of an installation. A purchase keeps the one under which it was filed; the empty number has one too.
+// Keys returns the key of a purchase, which keeps the one under which it was filed across key rotations. The empty
+// number has a key too.
 type Keys interface {
 	Of(ctx context.Context, number string) (Key, error)
 }
@@ -40,8 +41,8 @@ func (k Key) name(r Round, who string) string {
 // lock is that of a round.
 func (k Key) lock(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
-func (k Key) open(r Round, whose string, sealed []byte) ([]byte, error) {
-	content, ok := k.lock(r).Open(whose, sealed)
+func (k Key) open(r Round, owner string, sealed []byte) ([]byte, error) {
+	content, ok := k.lock(r).Open(owner, sealed)
 	if !ok {
 		return nil, broken()
 	}
@@ -52,7 +53,7 @@ func broken() error {
 	return procedure.Errorf(procedure.Conflict, CodeBroken, "有一份响应文件打不开：它在数据库里被改动过，或者系统换了密钥。请联系系统管理员，用备份核对（政府采购法第四十二条：采购文件不得变造）。")
 }
 
-// step hides how long an offer is: a price with one digit more must not show.
+// step is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
 const step = 1024
 
 // sealOffer seals an offer.
@@ -80,7 +81,8 @@ func (k Key) openOffer(r Round, bidder string, sealed []byte) (o Offer, err erro
 	return o, nil
 }
 
-// Fingerprint is over what is kept: it tells nothing of what was offered, and any change of it shows.
+// Fingerprint returns the hash of an encrypted offer. It reveals nothing of the content, and changes if the
+// ciphertext does.
 func Fingerprint(sealed []byte) string {
 	sum := sha256.Sum256(sealed)
 	return hex.EncodeToString(sum[:16])

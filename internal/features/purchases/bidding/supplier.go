@@ -1,4 +1,4 @@
-// Package bidding is what suppliers (供应商) do by themselves: they register, and hand in sealed offers for purchases.
+// Package bidding implements self-service for suppliers (供应商): registration, and sealed offers for purchases.
 package bidding
 
 import (
@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Codes of the refusals of this package. They are stable: pages and the API hand them on.
+// Error codes. They are stable, and the pages and the API expose them.
 const (
 	CodeCode       = "supplier.code"       // 统一社会信用代码
 	CodeRegistered = "supplier.registered" // the code has an account already
@@ -34,7 +34,7 @@ const (
 	CodeBroken = "offer.broken" // it was changed in the database, or the installation has another secret
 )
 
-// Supplier is somebody who may hand in offers.
+// Supplier is an account that may submit offers.
 type Supplier struct {
 	ID      string
 	Code    string // 统一社会信用代码
@@ -46,7 +46,7 @@ type Supplier struct {
 	Notice  int       // version of the notice about personal data that was shown before
 }
 
-// ReadCode reads a code as people type it, and refuses one whose last sign does not fit the others.
+// ReadCode normalizes a typed credit code and validates its check character.
 func ReadCode(typed string) (string, error) {
 	code, valid := identity.CreditCode(typed)
 	switch {
@@ -58,7 +58,7 @@ func ReadCode(typed string) (string, error) {
 	return code, nil
 }
 
-// Check refuses a supplier who cannot be reached, and returns him as he is kept.
+// Check validates a supplier's code and contact details, and returns it normalized.
 func (s Supplier) Check() (Supplier, error) {
 	var err error
 	if s.Code, err = ReadCode(s.Code); err != nil {
@@ -99,7 +99,7 @@ func line(typed, title string, most int) (string, error) {
 	return text, nil
 }
 
-// control tells whether a character has no place in a text.
+// control reports whether a character has no place in a text.
 func control(r rune) bool {
 	return r < ' ' && r != '\n' && r != '\t' || r == 0x7f || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
 }

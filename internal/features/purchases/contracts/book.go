@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Book is a contract as its entries have left it.
+// Book is the state of a contract, folded from its entries.
 type Book struct {
 	Terms
 	Stages   []Stage           `json:"stages"`
@@ -21,13 +21,13 @@ type Book struct {
 	Freed    int64             `json:"freed,omitempty"` // budget that a termination has given back
 	closing  *closing          // nil: the final sum is not fixed
 
-	// Head is the hash of the last entry, which covers all of them. Broken is the first entry that was changed behind the program's back; it and
-	// what follows are left out; 0: none. The store knows both.
+	// Head is the hash of the last entry, which covers all earlier ones. Broken is the number of the first entry that
+	// was altered in the database, or 0; it and the later entries are left out. The store sets both.
 	Head   string `json:"head"`
 	Broken int    `json:"broken,omitempty"`
 }
 
-// Stage is how far a milestone has come.
+// Stage is the progress of a milestone.
 type Stage struct {
 	Milestone
 	Supplement string        `json:"supplement,omitempty"` // number of the contract that added it
@@ -36,19 +36,20 @@ type Stage struct {
 	Paid       int64         `json:"paid"`
 	PayBy      calendar.Date `json:"pay_by,omitzero"` // of what is not paid; zero: nothing is owed
 	Served     int64         `json:"served"`
-	// What the communities have written down of those who receive the service: an acceptance begins with it.
+	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance starts
+	// from them.
 	Asked     int64   `json:"asked,omitempty"`
 	Satisfied int64   `json:"satisfied,omitempty"`
 	Heard     []Heard `json:"heard,omitempty"`
 }
 
-// Heard is what people in a community say of a service.
+// Heard is one community's feedback on a service.
 type Heard struct {
 	Community string `json:"community"`
 	Opinion   string `json:"opinion"`
 }
 
-// ItemState is an item with the last verdict on it; empty: nobody has judged it.
+// ItemState is an item with its last verdict, which is empty until it is assessed.
 type ItemState struct {
 	Item
 	Verdict Verdict `json:"verdict,omitempty"`
@@ -56,19 +57,20 @@ type ItemState struct {
 	Taken   int64   `json:"taken"` // what is owed for it
 }
 
-// Settled tells whether nothing is left to accept.
+// Settled reports whether nothing is left to accept.
 func (s Stage) Settled() bool {
 	return !slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.open() })
 }
 
-// stopped tells whether an item was given up unaccepted.
+// stopped reports whether an item was given up unaccepted.
 func (s Stage) stopped() bool {
 	return slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict == Stopped })
 }
 
 func (i ItemState) open() bool { return i.Verdict == "" || i.Verdict == Rework }
 
-// Fold makes the book of some entries. What was admitted once is not judged anew: limits may have changed since.
+// Fold builds a book from its entries. It does not validate them again, because limits may have changed since they
+// were accepted.
 func Fold(entries []Entry) (*Book, error) {
 	b := &Book{}
 	for i, e := range entries {
@@ -80,8 +82,8 @@ func Fold(entries []Entry) (*Book, error) {
 	return b, nil
 }
 
-// Add judges an entry and returns the book with it. The same entry again gives the book as it is, and added is false. A refusal leaves b as
-// it was.
+// Add validates an entry and returns the book with it. It is idempotent: for a known entry it returns b and added is
+// false. A refusal leaves b unchanged.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !b.Entries[i].same(e) {
@@ -97,7 +99,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	return next, err == nil, err
 }
 
-// same tells whether two entries say the same, whoever writes them when.
+// same reports whether two entries say the same, whoever writes them when.
 func (e Entry) same(o Entry) bool {
 	e.Seq, e.By, e.At = o.Seq, o.By, o.At
 	one, err := json.Marshal(e)
@@ -243,7 +245,7 @@ func (b *Book) bond(kind BondKind) Bond {
 	return Bond{}
 }
 
-// PaidIn is what was paid in a year.
+// PaidIn returns the amount paid in a year.
 func (b *Book) PaidIn(year int) (fen int64) {
 	for i, e := range b.Entries {
 		if e.Payment != nil && e.Payment.Day.Year == year && !b.Undone(i+1) {
@@ -253,7 +255,7 @@ func (b *Book) PaidIn(year int) (fen int64) {
 	return fen
 }
 
-// FundsOf is the budget of a year.
+// FundsOf returns the budget of a year.
 func (b *Book) FundsOf(year int) (fen int64) {
 	for _, f := range b.Funds {
 		if f.Year == year {
@@ -277,17 +279,18 @@ func (b *Book) available(year int) int64 {
 	return own + b.FundsOf(year-1) - b.Drawn(year-1)
 }
 
-// Undone tells whether a payment was taken back.
+// Undone reports whether a payment was reversed.
 func (b *Book) Undone(seq int) bool {
 	return slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Undo != nil && e.Undo.Seq == seq })
 }
 
-// Undoable tells whether an entry is a payment or a return that can be taken back. A settlement or a termination counts on those before it.
+// Undoable reports whether an entry is a payment or a return that can be reversed. Those before a settlement or a
+// termination cannot, because it depends on them.
 func (b *Book) Undoable(seq int) bool {
 	return b.Entries[seq-1].movesMoney() && !b.Undone(seq) && (b.closing == nil || seq > b.closing.seq)
 }
 
-// Refund is how a deposit was given back; its day is zero while it is held.
+// Refund returns the refund of a deposit. Its day is zero while the deposit is held.
 func (b *Book) Refund(kind BondKind) Refund {
 	for _, e := range b.Entries {
 		if e.Refund != nil && e.Refund.Kind == kind {
@@ -297,10 +300,10 @@ func (b *Book) Refund(kind BondKind) Refund {
 	return Refund{Kind: kind}
 }
 
-// Returned is the day on which a deposit was given back; zero: it is still held.
+// Returned returns the day on which a deposit was refunded, or zero while it is held.
 func (b *Book) Returned(kind BondKind) calendar.Date { return b.Refund(kind).Day }
 
-// Finished tells whether everything is accepted, paid and given back.
+// Finished reports whether everything is accepted, paid and given back.
 func (b *Book) Finished() bool {
 	return b.Balances[Open] == 0 && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Back() == 0
 }

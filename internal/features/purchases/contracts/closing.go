@@ -13,14 +13,15 @@ type closing struct {
 	payBy calendar.Date // of what is still paid or comes back
 }
 
-// Return is money that was paid beyond the final sum and has come back. It goes where it came from: nobody spends it again here.
+// Return is a repayment of money paid beyond the final sum. It goes back to its source and cannot be spent again
+// under this contract.
 type Return struct {
 	Fen     int64         `json:"fen"`
 	Day     calendar.Date `json:"day"`
 	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"收款凭证号"`
 }
 
-// Back is what was paid beyond the final sum, and has not come back yet.
+// Back returns the overpayment beyond the final sum that is not repaid yet.
 func (b *Book) Back() int64 {
 	if b.closing == nil || b.Void {
 		return 0

@@ -31,11 +31,11 @@ func (b *Book) checkVoucher(e Entry, year int) error {
 	return nil
 }
 
-// Numbered tells whether an entry brings a number that must be unique among the contracts of its buyer.
+// Numbered reports whether an entry brings a number that must be unique among the contracts of its buyer.
 func (e Entry) Numbered() bool { return e.Agreed != nil || e.voucher() != nil }
 
-// CheckUnique refuses an entry whose contract number or voucher stands in this book, which is another one of the same buyer. Vouchers are
-// numbered anew each year.
+// CheckUnique refuses an entry whose contract number or voucher occurs in this book, which is another one of the same
+// buyer. Vouchers are numbered anew each year.
 func (b *Book) CheckUnique(e Entry) error {
 	switch {
 	case b.Void || len(b.Entries) == 0:

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Entry is one thing that was written into the book of a contract. Exactly one of the pointers is set.
+// Entry is one entry of a contract's book. Exactly one of the pointers is set.
 type Entry struct {
 	Seq int             `json:"seq"` // from 1
 	Key string          `json:"key"` // of the request: the same again changes nothing
@@ -56,7 +56,7 @@ const (
 
 var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收", Stopped: "不再履行"}
 
-// Title is the verdict in Chinese.
+// Title returns the verdict in Chinese.
 func (v Verdict) Title() string { return verdictTitles[v] }
 
 // Judged is the verdict on one item.
@@ -86,18 +86,19 @@ type Payment struct {
 	Voucher   string        `json:"voucher" minLength:"1" maxLength:"60" doc:"支付凭证号"`
 }
 
-// Undo takes back a payment or a return that was written by mistake (冲销). Both stay in the book.
+// Undo reverses a payment or a return that was entered by mistake (冲销). Both entries stay in the
+// book.
 type Undo struct {
 	Seq int    `json:"seq"`
 	Why string `json:"why" minLength:"1" maxLength:"500"`
 }
 
-// Void takes back a contract that was registered by mistake (作废). Its number may be used again.
+// Void cancels a contract that was registered by mistake (作废). Its number may be used again.
 type Void struct {
 	Why string `json:"why" minLength:"1" maxLength:"500"`
 }
 
-// Supplement is a contract on more of the same (补充合同).
+// Supplement is a supplementary contract (补充合同) for more of the same service.
 type Supplement struct {
 	Number    string        `json:"number" minLength:"1" maxLength:"60"`
 	Signed    calendar.Date `json:"signed"`
@@ -120,7 +121,7 @@ type Refund struct {
 	Why  string        `json:"why,omitempty" maxLength:"500" doc:"of what is kept: which breach, and what the contract says of it"`
 }
 
-// What is a short Chinese name of the entry.
+// What returns a short Chinese name of the entry.
 func (e Entry) What() string {
 	switch {
 	case e.Agreed != nil:

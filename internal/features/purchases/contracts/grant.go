@@ -7,7 +7,8 @@ import (
 
 // A grant (公益创投) is paid before anybody knows what the work costs. Once it is over its expenses are settled: the rest is paid, or comes back.
 
-// Settlement is what of the expenses is recognised (结算). From here on only that is owed, whatever was agreed and accepted.
+// Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was
+// agreed and accepted.
 type Settlement struct {
 	Spent int64         `json:"spent" doc:"fen that are recognised"`
 	Day   calendar.Date `json:"day"`
@@ -15,7 +16,7 @@ type Settlement struct {
 	PayBy calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 
-// Unsettled tells whether it is a grant whose expenses nobody has settled.
+// Unsettled reports whether it is a grant whose expenses nobody has settled.
 func (b *Book) Unsettled() bool { return b.Channel == rules.Grant && !b.Void && b.closing == nil }
 
 // settle ends what was agreed: nothing is left to accept, and the last instalment is what is still due.

@@ -1,7 +1,7 @@
 package contracts
 
-// Account is an account of the ledger. They come in pairs: what is written into one is taken from another, so that all of them together are
-// always zero.
+// Account is an account of the double-entry ledger. Every posting debits one account and credits another, so the
+// balances always sum to zero.
 type Account string
 
 // The accounts. The first of each pair is never below zero.
@@ -21,7 +21,7 @@ var accountTitles = map[Account]string{
 	Funds: "可用预算", Granted: "财政安排", Open: "合同未验收", Owed: "已验收待付", Claim: "合同义务", Paid: "已支付", Held: "代管保证金", Given: "承接单位交存", Forfeit: "违约扣留",
 }
 
-// Title is the account in Chinese.
+// Title returns the account in Chinese.
 func (a Account) Title() string { return accountTitles[a] }
 
 // Posting is money that one entry moves from an account to another.

@@ -5,7 +5,7 @@ import "gongzhi/rules"
 // PackID is the rule pack of purchases.
 const PackID = "purchase"
 
-// Limits is what the law says of the money of a contract.
+// Limits holds the legal limits on a contract's amounts and periods.
 type Limits struct {
 	rules.PurchaseRule
 	PayWithin, PayMost int   // days from acceptance: when the contract says nothing, and at most
@@ -15,7 +15,7 @@ type Limits struct {
 	GrantMonths        int   // the longest term of a grant
 }
 
-// LoadLimits reads them.
+// LoadLimits reads the limits from the rule packs.
 func LoadLimits() (Limits, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// FromPurchase is what a purchase knows of the terms. Whoever registers the contract adds the rest.
+// FromPurchase returns the terms that a purchase has established. Whoever registers the contract adds the rest.
 func FromPurchase(number string, c procedure.SignedContract) Terms {
 	t := Terms{Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode}, Budget: c.Budget,
 		Signed: c.Signed, Term: c.Term, Funds: []Fund{}, Milestones: []Milestone{}}
@@ -36,7 +36,7 @@ func firstYear(c procedure.SignedContract) int {
 	return max(year, c.Signed.Year)
 }
 
-// ForCase is what the purchase is told that has led to the contract.
+// ForCase returns the state of the book as the contract's purchase case reads it.
 func (b *Book) ForCase() *procedure.ContractBook {
 	told := &procedure.ContractBook{Signed: b.Signed}
 	for i, s := range b.Stages {

@@ -134,7 +134,7 @@ type Publication struct {
 
 var methods = map[rules.Channel]string{rules.Tender: "open", rules.Talks: "selective", rules.Negotiation: "selective", rules.SoleSource: "direct", rules.BelowLimit: "limited", rules.Grant: "selective"}
 
-// Release is the contract as open data.
+// Release returns the contract as open data.
 func (b *Book) Release(id string, p Publication) Release {
 	buyer, supplier := ocdsRef{b.Unit, p.Buyer}, ocdsRef{b.Provider.Code, b.Provider.Name}
 	last := b.Entries[len(b.Entries)-1]

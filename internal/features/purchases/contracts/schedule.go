@@ -44,10 +44,10 @@ var schedule = table.Spec{
 	},
 }
 
-// Template is an empty schedule to fill in, as an .xlsx.
+// Template returns an empty schedule as an .xlsx file.
 func Template() ([]byte, error) { return table.Template(schedule, guides, "xlsx") }
 
-// Schedule is what a file says of the milestones of a contract. Nothing is stored.
+// Schedule is the result of reading a contract's milestones from a file. Nothing is stored.
 type Schedule struct {
 	Milestones []Milestone      `json:"milestones"`
 	Sum        int64            `json:"sum"`
@@ -55,7 +55,7 @@ type Schedule struct {
 	Questions  []table.Question `json:"questions"` // what only a person can tell; nothing is read while one is open
 }
 
-// Fault is what is wrong with a row of a schedule.
+// Fault is a validation error in a row of a schedule.
 type Fault struct {
 	Sheet  string `json:"sheet,omitempty"`
 	Row    int    `json:"row"`
@@ -64,7 +64,7 @@ type Fault struct {
 	Why    string `json:"why"`
 }
 
-// ReadSchedule reads milestones from a table. answers are those to the questions of an earlier reading.
+// ReadSchedule reads milestones from a table. answers resolve the questions of an earlier Schedule.
 func ReadSchedule(name string, content []byte, answers map[string]string) (Schedule, error) {
 	t, err := table.Read(name, content, schedule, answers)
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *Schedule) add(row table.Row) (col int, why string) {
 	}
 	text := func(col int) string { return row.Cells[col].Text }
 	if text(colItem) == "" && strings.HasPrefix(text(colName), "合计") {
-		return 0, "" // the sum is reckoned
+		return 0, "" // the sum is computed
 	}
 	last := len(s.Milestones) - 1
 	name := text(colName)

@@ -29,10 +29,10 @@ type Summary struct {
 	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
 }
 
-// Of tells whether this is the contract in force of a case.
+// Of reports whether this is the contract in force of a case.
 func (s Summary) Of(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
 
-// Summary sums the book up.
+// Summary returns the contract's row for lists.
 func (b *Book) Summary(id string) Summary {
 	s := Summary{ID: id, Number: b.Number, Title: b.Title, Unit: b.Unit, Communities: b.Communities, Case: b.Case, Provider: b.Provider.Name, Signed: b.Signed,
 		Until: b.Term.Until, Owed: b.Balances[Owed], Paid: b.Balances[Paid], Finished: b.Finished(), Void: b.Void}
@@ -64,16 +64,17 @@ func (b *Book) Summary(id string) Summary {
 
 // Reader reads contracts.
 type Reader interface {
-	// Contracts are all of them, the last signed first.
+	// Contracts returns all contracts, most recently signed first.
 	Contracts(ctx context.Context) ([]Summary, error)
-	// Contract is one of them. It refuses with CodeNone.
+	// Contract returns the book of a contract, or CodeNone.
 	Contract(ctx context.Context, id string) (*Book, error)
 }
 
-// Store keeps contracts.
+// Store persists contracts.
 type Store interface {
 	Reader
-	// WriteContract adds an entry to the book of a contract, or begins the book when the entry agrees on terms. The same entry again changes
-	// nothing. It refuses what the book does not admit, and a number or a voucher that the buyer has used (Book.CheckUnique).
+	// WriteContract appends an entry to a contract's book; an entry with Agreed creates the book. It is idempotent.
+	// It refuses an entry that the book does not accept, and a contract number or voucher that the buyer has already
+	// used (Book.CheckUnique).
 	WriteContract(ctx context.Context, id string, e Entry, l Limits, today calendar.Date) (*Book, error)
 }

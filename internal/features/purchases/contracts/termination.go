@@ -34,7 +34,7 @@ var groundTitles = map[Ground]string{
 	Annulled:       "质疑或者投诉成立，合同被撤销",
 }
 
-// Title is the ground in Chinese, with its article; empty: there is no such ground.
+// Title returns the ground in Chinese with its article, or "" for an unknown ground.
 func (g Ground) Title() string { return groundTitles[g] }
 
 // Termination ends a contract early (解除). Items that were not accepted stop, accepted ones are still paid, and an advance is set off against
@@ -47,7 +47,7 @@ type Termination struct {
 	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 
-// Termination is how the contract was ended early; nil: it was not.
+// Termination returns the contract's early termination, or nil.
 func (b *Book) Termination() *Termination {
 	for _, e := range b.Entries {
 		if e.Termination != nil {
@@ -71,7 +71,7 @@ func (b *Book) worth() (accepted, advances int64) {
 	return accepted, advances
 }
 
-// Terminable tells whether the contract can still be ended early. A grant is settled instead.
+// Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
 	return b.Channel != rules.Grant && !b.Void && b.Balances[Open] > 0
 }

@@ -1,5 +1,6 @@
-// Package contracts keeps what a contract on services (政府购买服务合同) has come to: what was agreed, what was done and accepted, and what was
-// paid. It is a book of entries that only grows; everything on a page is folded from them. Money is integers of fen.
+// Package contracts tracks the performance of a service contract (政府购买服务合同): what was agreed, done, accepted
+// and paid. A contract is an append-only book of entries, and all displayed state is folded from them. Amounts are
+// integers in fen.
 package contracts
 
 import (
@@ -14,7 +15,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Codes of refusals. Limits of the law are refused with the codes of package rules.
+// Error codes. Violations of legal limits use the codes of package rules.
 const (
 	CodeNone      = "contract.none"      // no such contract
 	CodeNumber    = "contract.number"    // the buyer has a contract of that number
@@ -55,7 +56,7 @@ type Terms struct {
 	Milestones  []Milestone   `json:"milestones" minItems:"1" maxItems:"40"`
 }
 
-// Provider is who does the work.
+// Provider is the organisation that performs the contract.
 type Provider struct {
 	Name string `json:"name" minLength:"1" maxLength:"120"`
 	Code string `json:"code" minLength:"18" maxLength:"18" doc:"统一社会信用代码"`
@@ -79,7 +80,7 @@ const (
 
 var bondTitles = map[BondKind]string{BidBond: "投标保证金", PerformanceBond: "履约保证金"}
 
-// Title is the deposit in Chinese.
+// Title returns the deposit in Chinese.
 func (k BondKind) Title() string { return bondTitles[k] }
 
 // Bond is a deposit that the buyer holds.
@@ -93,19 +94,19 @@ type Bond struct {
 type Milestone struct {
 	Name string        `json:"name" minLength:"1" maxLength:"60"`
 	Due  calendar.Date `json:"due"`
-	// Advance: paid by its day without an acceptance, because the contract says so (预付款).
+	// Advance means that it is paid by its day without an acceptance, as the contract provides (预付款).
 	Advance bool   `json:"advance,omitempty"`
 	Items   []Item `json:"items" minItems:"1" maxItems:"60"`
 }
 
-// Item is what is accepted one by one.
+// Item is the smallest part of a milestone that is accepted separately.
 type Item struct {
 	Name     string `json:"name" minLength:"1" maxLength:"200"`
 	Standard string `json:"standard,omitempty" maxLength:"200" doc:"by which it is judged"`
 	Fen      int64  `json:"fen"`
 }
 
-// Sum is the price of the milestone.
+// Sum returns the price of the milestone.
 func (m Milestone) Sum() (fen int64) {
 	for _, i := range m.Items {
 		fen += i.Fen
@@ -151,7 +152,8 @@ func first(errs ...error) error {
 	return nil
 }
 
-// Check refuses terms that the law does not admit, or that do not fit together. maxPayDays is how many days a contract may allow for payment.
+// Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a contract
+// may allow.
 func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	for _, text := range []struct{ is, name string }{{t.Number, "合同编号"}, {t.Title, "合同名称"}, {t.Item, "采购品目"}, {t.Provider.Name, "承接单位"}} {
 		if strings.TrimSpace(text.is) == "" {

@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Line says in one Chinese sentence what an entry wrote. place names a community by its code.
+// Line describes an entry in one Chinese sentence. place returns the name of a community by
+// its code.
 func (b *Book) Line(e Entry, place func(code string) string) string {
 	yuan, on := rules.Yuan, calendar.Date.Long
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
@@ -78,7 +79,7 @@ func (b *Book) accepted(a Acceptance) string {
 	return fmt.Sprintf("%s验收“%s”：%s。服务对象 %d 人参加，%d 人满意：%s", a.Day.Long(), s.Name, strings.Join(items, "，"), a.Asked, a.Satisfied, a.Opinion)
 }
 
-// Due is something that must be done by a day.
+// Due is an obligation with a deadline.
 type Due struct {
 	Day  string `json:"day"`
 	What string `json:"what"`
@@ -86,7 +87,7 @@ type Due struct {
 	Note string `json:"note,omitempty"` // what it costs that it is late
 }
 
-// Dues are what is to be done, and by when.
+// Dues returns the contract's open obligations.
 func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 	list := []Due{}
 	if b.Void {

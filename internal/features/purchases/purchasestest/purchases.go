@@ -25,7 +25,7 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// ContractBody is a contract as the console sends it, with changes.
+// ContractBody returns a contract as the console sends it, with the given fields overridden.
 func ContractBody(t *testing.T, change map[string]any) string {
 	t.Helper()
 	raw, err := json.Marshal(AContract("HT-1"))
@@ -39,7 +39,7 @@ func ContractBody(t *testing.T, change map[string]any) string {
 	return string(raw)
 }
 
-// Registered is a world in which a street has a contract.
+// Registered returns a world in which a street has a contract, and the contract's id.
 func Registered(t *testing.T) (*servertest.World, string) {
 	t.Helper()
 	w := New(t)
@@ -52,10 +52,13 @@ func registers(w *servertest.World) string {
 	return servertest.Read[purchaseapi.ContractView](w.T, w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
 }
 
+// AcceptedAll is the request body that accepts the first milestone in full.
 const AcceptedAll = `{"acceptance":{"milestone":1,"day":"2026-09-20","items":[{"item":1,"verdict":"passed"}],"asked":20,"satisfied":19,"opinion":"菜可以再软一些"}}`
 
+// Bought is the case number of the sample purchase.
 const Bought = "XW-ZR-2026-014" // the case of the world, as a purchase
 
+// Sunny is a valid credit code of a supplier.
 const Sunny = "91350100M000100Y43"
 
 // inviting is the intake of a procedure for which suppliers hand in offers.
@@ -78,7 +81,7 @@ type Market struct {
 	Tender *procedure.Tender
 }
 
-// Invites makes a purchase of the case of the world.
+// Invites turns the world's sample case into a purchase that accepts offers.
 func Invites(w *servertest.World) Market {
 	tender := &procedure.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
 		Rounds: []procedure.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
@@ -93,14 +96,14 @@ func Invites(w *servertest.World) Market {
 	return m
 }
 
-// Opens lets the moment come, and the workflow ask for the opening.
+// Opens advances the clock to the deadline and marks the round as opened.
 func (m Market) Opens() {
 	m.At(m.Tender.Rounds[0].Until)
 	m.Tender.Rounds[0].Opened, m.Tender.Rounds[0].Taking = true, false
 	m.Happens()
 }
 
-// Happens lets the record of the purchase grow.
+// Happens increments the case's sequence number, as a new event would.
 func (m Market) Happens() {
 	defer m.Lock()()
 	kase := m.CaseRows[Bought]
@@ -108,17 +111,19 @@ func (m Market) Happens() {
 	m.CaseRows[Bought] = kase
 }
 
+// At sets case time.
 func (m Market) At(moment time.Time) {
 	defer m.Lock()()
 	m.Clock = procedure.Clock{Since: m.Now, At: moment, Speed: 1}
 }
 
-// Browser is a supplier's.
+// Browser is a supplier's HTTP client. It keeps its cookie.
 type Browser struct {
 	M      Market
 	Cookie string
 }
 
+// Send sends a request with a body of the content type kind.
 func (b *Browser) Send(method, path string, body string, kind string, heads ...string) *httptest.ResponseRecorder {
 	b.M.T.Helper()
 	r := httptest.NewRequestWithContext(b.M.T.Context(), method, path, strings.NewReader(body))
@@ -140,11 +145,12 @@ func (b *Browser) Send(method, path string, body string, kind string, heads ...s
 	return rec
 }
 
+// Post submits a URL-encoded form.
 func (b *Browser) Post(path string, form url.Values) *httptest.ResponseRecorder {
 	return b.Send(http.MethodPost, path, form.Encode(), "application/x-www-form-urlencoded")
 }
 
-// Offers hands in an offer with files, by name.
+// Offers submits an offer. Each file is given as name:content.
 func (b *Browser) Offers(price, statement string, files ...string) *httptest.ResponseRecorder {
 	b.M.T.Helper()
 	return b.Sends("/gys/cg/"+Bought+"/offer", map[string]string{"price": price, "statement": statement}, files...)
@@ -169,11 +175,12 @@ func (b *Browser) Sends(path string, fields map[string]string, files ...string) 
 	return b.Send(http.MethodPost, path, body.String(), w.FormDataContentType())
 }
 
+// Registration returns a valid registration form for a credit code.
 func Registration(code string) url.Values {
 	return url.Values{"code": {code}, "name": {"示例-供应商" + code[:2]}, "contact": {"示例-岑联"}, "phone": {"010-5550100"}, "password": {servertest.Password}, "again": {servertest.Password}}
 }
 
-// Registers is a supplier who has shown his mandate.
+// Registers registers a supplier, uploads its mandate and returns its browser.
 func (m Market) Registers(code string) *Browser {
 	m.T.Helper()
 	b := &Browser{M: m}
@@ -188,7 +195,7 @@ func (b *Browser) Writes(about, points string) *httptest.ResponseRecorder {
 	return b.Post("/gys/cg/"+Bought+"/letter", url.Values{"about": {about}, "points": {points}})
 }
 
-// Proven is a world with a supplier whose mandate waits, under names that a path can say.
+// Proven adds a supplier with a pending mandate, under fixed ids that a test path can use.
 func Proven(w *servertest.World) {
 	m := bidding.Mandate{ID: "MANDATE", Supplier: "SUPPLIER", Name: "授权.txt", Type: "text/plain", Size: 6, SHA256: "mandate", At: w.Now}
 	who := bidding.Supplier{ID: "SUPPLIER", Code: "SUPPLIER", Name: "示例-暖阳", Contact: "示例-岑联", Phone: "13800000000", At: w.Now}

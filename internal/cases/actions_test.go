@@ -14,7 +14,7 @@ import (
 	"gongzhi/procedure/consent"
 )
 
-// TestOffers is the table of all actions: who, in which state, may do what, and why not.
+// TestActions is the table of all actions: who, in which state, may do what, and why not.
 func TestActions(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 9, 20, 9, 0, 0, 0, time.UTC)

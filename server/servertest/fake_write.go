@@ -136,6 +136,7 @@ func (f *Fake) SaveCalendarYear(context.Context, calendar.YearTable) error { ret
 // item does.
 type Intake struct{}
 
+// Check implements procedure.Intake.
 func (Intake) Check(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
 	c := procedure.Check{Findings: []procedure.Finding{{Level: "ok", Code: "list.clear", Message: "不在负面清单"}}, Money: &procedure.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000}}
 	if bytes.Contains(form, []byte("扫码率")) {
@@ -144,6 +145,7 @@ func (Intake) Check(_ context.Context, form []byte, _ procedure.Filer, _ time.Ti
 	return c, nil
 }
 
+// File implements procedure.Intake.
 func (Intake) File(_ context.Context, _ []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	return procedure.Filing{District: who.District, Facts: []byte(`{}`)}, "摸底登记", nil
 }

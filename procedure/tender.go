@@ -1,17 +1,10 @@
 package procedure
 
 import (
-	"encoding/json"
 	"time"
 
 	"gongzhi/calendar"
 )
-
-// Tenderer is an Intake whose cases take offers of suppliers (采购).
-type Tenderer interface {
-	// Tender is what suppliers are told of a case, by the application as it stands and the record of the case.
-	Tender(form []byte, events []Event) (Tender, error)
-}
 
 // Tender is an invitation to hand in offers.
 type Tender struct {
@@ -60,55 +53,6 @@ func (t Tender) Last() *TenderRound {
 	return &t.Rounds[len(t.Rounds)-1]
 }
 
-// TenderSteps are the stages by which the record of a case tells how far its rounds have come.
-type TenderSteps struct {
-	Invites string // its answer invites suppliers
-	Changes string // its answer publishes a change of the documents
-	Opens   string // it asks for the offers to be opened
-	Ends    string // it begins when a round has come to nothing before; empty: none does
-}
-
-// Rounds reads them. until is when the last one ends by the application as it stands; zero: nobody knows yet.
-func (s TenderSteps) Rounds(events []Event, until time.Time) (all []TenderRound, err error) {
-	var r *TenderRound
-	for _, e := range events {
-		switch e.Type {
-		case TaskAnswered:
-			var p Answered
-			if err := json.Unmarshal(e.Data, &p); err != nil {
-				return nil, err
-			}
-			if p.Stage == s.Invites && p.Answer == Publish {
-				all = append(all, TenderRound{From: e.At, Taking: true})
-				r = &all[len(all)-1]
-			}
-			if r != nil && (p.Stage == s.Invites || p.Stage == s.Changes) {
-				r.Papers = append(r.Papers, e.Files...)
-			}
-		case TaskOpened:
-			var p Opened
-			if err := json.Unmarshal(e.Data, &p); err != nil {
-				return nil, err
-			}
-			if r == nil || p.Stage != s.Opens && (s.Ends == "" || p.Stage != s.Ends) {
-				continue
-			}
-			if p.Stage == s.Opens && !r.Opened {
-				r.Opened, r.Until = true, e.At
-			}
-			r.Taking = false
-		case CaseClosed:
-			if r != nil {
-				r.Taking = false
-			}
-		}
-	}
-	if r != nil && !until.IsZero() {
-		r.Until = until
-	}
-	return all, nil
-}
-
 // LetterAbout is what a supplier asks about, or challenges.
 type LetterAbout string
 
@@ -153,20 +97,3 @@ type Letter struct {
 
 // Supplier is no post: it is the role in which a supplier files a letter on its own pages.
 const Supplier Role = "supplier"
-
-// SupplierActor is a supplier whose letter becomes a case of the buying unit. No login can be its User.
-func SupplierActor(code, name, unit string) Actor {
-	return Actor{User: "@supplier-" + code, Name: name, Unit: unit, Role: Supplier}
-}
-
-// The first stage of a 质疑 that came online.
-const (
-	LetterReceipt   = "receipt"   // the buyer registers a timely one
-	LetterDismissal = "dismissal" // the buyer tells the sender that it is too late or too early
-)
-
-// Correspondent is a Tenderer that has the letters of suppliers answered in cases of their own.
-type Correspondent interface {
-	// Registration is the application by which a letter is registered.
-	Registration(l Letter) (Kind, json.RawMessage, error)
-}

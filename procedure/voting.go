@@ -75,36 +75,11 @@ func Extended(cal *calendar.Calendar, closes time.Time, days int) (calendar.Dead
 // LastMoment is the last one that still belongs to a window: it ends at 24:00 of its last day, which is 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
 
-// PollNotices is an Intake that writes the notices of its votes before they are published, in the words of the case that will publish them.
-type PollNotices interface {
-	// Paper is what the next answer to a stage publishes, with that answer; nil where it publishes nothing, or nothing yet.
-	Paper(f Filing, stage string, on Hanging) (*Posted, Answer, error)
-	// Schedule is for how long the notice of the vote stands, and then the vote is open.
-	Schedule(f Filing) (Schedule, error)
-}
-
 // Announcer is an Intake that writes the notices of its answers before they are published, in the words of the case that will publish
 // them. A Writer adds whom they name.
 type Announcer interface {
 	// Announce are the notices that an answer to a stage publishes, in their order, by the facts as the answer leaves them.
 	Announce(facts []byte, stage string, answer Answer, on Hanging) ([]Posted, error)
-}
-
-// Numbered is an Intake whose notices are a numbered set.
-type Numbered interface {
-	// Series is the whole set, in the order in which it hangs.
-	Series(facts []byte) ([]Issue, error)
-}
-
-// Issue is one notice of a numbered set, whether or not it is published yet.
-type Issue struct {
-	What  string `json:"what"` // as Posted.What
-	No    string `json:"no,omitempty"`
-	Title string `json:"title"`
-	By    string `json:"by"`
-	Stage string `json:"stage,omitempty"` // whose answer publishes it; empty: the filing does
-	Step  string `json:"-"`               // of the plan (DayStep.Key) on which it is due
-	If    string `json:"if,omitempty"`    // when there is one; empty: always
 }
 
 // Hanging is what a notice says that is not in the filing.

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 )
 
 // ByElection is the workflow of a by-election, from its scheme to the certificate.
@@ -17,7 +18,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := electing(openCase(ctx, byelection.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
+	c := newElectionCase(openCase(ctx, byelection.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended byelection.Facts
 		err := json.Unmarshal(raw, &amended)
@@ -45,7 +46,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 
 // members counts the committee by the record. For one that was not elected here, the case's own number stands.
 func (c Case) members(own int64) int64 {
-	var now procedure.Remaining
+	var now electing.Remaining
 	if c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
 		return now.Members
 	}

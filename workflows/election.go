@@ -23,7 +23,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := electing(openCase(ctx, election.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
+	c := newElectionCase(openCase(ctx, election.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended election.Facts
 		err := json.Unmarshal(raw, &amended)
@@ -83,7 +83,7 @@ type pollState struct {
 	unlisted int  // how many of the elected are not on the voters' roll
 }
 
-func electing(k Case, matter *election.Facts) electionCase {
+func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
 	c.tell = func(j count.Judged) {
 		c.poll.unlisted = j.Unlisted

@@ -12,14 +12,15 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // 潮声社区 between two elections: members go, and their seats are filled.
 
 // CountMembers answers as for a committee that was elected elsewhere, unless the story says who is left.
-func (f *fakeCount) CountMembers(context.Context, string) (procedure.Remaining, error) {
-	return procedure.Remaining{Known: f.left > 0, Members: f.left}, nil
+func (f *fakeCount) CountMembers(context.Context, string) (electing.Remaining, error) {
+	return electing.Remaining{Known: f.left > 0, Members: f.left}, nil
 }
 
 func departureFacts(cause departure.Cause, serving int64, m rules.Meeting) json.RawMessage {

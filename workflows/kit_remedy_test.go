@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
 	"gongzhi/rules"
 )
@@ -37,7 +38,7 @@ func remedyScripts() []script {
 			says("2026-11-11 10:00", "answer", a, streetHead))
 	}
 	online := func(untimely bool) procedure.Filing {
-		f := remedyFiling(purchase.Challenge, procedure.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"), "2026-11-04", !untimely)
+		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"), "2026-11-04", !untimely)
 		var facts remedy.Facts
 		err := json.Unmarshal(f.Facts, &facts)
 		if facts.Online, facts.Untimely = true, untimely; err == nil {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/recall"
 	"gongzhi/rules"
 )
@@ -23,7 +24,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	street := false // it called the vote
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
 	k := openCase(ctx, recall.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
-	result := func(j count.Judged) { k.Post(paper(procedure.PaperResult, j.Text()+"。")) }
+	result := func(j count.Judged) { k.Post(paper(electing.PaperResult, j.Text()+"。")) }
 	c := recallCase{paperVote{k, recall.Count, recall.Witnesses, result}, &matter}
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended recall.Facts

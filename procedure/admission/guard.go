@@ -8,8 +8,6 @@ import (
 	"gongzhi/procedure"
 )
 
-var _ procedure.AnswerGuard = intake{}
-
 // RefusedAnswers implements procedure.AnswerGuard: work whose last day has passed is not admitted.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {

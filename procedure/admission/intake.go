@@ -22,6 +22,13 @@ type reads interface {
 // intake judges applications for admission. It also says how the list will change, and which other department asks for the same work.
 type intake struct{ reads }
 
+var (
+	_ procedure.AnswerGuard = intake{}
+	_ procedure.Comparer    = intake{}
+	_ procedure.Lister      = intake{}
+	_ procedure.Publisher   = intake{}
+)
+
 // Intake makes the judge of applications.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -18,6 +19,11 @@ type reads interface {
 }
 
 type intake struct{ reads }
+
+var (
+	_ procedure.Recaller  = intake{}
+	_ polling.PollNotices = intake{}
+)
 
 // Intake makes the judge of votes that are proposed.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }

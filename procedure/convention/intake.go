@@ -19,6 +19,11 @@ type reads interface {
 
 type intake struct{ reads }
 
+var (
+	_ procedure.Announcer = intake{}
+	_ procedure.Supposer  = intake{}
+)
+
 // Intake makes the judge of revisions.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -78,8 +79,8 @@ var (
 		Excludes: candidatesRecuse,
 		Basis:    law(lawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Requires: procedure.OnElectorate},
-			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Requires: procedure.OnElectorate},
+			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Requires: electing.OnElectorate},
+			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Requires: electing.OnElectorate},
 		}}
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: planned,
@@ -95,7 +96,7 @@ var (
 	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: planned,
 		Excludes: candidatesRecuse,
 		Basis:    Like("第二十一条"), Seat: organisers, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: procedure.OnDays}}}
+		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
 	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，留下得票多的", Undated: planned,
 		Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: submit("登记预选结果")}
@@ -117,7 +118,7 @@ var (
 	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: atOnce,
 		Excludes: candidatesRecuse,
 		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: procedure.OnSheets, Then: []string{"witness"}}}}
+			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
 	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: atOnce,
 		Excludes: candidatesRecuse, Confirms: []string{Count.Name},
 		Basis: law(lawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{

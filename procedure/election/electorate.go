@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -153,21 +154,21 @@ func (k *checker) strangers(stage string, names []string) {
 	}
 }
 
-// Franchise implements procedure.Enroller.
-func (intake) Franchise(raw []byte, figures map[string]int64) (procedure.Franchise, error) {
+// Franchise implements electing.Enroller.
+func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Franchise{}, err
+		return electing.Franchise{}, err
 	}
 	return f.Franchise(figures)
 }
 
 // Franchise is what the roll of an election or a by-election is judged by.
-func (f Form) Franchise(figures map[string]int64) (procedure.Franchise, error) {
+func (f Form) Franchise(figures map[string]int64) (electing.Franchise, error) {
 	pack, err := rules.Load(PackID)
-	of := procedure.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Months: pack.WithValues(figures).Values()["worker_months"], Partial: f.Partial}
+	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Months: pack.WithValues(figures).Values()["worker_months"], Partial: f.Partial}
 	for _, p := range f.Proxies {
-		of.Proxies = append(of.Proxies, procedure.Proxy(p))
+		of.Proxies = append(of.Proxies, electing.Proxy(p))
 	}
 	for _, p := range f.People {
 		of.Nominees = append(of.Nominees, procedure.RollLine{No: p.No, Name: p.written()})

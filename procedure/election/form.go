@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -139,8 +140,8 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Elect implements procedure.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+// Elect implements electing.Elector.
+func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -150,30 +151,30 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []pro
 }
 
 // Stations are the places where people vote as the count knows them.
-func Stations(of []Station) []procedure.Station {
-	stations := make([]procedure.Station, len(of))
+func Stations(of []Station) []electing.Station {
+	stations := make([]electing.Station, len(of))
 	for i, s := range of {
-		stations[i] = procedure.Station{Name: s.Name, Mobile: s.Mobile}
+		stations[i] = electing.Station{Name: s.Name, Mobile: s.Mobile}
 	}
 	return stations
 }
 
-// Profiles implements procedure.Profiler.
-func (intake) Profiles(raw []byte) (map[string]procedure.Profile, error) {
+// Profiles implements electing.Profiler.
+func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
 	f, err := Parse(raw)
 	return f.Profiles(), err
 }
 
 // Profiles are those of the people who stand, by name.
-func (f Form) Profiles() map[string]procedure.Profile {
-	all := map[string]procedure.Profile{}
+func (f Form) Profiles() map[string]electing.Profile {
+	all := map[string]electing.Profile{}
 	for _, p := range f.People {
-		all[p.Name] = procedure.Profile{Woman: p.Sex == female, Party: p.Party, Hukou: p.Hukou}
+		all[p.Name] = electing.Profile{Woman: p.Sex == female, Party: p.Party, Hukou: p.Hukou}
 	}
 	return all
 }
 
-// Electorate implements procedure.Elector.
+// Electorate implements electing.Elector.
 func (intake) Electorate(facts []byte) string {
 	var f Facts
 	if json.Unmarshal(facts, &f) != nil {
@@ -182,7 +183,7 @@ func (intake) Electorate(facts []byte) string {
 	return f.Community
 }
 
-// ElectionDay implements procedure.Elector.
+// ElectionDay implements electing.Elector.
 func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
 	s, _ := p.Step(Vote)
 	return s.Day

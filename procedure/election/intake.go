@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -20,6 +21,23 @@ type reads interface {
 }
 
 type intake struct{ reads }
+
+var (
+	_ procedure.Announcer      = intake{}
+	_ procedure.PartyNamer     = intake{}
+	_ procedure.RecordPlanner  = intake{}
+	_ procedure.Supposer       = intake{}
+	_ procedure.Writer         = intake{}
+	_ electing.Convener        = intake{}
+	_ electing.Elector         = intake{}
+	_ electing.Enroller        = intake{}
+	_ electing.Numbered        = intake{}
+	_ electing.Profiler        = intake{}
+	_ electing.Renewer         = intake{}
+	_ electing.Reporter        = intake{}
+	_ electing.RollChecker     = intake{}
+	_ electing.WriteInResolver = intake{}
+)
 
 // Intake makes the judge of elections.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
@@ -213,8 +231,6 @@ func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, er
 	return facts, nil
 }
 
-var _ procedure.RecordPlanner = intake{}
-
 // PlanFrom implements procedure.RecordPlanner.
 func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
@@ -224,17 +240,17 @@ func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Ev
 	return f.PlanFrom(cal, events, other, today)
 }
 
-// Renews implements procedure.Renewer.
+// Renews implements electing.Renewer.
 func (intake) Renews(raw []byte) (string, error) {
 	f, err := Parse(raw)
 	return f.Community, err
 }
 
-// TermRules implements procedure.Renewer.
-func (intake) TermRules() (procedure.TermRules, error) {
+// TermRules implements electing.Renewer.
+func (intake) TermRules() (electing.TermRules, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {
-		return procedure.TermRules{}, err
+		return electing.TermRules{}, err
 	}
-	return procedure.TermRulesOf(pack)
+	return electing.TermRulesOf(pack)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -210,7 +211,7 @@ func said(before []procedure.Event, stage string) (text string) {
 
 // Places says when and where people vote.
 func Places(hours string, stations []Station) string {
-	lines := []string{procedure.PollingHours + "：" + hours}
+	lines := []string{electing.PollingHours + "：" + hours}
 	for _, s := range stations {
 		lines = append(lines, s.Name+"："+s.Place)
 	}

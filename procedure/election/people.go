@@ -14,8 +14,6 @@ const Candidate procedure.PartyKind = "candidate"
 // candidatesRecuse marks the stages in which a candidate has no part (art. 15, 四川 art. 26).
 var candidatesRecuse = []procedure.PartyKind{Candidate}
 
-var _ procedure.PartyNamer = intake{}
-
 // Parties implements procedure.PartyNamer.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -38,19 +39,19 @@ func (k *checker) meeting(about procedure.Stage) {
 	}
 }
 
-// Meetings implements procedure.Convener.
-func (intake) Meetings(raw []byte) ([]procedure.Met, error) {
+// Meetings implements electing.Convener.
+func (intake) Meetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
-	all := make([]procedure.Met, len(f.Meetings))
+	all := make([]electing.Met, len(f.Meetings))
 	for i, m := range f.Meetings {
 		stage, _ := Procedure().Stage(m.About)
-		all[i] = procedure.Met{About: stage.Title, Held: m.Held, Meeting: m.Meeting}
+		all[i] = electing.Met{About: stage.Title, Held: m.Held, Meeting: m.Meeting}
 	}
 	return all, err
 }
 
-// Reported implements procedure.Reporter. What has not come yet is left open: it is no zero.
-func (intake) Reported(raw []byte, done map[string]calendar.Date, voters int64) ([]procedure.Reported, error) {
+// Reported implements electing.Reporter. What has not come yet is left open: it is no zero.
+func (intake) Reported(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return nil, err
@@ -81,7 +82,7 @@ func (intake) Reported(raw []byte, done map[string]calendar.Date, voters int64) 
 			mobile++
 		}
 	}
-	return []procedure.Reported{
+	return []electing.Reported{
 		{Title: "离任审计结果公布", Value: on(Audit)},
 		{Title: "选举委员会由谁推选", Value: f.Chooser.Name()}, {Title: "选举委员会推选", Value: on(Committee)},
 		{Title: "选举委员会（人）", Value: after(Committee, int64(len(f.Organisers)))},

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -90,7 +91,7 @@ const (
 	PaperMobile      = "mobile"
 	PaperWriters     = "writers"
 	PaperProxies     = "proxies"
-	PaperResult      = procedure.PaperResult
+	PaperResult      = electing.PaperResult
 	PaperBarred      = "barred"
 	PaperLeaders     = "leaders"
 )
@@ -180,19 +181,19 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return posted, nil
 }
 
-// Series implements procedure.Numbered.
-func (intake) Series(facts []byte) ([]procedure.Issue, error) {
+// Series implements electing.Numbered.
+func (intake) Series(facts []byte) ([]electing.Issue, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
-	var all []procedure.Issue
+	var all []electing.Issue
 	for _, p := range f.set() {
 		stage := p.After
 		if stage == Registered {
 			stage = Roll.Name
 		}
-		all = append(all, procedure.Issue{What: p.What, No: f.number(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: conditions[p.If].label})
+		all = append(all, electing.Issue{What: p.What, No: f.number(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Step: p.Day, If: conditions[p.If].label})
 	}
 	return all, nil
 }

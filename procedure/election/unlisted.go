@@ -8,9 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-var _ procedure.RollChecker = intake{}
-
-// Unlisted implements procedure.RollChecker.
+// Unlisted implements electing.RollChecker.
 func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
 	f, err := Parse(raw)
 	if err != nil {

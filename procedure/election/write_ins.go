@@ -8,9 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-var _ procedure.WriteInResolver = intake{}
-
-// ResolveWriteIns implements procedure.WriteInResolver.
+// ResolveWriteIns implements electing.WriteInResolver.
 func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -33,6 +33,8 @@ type intake struct {
 	*Published
 }
 
+var _ procedure.PartyNamer = intake{}
+
 // Intake makes the judge of a version's applications.
 func (p *Published) Intake(r Reads) procedure.Intake { return intake{r, p} }
 

@@ -10,8 +10,6 @@ import (
 // transfer cannot hand them the complaint.
 const accused procedure.PartyKind = "accused"
 
-var _ procedure.PartyNamer = intake{}
-
 // Parties implements procedure.PartyNamer.
 func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
 	community, discreet := i.Definition.community(form)

@@ -23,7 +23,12 @@ type reads interface {
 
 type intake struct{ reads }
 
-var _ procedure.PartyNamer = intake{}
+var (
+	_ procedure.Announcer  = intake{}
+	_ procedure.PartyNamer = intake{}
+	_ procedure.Supposer   = intake{}
+	_ procedure.Writer     = intake{}
+)
 
 // Intake makes the judge of elections of a Party organisation.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }

@@ -6,11 +6,12 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// SignedContract implements procedure.Contractor: what the purchase knows of the contract that it has led to.
-func (i intake) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
+// SignedContract implements purchasing.Contractor: what the purchase knows of the contract that it has led to.
+func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
@@ -25,14 +26,14 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 	if err != nil || !found {
 		return nil, err
 	}
-	c := &procedure.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: f.Channel, Provider: firm.Name,
+	c := &purchasing.SignedContract{Title: f.Title, Item: f.Item, Communities: f.Communities, Channel: f.Channel, Provider: firm.Name,
 		Budget: f.Budget, BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, earliest), Signed: f.signingDay(h), Term: f.period()}
 	c.ProviderCode, _ = identity.CreditCode(firm.Code)
 	if c.Others, err = i.rivals(ctx, number, filed.Form, events, firm); err != nil {
 		return nil, err
 	}
 	for _, p := range f.Parts {
-		c.Parts = append(c.Parts, procedure.ContractPart{Due: p.Day, Fen: p.Price})
+		c.Parts = append(c.Parts, purchasing.ContractPart{Due: p.Day, Fen: p.Price})
 	}
 	return c, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -120,15 +121,15 @@ func TestSignedContract(t *testing.T) {
 		at("2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
 		at("2026-11-16", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
 	}}
-	c, err := Intake(p).(procedure.Contractor).SignedContract(t.Context(), "XW-CG-1")
+	c, err := Intake(p).(purchasing.Contractor).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Nil(t, c)
 	p.events = append(p.events, at("2026-12-01", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}))
-	c, err = Intake(p).(procedure.Contractor).SignedContract(t.Context(), "XW-CG-1")
+	c, err = Intake(p).(purchasing.Contractor).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
-	require.Equal(t, []procedure.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
+	require.Equal(t, []purchasing.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
 }
 
 // TestIntake: what the street buys already counts once, that of another street not at all, and no date breaks the check.
@@ -191,17 +192,17 @@ func TestSettles(t *testing.T) {
 		"something is left to do":    {Archive.Name, nil, &procedure.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, "purchase.unsettled", "退还履约保证金 45,600.00 元；“下半年”"},
 		"nothing is":                 {Archive.Name, nil, &procedure.ContractBook{}, "", ""},
 	} {
-		s, err := Intake(purchased{form: homeCare(t), events: r.events, book: r.book}).(procedure.Settler).Settles(t.Context(), "XW-CG-1", r.stage)
+		s, err := Intake(purchased{form: homeCare(t), events: r.events, book: r.book}).(purchasing.Settler).Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)
 		if r.code == "" {
-			require.Equal(t, &procedure.Settlement{Says: r.says}, s, name)
+			require.Equal(t, &purchasing.Settlement{Says: r.says}, s, name)
 			continue
 		}
 		require.NotNil(t, s.Lacks, name)
 		require.Equal(t, r.code, s.Lacks.Code, name)
 		require.Contains(t, s.Lacks.Message, r.says, name)
 	}
-	s, err := Intake(purchased{}).(procedure.Settler).Settles(t.Context(), "XW-CG-1", Opening.Name)
+	s, err := Intake(purchased{}).(purchasing.Settler).Settles(t.Context(), "XW-CG-1", Opening.Name)
 	require.NoError(t, err)
 	require.Nil(t, s)
 }
@@ -220,7 +221,7 @@ func TestHeard(t *testing.T) {
 	for want, events := range map[string][]procedure.Event{
 		"[槐荫社区：满意 听雨社区：不满意，送餐晚]": first, "[]": append(first[:2:2], paid), "[听雨社区：满意]": append(first[:2:2], paid, said("听雨社区", "满意", "")),
 	} {
-		got, err := Intake(purchased{events: events}).(procedure.Hearer).Heard(t.Context(), "XW-CG-1")
+		got, err := Intake(purchased{events: events}).(purchasing.Hearer).Heard(t.Context(), "XW-CG-1")
 		require.NoError(t, err)
 		require.Equal(t, want, fmt.Sprint(got))
 	}

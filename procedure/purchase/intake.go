@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -23,9 +24,20 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.FieldLocker  = intake{}
-	_ procedure.SubjectNamer = intake{}
+	_ procedure.Announcer      = intake{}
+	_ procedure.AnswerGuard    = intake{}
+	_ procedure.DayPlanner     = intake{}
+	_ procedure.FieldLocker    = intake{}
+	_ procedure.OutcomeWriter  = intake{}
+	_ procedure.SubjectNamer   = intake{}
+	_ procedure.Supposer       = intake{}
+	_ procedure.Writer         = intake{}
+	_ purchasing.Contractor    = intake{}
+	_ purchasing.Correspondent = intake{}
+	_ purchasing.Hearer        = intake{}
+	_ purchasing.Purchaser     = intake{}
+	_ purchasing.Settler       = intake{}
+	_ purchasing.Tenderer      = intake{}
 )
 
 // Intake makes the judge of purchases.

@@ -8,16 +8,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-var (
-	_ procedure.Purchaser = intake{}
-	_ procedure.Settler   = intake{}
-	_ procedure.Hearer    = intake{}
-)
-
-// Purchases implements procedure.Purchaser.
+// Purchases implements purchasing.Purchaser.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	return i.earlier(ctx, who)
 }
@@ -42,7 +37,7 @@ func signableFrom(events []procedure.Event) (day calendar.Date, err error) {
 	return day, nil
 }
 
-// Heard implements procedure.Hearer.
+// Heard implements purchasing.Hearer.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	events, err := i.Events(ctx, number, 0, 0)
 	for _, e := range events {
@@ -113,12 +108,12 @@ func terminationNote(before []procedure.Event) (note string, err error) {
 	return note, nil
 }
 
-func lacks(first, code, format string, args ...any) (*procedure.Settlement, error) {
-	return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
+func lacks(first, code, format string, args ...any) (*purchasing.Settlement, error) {
+	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
 }
 
-// Settles implements procedure.Settler: acceptance, payment, termination and archive stand on the book of the contract.
-func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.Settlement, error) {
+// Settles implements purchasing.Settler: acceptance, payment, termination and archive stand on the book of the contract.
+func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
 	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {
 		return nil, nil
@@ -142,27 +137,27 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
 		return lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；"))
 	case stage == FinalAccount.Name:
-		return &procedure.Settlement{Says: "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。" + strings.Join(book.Returns, "")}, nil
+		return &purchasing.Settlement{Says: "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。" + strings.Join(book.Returns, "")}, nil
 	case stage == TerminationNotice.Name && len(Judged(book.Milestones)) > 0: // the termination has ended the tasks that publish them
-		return &procedure.Settlement{Says: book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。"}, nil
+		return &purchasing.Settlement{Says: book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。"}, nil
 	case ending:
-		return &procedure.Settlement{Says: book.Termination}, nil
+		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
 		return lacks("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
 	case stage == Archive.Name:
-		return &procedure.Settlement{}, nil
+		return &purchasing.Settlement{}, nil
 	}
 	return i.settlesPart(ctx, number, stage, book)
 }
 
 // settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
-func (i intake) settlesPart(ctx context.Context, number, stage string, book *procedure.ContractBook) (*procedure.Settlement, error) {
+func (i intake) settlesPart(ctx context.Context, number, stage string, book *procedure.ContractBook) (*purchasing.Settlement, error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
 	f, h := r.Form, r.History
-	owed, s := int64(0), &procedure.Settlement{}
+	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.booked(book, h.Paid+1) {
 		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
 		switch {

@@ -3,6 +3,7 @@ package purchase
 import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The stages in which the service is given. Each part of the contract goes through the first four.
@@ -41,7 +42,7 @@ const (
 
 // The stages of a contract that ends early. Ground, day and sums are entered in its book, and read there.
 var (
-	Termination = procedure.Stage{Name: procedure.TerminationStage, Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
+	Termination = procedure.Stage{Name: purchasing.TerminationStage, Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T"), Undated: "解除的事由发生时办理", Corrects: true, Optional: true, Binding: true,
 		Asks: []string{"terminated_on"},
 		Options: []procedure.Option{

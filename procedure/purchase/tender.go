@@ -5,10 +5,11 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// Tender implements procedure.Tenderer. A purchase from a single source invites nobody.
+// Tender implements purchasing.Tenderer. A purchase from a single source invites nobody.
 func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -20,14 +21,14 @@ func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, er
 	if !f.Open.IsZero() {
 		until = f.Open.Start()
 	}
-	t.Rounds, err = procedure.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}.Rounds(events, until)
+	t.Rounds, err = purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}.Rounds(events, until)
 	for i := range t.Rounds {
 		t.Rounds[i].Taking = t.Rounds[i].Taking && f.Channel != rules.SoleSource
 	}
 	return t, err
 }
 
-// Registration implements procedure.Correspondent.
+// Registration implements purchasing.Correspondent.
 func (intake) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

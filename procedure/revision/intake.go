@@ -18,6 +18,8 @@ type reads interface {
 // intake judges revisions, and says how each will change the list.
 type intake struct{ reads }
 
+var _ procedure.Publisher = intake{}
+
 // Intake makes the judge of revisions.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 

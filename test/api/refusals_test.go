@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/admin"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
@@ -124,7 +125,7 @@ func TestARollWithoutAUsableLine(t *testing.T) {
 // unsigned is the intake of a purchase that has no contract yet.
 type unsigned struct{ servertest.Intake }
 
-func (unsigned) SignedContract(context.Context, string) (*procedure.SignedContract, error) {
+func (unsigned) SignedContract(context.Context, string) (*purchasing.SignedContract, error) {
 	return nil, nil
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/workflows"
 )
 
@@ -108,7 +109,7 @@ func (c *Case) remedy() bool {
 		return c.Act(w.Operator, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"}).Must().OK()
 	}
 	for _, t := range c.OpenTasks() {
-		if c.stage(t.Stage).Optional && t.Stage != procedure.TerminationStage { // a contract that has ended blocks the other tasks
+		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage { // a contract that has ended blocks the other tasks
 			continue
 		}
 		seat := c.seat(t.ID)

@@ -6,12 +6,13 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
 	w := c.W
-	optional := c.stage(task.Stage).Optional && (task.Stage != procedure.TerminationStage || task.Added == "") // the termination waits for an added signer
+	optional := c.stage(task.Stage).Optional && (task.Stage != purchasing.TerminationStage || task.Added == "") // the termination waits for an added signer
 	skip := optional && !w.Upset(8)
 	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
 		return false

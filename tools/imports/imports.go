@@ -39,7 +39,7 @@ func run(pass *analysis.Pass) (any, error) {
 				return nil, err
 			}
 			reason := refuse(rule, folder, path)
-			if kind := kindOf(path); reason == "" && kind != "" && !knows(folder, name, kind) {
+			if kind := kindOf(path); reason == "" && kind != "" && !knows(folder, name, kind) && !usesPort(folder, path) {
 				reason = "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
 			}
 			if reason != "" {
@@ -68,6 +68,13 @@ func knows(folder, file, kind string) bool {
 		return file == kind+".go" || file == "catalog.go" || slices.Contains(related[kind], file)
 	}
 	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
+}
+
+// usesPort reports whether a path is one of the ports, and the folder a procedure or the feature that the port serves.
+func usesPort(folder, path string) bool {
+	target, _ := module.Cut(path)
+	feature, isPort := ports[target]
+	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/"))
 }
 
 // find returns the rule of the nearest folder at or above the given one.

@@ -157,6 +157,14 @@ var Table = []Rule{
 // the elections of both committees of a community.
 var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
 
+// ports are the packages of optional interfaces below a kind, each with the one feature that may import it. They hold no law, so every
+// procedure may import them too.
+var ports = map[string]string{
+	"procedure/consent/polling":     "internal/features/polls",
+	"procedure/election/electing":   "internal/features/elections",
+	"procedure/purchase/purchasing": "internal/features/purchases",
+}
+
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
 var related = map[string][]string{"election": {"election_day.go", "election_roll.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
 

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store"
 )
 
@@ -59,12 +60,12 @@ func countActivities(d Deps, s *electionstore.Store) *count.Activities {
 			}
 			return int64(roll.Voters), err
 		},
-		Vacater: func(kind procedure.Kind) procedure.Vacater {
-			v, _ := d.Cases.Intakes[kind].(procedure.Vacater)
+		Vacater: func(kind procedure.Kind) electing.Vacater {
+			v, _ := d.Cases.Intakes[kind].(electing.Vacater)
 			return v
 		},
-		Elector: func(kind procedure.Kind) (procedure.Elector, error) {
-			e, ok := d.Cases.Intakes[kind].(procedure.Elector)
+		Elector: func(kind procedure.Kind) (electing.Elector, error) {
+			e, ok := d.Cases.Intakes[kind].(electing.Elector)
 			if !ok {
 				return nil, fmt.Errorf("%s elects nobody", kind)
 			}

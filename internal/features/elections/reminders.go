@@ -7,12 +7,13 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // termStore holds the terms of committees, and which streets were reminded of them.
 type termStore interface {
-	Terms(ctx context.Context) ([]procedure.Term, error)
-	TermRules() (procedure.TermRules, error)
+	Terms(ctx context.Context) ([]electing.Term, error)
+	TermRules() (electing.TermRules, error)
 	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
 }
 
@@ -28,7 +29,7 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 		return err
 	}
 	today := calendar.DateOf(now)
-	procedure.ByEnd(terms)
+	electing.ByEnd(terms)
 	var list []notify.Message
 	of := map[string]int{} // street: its message
 	for _, t := range terms {

@@ -10,19 +10,20 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // tenures are terms in memory. What was told is kept with the messages.
 type tenures struct {
-	terms    []procedure.Term
+	terms    []electing.Term
 	messages []notify.Message
 }
 
-func (s *tenures) Terms(context.Context) ([]procedure.Term, error) {
-	return append([]procedure.Term{}, s.terms...), nil
+func (s *tenures) Terms(context.Context) ([]electing.Term, error) {
+	return append([]electing.Term{}, s.terms...), nil
 }
-func (s *tenures) TermRules() (procedure.TermRules, error) {
-	return procedure.TermRules{Years: 5, Remind: 6, Listed: 12}, nil
+func (s *tenures) TermRules() (electing.TermRules, error) {
+	return electing.TermRules{Years: 5, Remind: 6, Listed: 12}, nil
 }
 func (s *tenures) RemindTerms(_ context.Context, today calendar.Date, list []notify.Message) error {
 	s.messages = append(s.messages, list...)
@@ -42,7 +43,7 @@ func (s *tenures) RemindTerms(_ context.Context, today calendar.Date, list []not
 func TestRemindTerms(t *testing.T) {
 	t.Parallel()
 	ends := func(year int, month time.Month) calendar.Date { return calendar.Date{Year: year, Month: month, Day: 1} }
-	s := &tenures{terms: []procedure.Term{
+	s := &tenures{terms: []electing.Term{
 		{Community: "0101", Name: "甲社区", Street: "01", Ends: ends(2027, 2)}, {Community: "0102", Name: "乙社区", Street: "01", Ends: ends(2027, 1)},
 		{Community: "0103", Name: "丙社区", Street: "01", Ends: ends(2027, 6)}, {Community: "0201", Name: "丁社区", Street: "02", Ends: ends(2027, 2)},
 		{Community: "0202", Name: "戊社区", Street: "02"},

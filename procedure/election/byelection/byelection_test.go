@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -156,7 +157,7 @@ func TestItsOwnRoll(t *testing.T) {
 	}
 	of, err := intake{}.Franchise(raw, against.Figures)
 	require.NoError(t, err)
-	require.Equal(t, procedure.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true}, of)
+	require.Equal(t, electing.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true}, of)
 	require.Equal(t, "registration_from", first())
 
 	delete(against.Figures, "by_election_roll")

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -29,8 +30,8 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Elect implements procedure.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+// Elect implements electing.Elector.
+func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -39,13 +40,13 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []pro
 	return e, election.Stations(f.Stations), err
 }
 
-// Profiles implements procedure.Profiler.
-func (intake) Profiles(raw []byte) (map[string]procedure.Profile, error) {
+// Profiles implements electing.Profiler.
+func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
 	f, err := Parse(raw)
 	return f.Profiles(), err
 }
 
-// Electorate implements procedure.Elector.
+// Electorate implements electing.Elector.
 func (intake) Electorate(facts []byte) string {
 	var f Facts
 	if json.Unmarshal(facts, &f) != nil {
@@ -54,7 +55,7 @@ func (intake) Electorate(facts []byte) string {
 	return f.Community
 }
 
-// ElectionDay implements procedure.Elector.
+// ElectionDay implements electing.Elector.
 func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
 	s, _ := p.Step(election.Vote)
 	return s.Day

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -22,13 +23,28 @@ type reads interface {
 // announces is what tells of the notices before they hang: those of a by-election are in the facts of an election.
 type announces interface {
 	procedure.Announcer
-	procedure.Numbered
+	electing.Numbered
 }
 
 type intake struct {
 	reads
 	announces
 }
+
+var (
+	_ procedure.Announcer      = intake{}
+	_ procedure.PartyNamer     = intake{}
+	_ procedure.RecordPlanner  = intake{}
+	_ procedure.Supposer       = intake{}
+	_ procedure.Writer         = intake{}
+	_ electing.Elector         = intake{}
+	_ electing.Enroller        = intake{}
+	_ electing.Numbered        = intake{}
+	_ electing.Profiler        = intake{}
+	_ electing.RollChecker     = intake{}
+	_ electing.Vacater         = intake{}
+	_ electing.WriteInResolver = intake{}
+)
 
 // Intake makes the judge of by-elections.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r, election.Intake(r).(announces)} }
@@ -151,14 +167,14 @@ func certifies(e procedure.Event) bool {
 	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name && left.Answer == procedure.Agree
 }
 
-// MembersLeft implements procedure.Vacater.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+// MembersLeft implements electing.Vacater.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Remaining{}, err
+		return electing.Remaining{}, err
 	}
 	c, err := committee.Of(ctx, i, f.Community)
-	return procedure.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
+	return electing.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
 }
 
 // File implements procedure.Intake.
@@ -198,14 +214,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	return f.Names(n, before)
 }
 
-var (
-	_ procedure.RecordPlanner   = intake{}
-	_ procedure.Vacater         = intake{}
-	_ procedure.PartyNamer      = intake{}
-	_ procedure.WriteInResolver = intake{}
-)
-
-// ResolveWriteIns implements procedure.WriteInResolver.
+// ResolveWriteIns implements electing.WriteInResolver.
 func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -214,7 +223,7 @@ func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, 
 	return f.ResolveWriteIns(ctx, i, number, names)
 }
 
-// Unlisted implements procedure.RollChecker.
+// Unlisted implements electing.RollChecker.
 func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -241,11 +250,11 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return f.Parties(), err
 }
 
-// Franchise implements procedure.Enroller.
-func (intake) Franchise(raw []byte, figures map[string]int64) (procedure.Franchise, error) {
+// Franchise implements electing.Enroller.
+func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := Parse(raw)
 	if err != nil || !Enrols(figures) {
-		return procedure.Franchise{}, err
+		return electing.Franchise{}, err
 	}
 	return f.Franchise(figures)
 }

@@ -7,13 +7,19 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 )
 
 type intake struct{ committee.Reads }
 
 var (
+	_ procedure.Announcer  = intake{}
 	_ procedure.PartyNamer = intake{}
-	_ procedure.Vacater    = intake{}
+	_ procedure.Supposer   = intake{}
+	_ procedure.Writer     = intake{}
+	_ electing.Convener    = intake{}
+	_ electing.Leaver      = intake{}
+	_ electing.Vacater     = intake{}
 )
 
 // Intake makes the judge of departures.
@@ -118,14 +124,14 @@ func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string
 	return f.Name, err
 }
 
-// MembersLeft implements procedure.Vacater.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+// MembersLeft implements electing.Vacater.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Remaining{}, err
+		return electing.Remaining{}, err
 	}
 	c, err := committee.Of(ctx, i, f.Community)
-	return procedure.Remaining{Known: c.Known(), Members: c.Without(f.Name)}, err
+	return electing.Remaining{Known: c.Known(), Members: c.Without(f.Name)}, err
 }
 
 // Parties implements procedure.PartyNamer: the member who leaves.
@@ -134,17 +140,17 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err
 }
 
-// Leaves implements procedure.Leaver.
+// Leaves implements electing.Leaver.
 func (intake) Leaves(raw []byte) (unit, name string, err error) {
 	f, err := Parse(raw)
 	return f.Community, f.Name, err
 }
 
-// Meetings implements procedure.Convener.
-func (intake) Meetings(raw []byte) ([]procedure.Met, error) {
+// Meetings implements electing.Convener.
+func (intake) Meetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Held.IsZero() {
 		return nil, err
 	}
-	return []procedure.Met{{About: Adopt.Title, Held: f.Held, Meeting: f.Meeting}}, nil
+	return []electing.Met{{About: Adopt.Title, Held: f.Held, Meeting: f.Meeting}}, nil
 }

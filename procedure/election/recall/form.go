@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -81,8 +82,8 @@ func (f Form) listed() string {
 	return strings.Join(names, "、")
 }
 
-// Elect implements procedure.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+// Elect implements electing.Elector.
+func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -91,7 +92,7 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []pro
 	return rules.Recall{Mode: f.Mode, Voters: f.Voters, Rule: rule, Members: f.names()}.Ballot(), election.Stations(f.Stations), err
 }
 
-// Electorate implements procedure.Elector.
+// Electorate implements electing.Elector.
 func (intake) Electorate(facts []byte) string {
 	var f Facts
 	if json.Unmarshal(facts, &f) != nil {
@@ -100,7 +101,7 @@ func (intake) Electorate(facts []byte) string {
 	return f.Community
 }
 
-// ElectionDay implements procedure.Elector.
+// ElectionDay implements electing.Elector.
 func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
 	s, _ := p.Step(election.Vote)
 	return s.Day
@@ -171,7 +172,7 @@ func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 			f.Name, f.Day.Long(), f.Mode.Label())
 	case PaperAgain:
 		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，时间和地点与上次相同。", f.Next.Long())
-	case procedure.PaperResult:
+	case electing.PaperResult:
 		p.Title, p.Text = "罢免投票结果公告", result
 	default:
 		p.Title, p.Text = "居民委员会成员变动公告", result+"下列人员经居民投票罢免，不再担任居民委员会职务："

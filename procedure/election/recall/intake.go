@@ -13,14 +13,20 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 type intake struct{ committee.Reads }
 
 var (
+	_ procedure.Announcer  = intake{}
+	_ procedure.DayPlanner = intake{}
 	_ procedure.PartyNamer = intake{}
-	_ procedure.Vacater    = intake{}
+	_ procedure.Supposer   = intake{}
+	_ procedure.Writer     = intake{}
+	_ electing.Elector     = intake{}
+	_ electing.Vacater     = intake{}
 )
 
 // Intake makes the judge of recalls.
@@ -74,14 +80,14 @@ func (f Form) proposed(stage string, c committee.Context) map[string]any {
 	return all
 }
 
-// MembersLeft implements procedure.Vacater. Those who are recalled have left with the count.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (procedure.Remaining, error) {
+// MembersLeft implements electing.Vacater. Those who are recalled have left with the count.
+func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Remaining{}, err
+		return electing.Remaining{}, err
 	}
 	c, err := committee.Of(ctx, i, f.Community)
-	return procedure.Remaining{Known: c.Known(), Members: c.Without()}, err
+	return electing.Remaining{Known: c.Known(), Members: c.Without()}, err
 }
 
 // earlier are the other recalls of a community that stand against a new one.
@@ -208,7 +214,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
 		return []procedure.Posted{f.Paper(PaperVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
 	case stage == Witnesses.Name && answer == procedure.Agree:
-		return []procedure.Posted{f.Paper(procedure.PaperResult, on.Tally, street)}, nil
+		return []procedure.Posted{f.Paper(electing.PaperResult, on.Tally, street)}, nil
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
 		return []procedure.Posted{f.Paper(PaperAgain, "", street)}, nil
 	case stage == Change.Name && answer == procedure.Publish:
@@ -234,7 +240,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 			voters += "（" + note + "）"
 		}
 		return strings.Join([]string{"被提出罢免的成员：" + f.listed(), "事实和理由：" + f.Reasons, "本人申辩：" + said, voters, election.Places(f.Hours, f.Stations)}, "\n"), nil
-	case procedure.PaperResult:
+	case electing.PaperResult:
 		return election.Result(before)
 	case committee.PaperChange:
 		return recalled(before)

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -21,10 +22,17 @@ type reads interface {
 
 type intake struct{ reads }
 
+var (
+	_ procedure.Announcer     = intake{}
+	_ procedure.OutcomeWriter = intake{}
+	_ procedure.SubjectNamer  = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.Writer        = intake{}
+	_ purchasing.Tenderer     = intake{}
+)
+
 // Intake makes the judge of calls.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
-
-var _ procedure.SubjectNamer = intake{}
 
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"

@@ -4,10 +4,11 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// Tender implements procedure.Tenderer: organisations hand in their proposals where suppliers hand in offers.
+// Tender implements purchasing.Tenderer: organisations hand in their proposals where suppliers hand in offers.
 func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -18,7 +19,7 @@ func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, er
 	for _, n := range f.Needs {
 		t.Call.Needs = append(t.Call.Needs, procedure.CallNeed{Unit: n.Community, Field: n.Field, Text: n.Text})
 	}
-	steps := procedure.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
+	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
 	var until time.Time
 	if !f.Last.IsZero() {
 		until = f.Last.End()

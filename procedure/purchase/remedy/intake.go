@@ -24,6 +24,12 @@ type intake struct {
 	of func() procedure.Procedure
 }
 
+var (
+	_ procedure.Announcer    = intake{}
+	_ procedure.AnswerGuard  = intake{}
+	_ procedure.SubjectNamer = intake{}
+)
+
 // InquiryIntake makes the judge of 询问.
 func InquiryIntake(r procedure.Reads) procedure.Intake { return intake{r, Inquiries} }
 

@@ -14,6 +14,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -220,7 +221,7 @@ func TestTheOnlyPurchase(t *testing.T) {
 // TestRegistration: what a supplier has written on his page is an application as it stands.
 func TestRegistration(t *testing.T) {
 	t.Parallel()
-	in := purchase.Intake(nil).(procedure.Correspondent)
+	in := purchase.Intake(nil).(purchasing.Correspondent)
 	for about, want := range map[procedure.LetterAbout]struct {
 		kind procedure.Kind
 		form Form

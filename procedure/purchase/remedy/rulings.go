@@ -9,11 +9,6 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-var (
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.SubjectNamer = intake{}
-)
-
 // NameSubject implements procedure.SubjectNamer. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
 // online has shown them to nobody.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {

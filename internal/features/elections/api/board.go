@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
@@ -22,7 +23,7 @@ type plannedElection struct {
 	plan     procedure.DayPlan
 	done     map[string]calendar.Date
 	unit     string // whose people vote
-	profiles map[string]procedure.Profile
+	profiles map[string]electing.Profile
 	left     string // who has left the committee, where that is what the case is about
 }
 
@@ -191,7 +192,7 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 	}
 	kind, _ := s.Cases.Procedure(c.Kind)
 	p := plannedElection{row: empty.row, plan: days.Plan, done: days.Done}
-	if who, ok := planner.(procedure.Profiler); ok {
+	if who, ok := planner.(electing.Profiler); ok {
 		if p.profiles, err = who.Profiles(days.Form); err != nil {
 			return empty, err
 		}
@@ -203,7 +204,7 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 			p.row.Late++
 		}
 	}
-	if day, ok := planner.(procedure.Elector); ok {
+	if day, ok := planner.(electing.Elector); ok {
 		if on := day.ElectionDay(p.plan); !on.IsZero() { // that of a by-election is still to be chosen when it opens by itself
 			p.row.Day, p.row.Left = on.String(), today.DaysUntil(on)
 		}

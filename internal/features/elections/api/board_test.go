@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // What is reported of a committee: nothing that nobody has said counts as a no.
 func TestCommitteeFigures(t *testing.T) {
 	t.Parallel()
-	is := map[string]procedure.Profile{
+	is := map[string]electing.Profile{
 		"甲": {Woman: true, Party: "secretary", Hukou: "here"}, "乙": {Party: "member", Hukou: "elsewhere"}, "丙": {Party: "none"}}
 	var f CommitteeFigures
 	for name, office := range map[string]rules.Office{"甲": rules.Chair, "乙": rules.Member, "丙": rules.Member, "丁": rules.Member} {

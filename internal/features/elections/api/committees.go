@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -88,7 +89,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 		of       record.Case
 		day      string
 		elected  count.Result
-		profiles map[string]procedure.Profile
+		profiles map[string]electing.Profile
 		whole    bool // profiles has everybody
 	}
 	var now []*sitting
@@ -110,7 +111,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 			continue
 		}
 		if of[p.unit] == nil {
-			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]procedure.Profile{}}
+			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]electing.Profile{}}
 			now = append(now, of[p.unit])
 		}
 		if sits := of[p.unit]; !sits.whole { // who stayed at a by-election is described where he was elected
@@ -142,7 +143,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error) {
 	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
 	for kind, intake := range s.Cases.Intakes {
-		if _, ends := intake.(procedure.Leaver); ends {
+		if _, ends := intake.(electing.Leaver); ends {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
@@ -158,7 +159,7 @@ func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error
 			if err != nil {
 				return nil, err
 			}
-			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(procedure.Leaver).Leaves(filing.Form); err != nil {
+			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(electing.Leaver).Leaves(filing.Form); err != nil {
 				return nil, err
 			}
 			s.elections.keep(c.Number, keptElection{seq: c.Seq, plannedElection: p})
@@ -170,7 +171,7 @@ func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error
 	return all, nil
 }
 
-func (f *CommitteeFigures) count(is procedure.Profile, office rules.Office, woman bool) {
+func (f *CommitteeFigures) count(is electing.Profile, office rules.Office, woman bool) {
 	f.People++
 	if woman || is.Woman {
 		f.Women++

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
@@ -47,7 +48,8 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "elections", Routes: s.routes(),
-		Pages: []rest.Page{rest.PublicPages(s.Access.Proxies, s.noticeBoard, s.isNoticeBoard)},
+		Pages:   []rest.Page{rest.PublicPages(s.Access.Proxies, s.noticeBoard, s.isNoticeBoard)},
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount,

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -150,13 +151,13 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 // blockReason returns why an answer's precondition is not met, and where the user can meet it.
 func (s *Service) blockReason(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
-	case procedure.OnSheets:
+	case electing.OnSheets:
 		h, err = procedure.Mendable(count.Ready(ctx, s.Counting, number))
 		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
-	case procedure.OnDays:
+	case electing.OnDays:
 		h, err = s.overdue(ctx, number, stage)
 		return h, &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}, err
-	case procedure.OnElectorate:
+	case electing.OnElectorate:
 		f, err := s.franchise(ctx, number)
 		if err != nil {
 			return h, nil, err
@@ -199,7 +200,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	}
 	who, enters, err := s.counter(ctx, kase)
 	if err == nil && enters && len(ballots) > 0 {
-		enters, err = s.unrecused(ctx, kase, procedure.OnSheets)
+		enters, err = s.unrecused(ctx, kase, electing.OnSheets)
 	}
 	if err != nil {
 		return nil, err
@@ -224,7 +225,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 
 // candidates are those who stand now.
 func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestView, error) {
-	elector, ok := s.Cases.Intakes[kase.Kind].(procedure.Elector)
+	elector, ok := s.Cases.Intakes[kase.Kind].(electing.Elector)
 	if !ok {
 		return nil, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
@@ -66,7 +67,7 @@ func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by p
 	if !enters {
 		return f, by, b, errNotAtTable
 	}
-	if err := s.recusedOn(ctx, f.kase, procedure.OnSheets); err != nil {
+	if err := s.recusedOn(ctx, f.kase, electing.OnSheets); err != nil {
 		return f, by, b, err
 	}
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
@@ -127,7 +128,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 }
 
 // proxiesOf finds a voter in the published list of proxies: who votes for him, and for whom he votes. roll has his namesakes.
-func proxiesOf(v electorate.Elector, proxies []procedure.Proxy, roll procedure.RollIndex) (agent string, principals []string) {
+func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll procedure.RollIndex) (agent string, principals []string) {
 	means := func(name, no string) bool {
 		return slices.ContainsFunc(roll.Find(name, no), func(l procedure.RollLine) bool { return l.No == v.No })
 	}

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
@@ -121,7 +122,7 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 	}
 	for _, n := range slices.Backward(notices) {
 		for _, b := range noticedoc.Blocks(n.Text) {
-			if i := slices.IndexFunc(b.Rows, func(r noticedoc.Row) bool { return r.Head == procedure.PollingHours }); i >= 0 {
+			if i := slices.IndexFunc(b.Rows, func(r noticedoc.Row) bool { return r.Head == electing.PollingHours }); i >= 0 {
 				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows[i:]}
 			}
 		}

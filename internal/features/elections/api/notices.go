@@ -4,13 +4,13 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
 // SeriesNotice is one notice of the numbered set of an election.
 type SeriesNotice struct {
-	procedure.Issue
+	electing.Issue
 	Day    string `json:"day,omitempty" doc:"on which it is planned"`
 	Notice string `json:"notice,omitempty" doc:"id, once it is published"`
 	Over   bool   `json:"over,omitempty" doc:"its stage has passed without it"`
@@ -23,7 +23,7 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 		return nil, err
 	}
 	set := []SeriesNotice{}
-	numbered, ok := s.Cases.Intakes[kase.Kind].(procedure.Numbered)
+	numbered, ok := s.Cases.Intakes[kase.Kind].(electing.Numbered)
 	if !ok {
 		return rest.Answer(set), nil
 	}

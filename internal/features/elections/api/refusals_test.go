@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -19,11 +20,11 @@ import (
 // chosenBy is the intake of an election with another kind of voters.
 type chosenBy struct {
 	procedure.Intake
-	change func(*procedure.Franchise)
+	change func(*electing.Franchise)
 }
 
-func (c chosenBy) Franchise(form []byte, figures map[string]int64) (procedure.Franchise, error) {
-	f, err := c.Intake.(procedure.Enroller).Franchise(form, figures)
+func (c chosenBy) Franchise(form []byte, figures map[string]int64) (electing.Franchise, error) {
+	f, err := c.Intake.(electing.Enroller).Franchise(form, figures)
 	c.change(&f)
 	return f, err
 }
@@ -48,10 +49,10 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	}
 	servertest.RefusedWith(t, correct(""), 422, "electorate.correction")
 	own := w.App.Cases.Intakes[election.Kind]
-	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *procedure.Franchise) { f.Mode = rules.HouseholdReps }}
+	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *electing.Franchise) { f.Mode = rules.HouseholdReps }}
 	r := correct(`"strike":["00002"],"add":[{"name":"示例-林二","id":"99010119881120002X","group":"1组","home":"3-1-201","kind":"local"}],`)
 	require.Contains(t, servertest.RefusedWith(t, r, 409, electorate.CodePerson).Detail, "每户只有一名")
-	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *procedure.Franchise) { f.Mode = "" }}
+	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *electing.Franchise) { f.Mode = "" }}
 	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
 	w.App.Cases.Intakes[election.Kind] = own
 	end := procedure.NewEvent(procedure.CaseClosed, servertest.Monday, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Lapsed, Result: "失效"}})

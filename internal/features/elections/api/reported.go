@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // reported has a row for each election of a whole committee: how it was prepared, who could vote, what there was to vote on.
@@ -17,7 +17,7 @@ func (s *Service) reported(ctx context.Context, cases []record.Case, planned []p
 		return all, err
 	}
 	for i, c := range cases {
-		reporter, ok := s.Cases.Intakes[c.Kind].(procedure.Reporter)
+		reporter, ok := s.Cases.Intakes[c.Kind].(electing.Reporter)
 		if !ok {
 			continue
 		}
@@ -61,7 +61,7 @@ func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error
 	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
 	f := record.CaseFilter{Unit: unit}
 	for kind, intake := range s.Cases.Intakes {
-		if _, convenes := intake.(procedure.Convener); convenes {
+		if _, convenes := intake.(electing.Convener); convenes {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
@@ -74,7 +74,7 @@ func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error
 		if err != nil {
 			return all, err
 		}
-		held, err := s.Cases.Intakes[c.Kind].(procedure.Convener).Meetings(filing.Form)
+		held, err := s.Cases.Intakes[c.Kind].(electing.Convener).Meetings(filing.Form)
 		if err != nil {
 			return all, err
 		}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -42,21 +43,21 @@ type ElectorateRights struct {
 // franchise is the roll of an election that the session sees.
 type franchise struct {
 	kase record.Case
-	of   procedure.Franchise
+	of   electing.Franchise
 	at   electorate.Place
 	by   procedure.Actor
 	may  ElectorateRights
 }
 
 // enrols is what the voters' roll of a case is judged by; the zero value: it has none.
-func (s *Service) enrols(ctx context.Context, kase record.Case) (procedure.Franchise, error) {
-	enroller, ok := s.Cases.Intakes[kase.Kind].(procedure.Enroller)
+func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franchise, error) {
+	enroller, ok := s.Cases.Intakes[kase.Kind].(electing.Enroller)
 	if !ok {
-		return procedure.Franchise{}, nil
+		return electing.Franchise{}, nil
 	}
 	filed, form, err := s.Cases.FiledForm(ctx, kase.Number)
 	if err != nil {
-		return procedure.Franchise{}, err
+		return electing.Franchise{}, err
 	}
 	return enroller.Franchise(form, filed.Figures)
 }
@@ -105,7 +106,7 @@ func (s *Service) changing(ctx context.Context, number string) (franchise, error
 	case f.of.Mode == "":
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone, "还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
 	}
-	return f, s.recusedOn(ctx, f.kase, procedure.OnElectorate)
+	return f, s.recusedOn(ctx, f.kase, electing.OnElectorate)
 }
 
 func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectorateView], error) {
@@ -114,7 +115,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 		return nil, err
 	}
 	if f.may.Change {
-		if f.may.Change, err = s.unrecused(ctx, f.kase, procedure.OnElectorate); err != nil {
+		if f.may.Change, err = s.unrecused(ctx, f.kase, electing.OnElectorate); err != nil {
 			return nil, err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -72,7 +73,7 @@ func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Acto
 	if err != nil {
 		return procedure.Actor{}, false, err
 	}
-	elector, ok := s.Cases.Intakes[kase.Kind].(procedure.Elector)
+	elector, ok := s.Cases.Intakes[kase.Kind].(electing.Elector)
 	if !ok {
 		return procedure.Actor{}, false, nil
 	}
@@ -135,7 +136,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if !enters {
 		return nil, errNotCounting
 	}
-	if err := s.recusedOn(ctx, kase, procedure.OnSheets); err != nil {
+	if err := s.recusedOn(ctx, kase, electing.OnSheets); err != nil {
 		return nil, err
 	}
 	names, err := s.resolveWriteIns(ctx, kase, in.Ballot, in.Body.Count)
@@ -152,7 +153,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 
 // resolveWriteIns finds the names under which the write-ins on a sheet of the n-th ballot are counted.
 func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
-	resolver, ok := s.Cases.Intakes[kase.Kind].(procedure.WriteInResolver)
+	resolver, ok := s.Cases.Intakes[kase.Kind].(electing.WriteInResolver)
 	if !ok {
 		return nil, nil
 	}

@@ -8,14 +8,15 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
 
 // Terms stores the end dates of committees' terms (届满).
 type Terms interface {
-	Terms(ctx context.Context) ([]procedure.Term, error)
-	TermRules() (procedure.TermRules, error)
-	EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error
+	Terms(ctx context.Context) ([]electing.Term, error)
+	TermRules() (electing.TermRules, error)
+	EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error
 }
 
 // TermList is the current terms of the committees that the session may see, earliest end first.
@@ -80,7 +81,7 @@ func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[Te
 		return nil, err
 	}
 	today := calendar.DateOf(s.Clock.Now())
-	procedure.ByEnd(terms)
+	electing.ByEnd(terms)
 	list := TermList{Items: []TermView{}, Years: rules.Years}
 	for _, t := range terms {
 		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.BelowAny(t.Path, g.Paths) })
@@ -113,13 +114,13 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 		return nil, err
 	}
 	on := calendar.DateOf(s.Clock.Now())
-	entries := map[string]procedure.TermEntry{}
+	entries := map[string]electing.TermEntry{}
 	for _, item := range in.Body.Items {
 		u, known := units[item.Community]
 		if !known || u.Level != procedure.Community || !access.BelowAny(u.Path, enters) {
 			return nil, procedure.Errorf(procedure.NotFound, "term.community", "没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
 		}
-		entry := procedure.TermEntry{On: on, By: access.From(ctx).User.Name}
+		entry := electing.TermEntry{On: on, By: access.From(ctx).User.Name}
 		if item.Ends != "" {
 			if err := calendar.CheckTyped(item.Ends); err != nil {
 				return nil, rest.Invalid("term.day", "%s的届满%s。", u.Name, err)

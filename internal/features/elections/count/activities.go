@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -18,10 +19,10 @@ type Activities struct {
 	Store Store
 	// Filed returns a case with its current application.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
-	// Elector returns the procedure.Elector of a kind of case.
-	Elector func(procedure.Kind) (procedure.Elector, error)
-	// Vacater returns the procedure.Vacater of a kind of case, or nil if that kind ends nobody's office.
-	Vacater func(procedure.Kind) procedure.Vacater
+	// Elector returns the electing.Elector of a kind of case.
+	Elector func(procedure.Kind) (electing.Elector, error)
+	// Vacater returns the electing.Vacater of a kind of case, or nil if that kind ends nobody's office.
+	Vacater func(procedure.Kind) electing.Vacater
 	// Voters returns the number of voters on an election's settled roll. It is 0 if there is no roll; the application
 	// then gives the number.
 	Voters func(ctx context.Context, number string) (int64, error)
@@ -93,7 +94,7 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 }
 
 // electorOf returns the Elector of a case, and its form.
-func (c *Activities) electorOf(ctx context.Context, number string) (procedure.Elector, []byte, error) {
+func (c *Activities) electorOf(ctx context.Context, number string) (electing.Elector, []byte, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {
 		return nil, nil, err
@@ -108,7 +109,7 @@ func (c *Activities) electorOf(ctx context.Context, number string) (procedure.El
 // unlisted compares those whom a case has elected so far with its voters' roll.
 func (c *Activities) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
 	elector, form, err := c.electorOf(ctx, number)
-	checker, checks := elector.(procedure.RollChecker)
+	checker, checks := elector.(electing.RollChecker)
 	if err != nil || !checks {
 		return nil, err
 	}
@@ -121,7 +122,7 @@ func (c *Activities) unlisted(ctx context.Context, number string, seated []rules
 	return checker.Unlisted(ctx, number, form, elected)
 }
 
-func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []procedure.Station, error) {
+func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	elector, form, err := c.electorOf(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err

@@ -9,20 +9,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // polling is one election in memory: its store, and the list of candidates that its form would give.
 type polling struct {
-	procedure.Elector
+	electing.Elector
 	t        *testing.T
 	list     rules.Election
-	stations []procedure.Station
+	stations []electing.Station
 	ballots  []Ballot
 	sheets   map[[2]int][]Sheet // by ballot and round
 }
 
-func (p *polling) Elect([]byte, map[string]int64) (rules.Election, []procedure.Station, error) {
+func (p *polling) Elect([]byte, map[string]int64) (rules.Election, []electing.Station, error) {
 	return p.list, p.stations, nil
 }
 
@@ -60,7 +61,7 @@ func newPolling(t *testing.T, stations ...string) *polling {
 		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"副甲", "副乙"}}}, e.Contests...)
 	p := &polling{t: t, list: e, sheets: map[[2]int][]Sheet{}}
 	for _, name := range stations {
-		p.stations = append(p.stations, procedure.Station{Name: name})
+		p.stations = append(p.stations, electing.Station{Name: name})
 	}
 	p.open(First)
 	return p
@@ -69,7 +70,7 @@ func newPolling(t *testing.T, stations ...string) *polling {
 func (p *polling) acts() *Activities {
 	return &Activities{Store: p, Now: func() time.Time { return time.Time{} },
 		Filed:   func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },
-		Elector: func(procedure.Kind) (procedure.Elector, error) { return p, nil },
+		Elector: func(procedure.Kind) (electing.Elector, error) { return p, nil },
 		Voters:  func(context.Context, string) (int64, error) { return 0, nil }}
 }
 
@@ -239,7 +240,7 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 
 func TestAWriteInWithTheNameOfTwoCandidatesIsAQuestion(t *testing.T) {
 	t.Parallel()
-	b := Ballot{Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"), Stations: []procedure.Station{{Name: "一站"}}}
+	b := Ballot{Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"), Stations: []electing.Station{{Name: "一站"}}}
 	sheet := func(name string) rules.CountSheet {
 		return rules.CountSheet{Issued: 80, Returned: 80, Offices: []rules.OfficeCount{got(rules.Member, name, 5)}}
 	}

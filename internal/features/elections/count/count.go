@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -44,14 +45,14 @@ func (k Kind) Title() string { return titles[k] }
 
 // Ballot is one round of voting.
 type Ballot struct {
-	N        int                 `json:"n"` // from 1
-	Kind     Kind                `json:"kind"`
-	Day      calendar.Date       `json:"day"`
-	Election rules.Election      `json:"election"`
-	Tie      *rules.Revote       `json:"tie,omitempty"` // who votes are given to, where they were equal
-	Stations []procedure.Station `json:"stations"`
-	Result   *Result             `json:"result,omitempty"`
-	Round    int                 `json:"round,omitempty"` // how often its sheets were set aside, to count again
+	N        int                `json:"n"` // from 1
+	Kind     Kind               `json:"kind"`
+	Day      calendar.Date      `json:"day"`
+	Election rules.Election     `json:"election"`
+	Tie      *rules.Revote      `json:"tie,omitempty"` // who votes are given to, where they were equal
+	Stations []electing.Station `json:"stations"`
+	Result   *Result            `json:"result,omitempty"`
+	Round    int                `json:"round,omitempty"` // how often its sheets were set aside, to count again
 }
 
 // Contests returns the offices and candidates on the ballot paper.
@@ -209,7 +210,7 @@ func (b Ballot) HandsOut(station string, sheets []Sheet) error {
 }
 
 func (b Ballot) has(station string) error {
-	if slices.ContainsFunc(b.Stations, func(o procedure.Station) bool { return o.Name == station }) {
+	if slices.ContainsFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }) {
 		return nil
 	}
 	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -74,7 +75,7 @@ func TestASheetIsReadByTwoPeople(t *testing.T) {
 func TestStationsAreAddedUp(t *testing.T) {
 	t.Parallel()
 	b := Ballot{N: 1, Kind: First, Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"),
-		Stations: []procedure.Station{{Name: "一站"}, {Name: "流动票箱", Mobile: 5}}}
+		Stations: []electing.Station{{Name: "一站"}, {Name: "流动票箱", Mobile: 5}}}
 	one := agreed(t, "一站", counted(70, 70, map[string]int64{"甲": 60, "乙": 36, "丙": 35}))
 	_, err := b.Count(nil, []Sheet{one}, nil)
 	require.Equal(t, CodeSheets, code(t, err), "a station is missing")
@@ -94,7 +95,7 @@ func TestStationsAreAddedUp(t *testing.T) {
 // Equal votes for the last seat: those two are voted on again, and more votes are enough. The committee is complete then.
 func TestATieIsVotedOnAgain(t *testing.T) {
 	t.Parallel()
-	first := Ballot{N: 1, Kind: First, Election: election(t, rules.ResidentReps, 61, 2, "甲", "乙", "丙"), Stations: []procedure.Station{{Name: "会场"}}}
+	first := Ballot{N: 1, Kind: First, Election: election(t, rules.ResidentReps, 61, 2, "甲", "乙", "丙"), Stations: []electing.Station{{Name: "会场"}}}
 	r, err := first.Count(nil, []Sheet{agreed(t, "会场", counted(41, 41, map[string]int64{"甲": 35, "乙": 22, "丙": 22}))}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextRevote, r.Result.Next)
@@ -112,7 +113,7 @@ func TestATieIsVotedOnAgain(t *testing.T) {
 // A seat on which nobody has more than half is voted on once more, for those with the most votes.
 func TestAnOpenSeatIsVotedOnOnce(t *testing.T) {
 	t.Parallel()
-	first := Ballot{N: 1, Kind: First, Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"), Stations: []procedure.Station{{Name: "一站"}}}
+	first := Ballot{N: 1, Kind: First, Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"), Stations: []electing.Station{{Name: "一站"}}}
 	r, err := first.Count(nil, []Sheet{agreed(t, "一站", counted(60, 60, map[string]int64{"甲": 50, "乙": 30, "丙": 29}))}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextSecond, r.Result.Next)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -59,7 +60,7 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
 	for _, s := range sheets {
-		i := slices.IndexFunc(b.Stations, func(o procedure.Station) bool { return o.Name == s.Station })
+		i := slices.IndexFunc(b.Stations, func(o electing.Station) bool { return o.Name == s.Station })
 		if i < 0 {
 			continue
 		}

@@ -24,6 +24,7 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -131,8 +132,8 @@ func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Open
 	require.NoError(t, err)
 	acts := &count.Activities{Store: Store(v), Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
-	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (procedure.Elector, error) {
-		return struct{ procedure.Elector }{catalog.Intakes(storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}})[k].(procedure.Elector)}, nil // no RollChecker: this intake has nothing to read from
+	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (electing.Elector, error) {
+		return struct{ electing.Elector }{catalog.Intakes(storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}})[k].(electing.Elector)}, nil // no RollChecker: this intake has nothing to read from
 	}}
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }

@@ -11,12 +11,13 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )
 
 func aBallot(n int) count.Ballot {
-	return count.Ballot{N: n, Kind: count.First, Stations: []procedure.Station{{Name: "一站"}, {Name: "二站"}},
+	return count.Ballot{N: n, Kind: count.First, Stations: []electing.Station{{Name: "一站"}, {Name: "二站"}},
 		Election: rules.Election{Mode: rules.AllVoters, Voters: 100, Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}}}}
 }
 

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store/db"
 )
 
@@ -45,18 +46,18 @@ func dayText(d calendar.Date) string {
 }
 
 // TermRules returns the figures by which Terms computes.
-func (r *Reader) TermRules() (procedure.TermRules, error) {
+func (r *Reader) TermRules() (electing.TermRules, error) {
 	_, renewer := r.renewer()
 	if renewer == nil {
-		return procedure.TermRules{}, nil
+		return electing.TermRules{}, nil
 	}
 	return renewer.TermRules()
 }
 
 // renewer is the procedure that elects committees.
-func (r *Reader) renewer() (procedure.Kind, procedure.Renewer) {
+func (r *Reader) renewer() (procedure.Kind, electing.Renewer) {
 	for kind, intake := range r.core.Intakes() {
-		if renewer, ok := intake.(procedure.Renewer); ok {
+		if renewer, ok := intake.(electing.Renewer); ok {
 			return kind, renewer
 		}
 	}
@@ -64,7 +65,7 @@ func (r *Reader) renewer() (procedure.Kind, procedure.Renewer) {
 }
 
 // Terms returns the current term of the committee of every active community, in tree order.
-func (r *Reader) Terms(ctx context.Context) ([]procedure.Term, error) {
+func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	rules, err := r.TermRules()
 	if err != nil {
 		return nil, err
@@ -86,7 +87,7 @@ func (r *Reader) Terms(ctx context.Context) ([]procedure.Term, error) {
 		return nil, err
 	}
 	kind, _ := r.renewer()
-	terms := []procedure.Term{}
+	terms := []electing.Term{}
 	for _, u := range units {
 		if u.Level != procedure.Community || u.Disabled {
 			continue
@@ -102,7 +103,7 @@ func (r *Reader) Terms(ctx context.Context) ([]procedure.Term, error) {
 	return terms, nil
 }
 
-func (r termRow) into(t *procedure.Term) (err error) {
+func (r termRow) into(t *electing.Term) (err error) {
 	if t.Entry.Ends, err = civilDay(r.Ends); err != nil {
 		return err
 	}
@@ -116,7 +117,7 @@ func (r termRow) into(t *procedure.Term) (err error) {
 
 // renewals says of each community when its committee was elected last, and which election is under way. An election that was broken off
 // began no term.
-func (r *Reader) renewals(ctx context.Context) (map[string]procedure.Term, error) {
+func (r *Reader) renewals(ctx context.Context) (map[string]electing.Term, error) {
 	kind, renewer := r.renewer()
 	var rows []struct {
 		Number, Form string
@@ -131,7 +132,7 @@ func (r *Reader) renewals(ctx context.Context) (map[string]procedure.Term, error
 	if err != nil {
 		return nil, fmt.Errorf("read the elections: %w", err)
 	}
-	all := map[string]procedure.Term{}
+	all := map[string]electing.Term{}
 	for _, row := range rows {
 		community, err := renewer.Renews([]byte(row.Form))
 		if err != nil {
@@ -156,7 +157,7 @@ func (r *Reader) renewals(ctx context.Context) (map[string]procedure.Term, error
 }
 
 // EnterTerms stores manually entered end dates of terms. A zero date clears the entry.
-func (w *Writer) EnterTerms(ctx context.Context, entries map[string]procedure.TermEntry) error {
+func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
 		rows = append(rows, termRow{Community: community, Ends: dayText(e.Ends), Entered: e.On.String(), ByName: e.By})

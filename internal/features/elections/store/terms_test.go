@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store/storetest"
 )
 
@@ -55,10 +56,10 @@ func testTerms(t *testing.T, b bundle) {
 	electionOf(t, b, "0101", procedure.Completed, voted(count.First, 10, 1, true), voted(count.Again, 10, 20, true), voted(count.Second, 10, 25, true))
 	electionOf(t, b, "0102", procedure.Withdrawn, voted(count.First, 10, 1, true))
 	running := electionOf(t, b, "0201", "", voted(count.First, 10, 1, true))
-	look := func() map[string]procedure.Term {
+	look := func() map[string]electing.Term {
 		terms, err := b.Terms(ctx)
 		require.NoError(t, err)
-		all := map[string]procedure.Term{}
+		all := map[string]electing.Term{}
 		for _, term := range terms {
 			all[term.Community] = term
 		}
@@ -69,15 +70,15 @@ func testTerms(t *testing.T, b bundle) {
 		return calendar.Date{Year: year, Month: month, Day: d}
 	}
 	all := look()
-	require.Equal(t, procedure.Term{Community: "0101", Name: "桂花社区", Street: "XW-01", Path: "/T/XW/XW-01/0101/", Kind: election.Kind,
+	require.Equal(t, electing.Term{Community: "0101", Name: "桂花社区", Street: "XW-01", Path: "/T/XW/XW-01/0101/", Kind: election.Kind,
 		Elected: day(2026, 10, 20), Ends: day(2031, 10, 20)}, all["0101"])
 	require.Zero(t, all["0102"].Ends, "an election that was broken off began no term")
 	require.Equal(t, running, all["0201"].Case)
 	require.Zero(t, all["0201"].Ends)
 
 	on := day(2026, 9, 7)
-	entry := procedure.TermEntry{Ends: day(2027, 1, 31), On: on, By: "示例-韦"}
-	require.NoError(t, b.EnterTerms(storetest.Administers(t, storetest.Now), map[string]procedure.TermEntry{"0101": entry, "0102": entry}))
+	entry := electing.TermEntry{Ends: day(2027, 1, 31), On: on, By: "示例-韦"}
+	require.NoError(t, b.EnterTerms(storetest.Administers(t, storetest.Now), map[string]electing.TermEntry{"0101": entry, "0102": entry}))
 	require.Equal(t, []string{"填写届满日期 XW-01 桂花社区:→2027-01-31 银杏社区:→2027-01-31"}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}))
 	all = look()
 	require.Equal(t, day(2031, 10, 20), all["0101"].Ends, "they have voted since")
@@ -90,7 +91,7 @@ func testTerms(t *testing.T, b bundle) {
 	}
 	require.Equal(t, []string{"term_ends XW-01 street.office", "closed XW-CZ  sun", "closed XW-CZ  sun"}, storetest.OutboxOf(t, b.Bundle))
 	require.Equal(t, on, look()["0102"].Told)
-	require.NoError(t, b.EnterTerms(ctx, map[string]procedure.TermEntry{"0102": {On: on, By: "示例-韦"}}))
+	require.NoError(t, b.EnterTerms(ctx, map[string]electing.TermEntry{"0102": {On: on, By: "示例-韦"}}))
 	require.Zero(t, look()["0102"].Ends, "taken back")
 	require.Equal(t, on, look()["0102"].Told, "who was reminded stays reminded")
 }

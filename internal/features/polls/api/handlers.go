@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/module"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
 )
 
@@ -47,9 +48,9 @@ func (h *Handlers) Module() module.Module {
 }
 
 // procedure returns a procedure with what writes the notices of its votes, which may be nil.
-func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, procedure.PollNotices) {
+func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, polling.PollNotices) {
 	p, _ := h.Cases.Procedure(kind)
-	papers, _ := h.Cases.Intakes[kind].(procedure.PollNotices)
+	papers, _ := h.Cases.Intakes[kind].(polling.PollNotices)
 	return p, papers
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -34,7 +35,7 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 	}
 	open := true
 	for kind, in := range s.Cases.Intakes {
-		contractor, ok := in.(procedure.Contractor)
+		contractor, ok := in.(purchasing.Contractor)
 		if !ok {
 			continue
 		}
@@ -61,7 +62,7 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 
 // contractOf finds the contract of a purchase; nil: there is none, or nothing for the session to do.
 func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
-	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok {
 		return nil, nil
 	}
@@ -90,7 +91,7 @@ func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	hearer, ok := s.Cases.Intakes[kase.Kind].(procedure.Hearer)
+	hearer, ok := s.Cases.Intakes[kase.Kind].(purchasing.Hearer)
 	if !ok {
 		return nil, nil
 	}
@@ -99,7 +100,7 @@ func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
 
 // ledgerBlockers blocks the answers of a task that wait for an entry in the contract's ledger, so that nothing is entered twice.
 func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
-	settler, ok := s.Cases.Intakes[p.Kind].(procedure.Settler)
+	settler, ok := s.Cases.Intakes[p.Kind].(purchasing.Settler)
 	if !ok {
 		return nil, nil
 	}
@@ -126,7 +127,7 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 // openTermination opens the task in which a case takes up a termination from the book. Where the case refuses that now, as under a remedy,
 // its own steps point to the amendment later. Any other error fails the request, whose repetition writes nothing twice.
 func (s *Service) openTermination(ctx context.Context, number string) error {
-	_, err := s.Cases.ActOnCase(ctx, number, cases.CaseAction{Action: procedure.ActAmend, Stage: procedure.TerminationStage}, s.Auth.RequireProof)
+	_, err := s.Cases.ActOnCase(ctx, number, cases.CaseAction{Action: procedure.ActAmend, Stage: purchasing.TerminationStage}, s.Auth.RequireProof)
 	var refused *rest.Problem
 	if procedure.AsError(err) != nil || errors.As(err, &refused) {
 		return nil

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -21,7 +22,7 @@ func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.T
 	if err != nil {
 		return terms, err
 	}
-	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok || kase.Unit != terms.Unit {
 		return terms, rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
@@ -45,7 +46,7 @@ func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.T
 func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) error {
 	var cases []rules.Bought
 	for _, in := range s.Cases.Intakes {
-		if purchaser, ok := in.(procedure.Purchaser); ok {
+		if purchaser, ok := in.(purchasing.Purchaser); ok {
 			bought, err := purchaser.Purchases(ctx, who)
 			if err != nil {
 				return err
@@ -106,7 +107,7 @@ func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book) error 
 	if procedure.AsError(err) != nil { // there is no such case
 		return nil
 	}
-	if guard, ok := s.Cases.Intakes[kase.Kind].(procedure.SettlementGuard); ok && err == nil {
+	if guard, ok := s.Cases.Intakes[kase.Kind].(purchasing.SettlementGuard); ok && err == nil {
 		return guard.CheckSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
 	}
 	return err
@@ -126,7 +127,7 @@ func (s *Service) cancelledInCase(ctx context.Context, b *contracts.Book) (cance
 	if err != nil {
 		return false, false, err
 	}
-	contractor, ok := s.Cases.Intakes[kase.Kind].(procedure.Contractor)
+	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok {
 		return false, false, nil
 	}

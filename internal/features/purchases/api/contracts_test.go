@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -75,16 +76,16 @@ func TestContractFromPage(t *testing.T) {
 // buying is the intake of a procedure that ends in a contract.
 type buying struct{ servertest.Intake }
 
-func (buying) SignedContract(context.Context, string) (*procedure.SignedContract, error) {
+func (buying) SignedContract(context.Context, string) (*purchasing.SignedContract, error) {
 	terms := purchasestest.AContract("HT-1")
-	return &procedure.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
-		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []procedure.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
+	return &purchasing.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
+		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []purchasing.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
 }
 
 // signedAnew is buying after a remedy has cancelled the first contract, and another was signed.
 type signedAnew struct{ buying }
 
-func (b signedAnew) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
+func (b signedAnew) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	c, err := b.buying.SignedContract(ctx, number)
 	c.Earliest, c.Signed = c.Earliest.AddDays(30), c.Signed.AddDays(30)
 	return c, err

@@ -8,13 +8,14 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
 // servesPurchase reports whether a procedure takes offers or leads to a contract.
 func (s *Service) servesPurchase(p procedure.Procedure) bool {
 	switch s.Cases.Intakes[p.Kind].(type) {
-	case procedure.Tenderer, procedure.Contractor, procedure.Settler:
+	case purchasing.Tenderer, purchasing.Contractor, purchasing.Settler:
 		return true
 	}
 	return false
@@ -22,7 +23,7 @@ func (s *Service) servesPurchase(p procedure.Procedure) bool {
 
 // purchaseDetail says on the page of a case whether it takes offers, and links its contract.
 func (s *Service) purchaseDetail(ctx context.Context, d *cases.CaseDetail) (err error) {
-	_, d.Procedure.Tenders = s.Cases.Intakes[d.Case.Kind].(procedure.Tenderer)
+	_, d.Procedure.Tenders = s.Cases.Intakes[d.Case.Kind].(purchasing.Tenderer)
 	d.Contract, err = s.contractOf(ctx, d.Case)
 	return err
 }
@@ -39,7 +40,7 @@ func (s *Service) purchaseArchive(ctx context.Context, c record.Case, list *case
 
 // offerFiles are the offers of suppliers, once they are opened and for whoever may read them.
 func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, tenders := s.Cases.Intakes[c.Kind].(procedure.Tenderer); !tenders {
+	if _, tenders := s.Cases.Intakes[c.Kind].(purchasing.Tenderer); !tenders {
 		return nil
 	}
 	at := offersInput{CasePath: rest.CasePath{Number: c.Number}, Round: 1}
@@ -68,7 +69,7 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 
 // letterFiles are the letters of suppliers that nobody has registered; those that are registered stand in cases of their own.
 func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, tenders := s.Cases.Intakes[c.Kind].(procedure.Tenderer); !tenders {
+	if _, tenders := s.Cases.Intakes[c.Kind].(purchasing.Tenderer); !tenders {
 		return nil
 	}
 	letters, err := s.caseLetters(ctx, &rest.CasePath{Number: c.Number})

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -214,13 +215,13 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*rest.St
 	if err != nil {
 		return nil, err
 	}
-	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
+	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
 		if _, err := s.Cases.ActOnTask(ctx, desk.Tasks[at].ID, cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}); err != nil {
 			return nil, err
 		}
 		return s.Cases.Begin(ctx, filed, "")
 	}
-	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == procedure.LetterDismissal }) {
+	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterDismissal }) {
 		return nil, s.untimely(ctx, *f, filed.Case)
 	}
 	return reply, nil

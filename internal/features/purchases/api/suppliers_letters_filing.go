@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -24,7 +25,7 @@ type letterFiling struct {
 
 // letterApplication builds the application of a letter about a case. It is nil where letters are answered in that case itself.
 func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
-	registrar, is := s.Cases.Intakes[about.Kind].(procedure.Correspondent)
+	registrar, is := s.Cases.Intakes[about.Kind].(purchasing.Correspondent)
 	if !is {
 		return nil, nil
 	}
@@ -34,7 +35,7 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	}
 	p, _ := s.Cases.Procedure(kind)
 	intake, err := s.Cases.IntakeOf(ctx, p)
-	who := procedure.Filer{Actor: procedure.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit), District: about.District}
+	who := procedure.Filer{Actor: purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit), District: about.District}
 	return &letterFiling{kind, form, intake, who}, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -69,7 +70,7 @@ type keptTender struct {
 
 // tenderOf is what a case has invited suppliers to; ok is false for a case that never did.
 func (s *Service) tenderOf(ctx context.Context, c record.Case) (t procedure.Tender, ok bool, err error) {
-	tenderer, is := s.Cases.Intakes[c.Kind].(procedure.Tenderer)
+	tenderer, is := s.Cases.Intakes[c.Kind].(purchasing.Tenderer)
 	if !is {
 		return t, false, nil
 	}
@@ -130,7 +131,7 @@ func (s *Service) viewTender(c record.Case, t procedure.Tender) tenderView {
 func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
 	for kind, in := range s.Cases.Intakes {
-		if _, is := in.(procedure.Tenderer); is {
+		if _, is := in.(purchasing.Tenderer); is {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
@@ -261,7 +262,7 @@ func TestLetterFromPage(t *testing.T) {
 	var form procedure.Letter
 	require.NoError(t, json.Unmarshal(m.Form, &form))
 	require.Equal(t, procedure.Letter{Case: purchasestest.Bought, By: all[0].Supplier, Code: purchasestest.Sunny, Received: calendar.DateOf(m.Now), About: procedure.AboutDocuments, Points: "资格条件过高。<b>"}, form)
-	require.Equal(t, procedure.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands["letter."+all[0].ID].Actor)
+	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, letters(m, "street")[0].Case)
 
 	for i := range bidding.MaxLetters - 1 {

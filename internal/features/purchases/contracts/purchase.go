@@ -5,11 +5,12 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // FromPurchase returns the terms that a purchase has established. Whoever registers the contract adds the rest.
-func FromPurchase(number string, c procedure.SignedContract) Terms {
+func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	t := Terms{Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode}, Budget: c.Budget,
 		Signed: c.Signed, Term: c.Term, Funds: []Fund{}, Milestones: []Milestone{}}
 	if c.BudgetLine != "" {
@@ -27,7 +28,7 @@ func FromPurchase(number string, c procedure.SignedContract) Terms {
 }
 
 // firstYear is the first year in which a contract needs money: that in which its service begins, or an advance falls due.
-func firstYear(c procedure.SignedContract) int {
+func firstYear(c purchasing.SignedContract) int {
 	from, _ := calendar.ParseDate(c.Term.From)
 	year := from.Year
 	for _, p := range c.Parts {

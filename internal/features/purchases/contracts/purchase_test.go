@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -32,10 +33,10 @@ func TestForCase(t *testing.T) {
 
 func TestProposedBudgetYear(t *testing.T) {
 	t.Parallel()
-	c := procedure.SignedContract{BudgetLine: "部门预算", Budget: 500_000_00, Signed: day(t, "2026-12-14"), Term: rules.Term{From: "2027-01-01", Until: "2027-12-31"},
-		Parts: []procedure.ContractPart{{Due: day(t, "2027-12-31"), Fen: 400_000_00}}}
+	c := purchasing.SignedContract{BudgetLine: "部门预算", Budget: 500_000_00, Signed: day(t, "2026-12-14"), Term: rules.Term{From: "2027-01-01", Until: "2027-12-31"},
+		Parts: []purchasing.ContractPart{{Due: day(t, "2027-12-31"), Fen: 400_000_00}}}
 	require.Equal(t, []Fund{{2027, 500_000_00, "部门预算"}}, FromPurchase("", c).Funds)
-	c.Parts = append(c.Parts, procedure.ContractPart{Due: day(t, "2026-12-28"), Fen: 100_000_00, Advance: true})
+	c.Parts = append(c.Parts, purchasing.ContractPart{Due: day(t, "2026-12-28"), Fen: 100_000_00, Advance: true})
 	require.Equal(t, 2026, FromPurchase("", c).Funds[0].Year)
 }
 

@@ -9,11 +9,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // MatchCase refuses terms that differ from what their case has established, and returns them with the case's spelling of the names.
-func (t Terms) MatchCase(c procedure.SignedContract) (Terms, error) {
+func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	known := FromPurchase(t.Case, c)
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
 	for _, fact := range []struct {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -16,7 +16,7 @@ func TestMatchCase(t *testing.T) {
 		terms.Milestones[1].Items[0].Fen -= 100_00
 		terms.Milestones = append(terms.Milestones, Milestone{Name: "预付", Due: terms.Signed, Advance: true, Items: []Item{{Name: "启动", Fen: 100_00}}})
 	}
-	type known = procedure.SignedContract
+	type known = purchasing.SignedContract
 	for name, c := range map[string]struct {
 		change func(*Terms, *known)
 		says   string // empty: it passes
@@ -48,7 +48,7 @@ func TestMatchCase(t *testing.T) {
 			terms.Bonds = nil
 			k := known{Item: terms.Item, Communities: terms.Communities, Channel: terms.Channel, Provider: terms.Provider.Name, ProviderCode: terms.Provider.Code,
 				Others: map[string]string{rival: "示例-暖阳服务"}, Budget: terms.Budget, Earliest: day(t, "2026-11-17"), Signed: terms.Signed, Term: terms.Term,
-				Parts: []procedure.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}}
+				Parts: []purchasing.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}}
 			c.change(&terms, &k)
 			matched, err := terms.MatchCase(k)
 			if c.says != "" {

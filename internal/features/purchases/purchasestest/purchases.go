@@ -69,7 +69,7 @@ type inviting struct {
 
 func (i inviting) Tender([]byte, []procedure.Event) (procedure.Tender, error) { return *i.tender, nil }
 
-// Registration implements procedure.Correspondent: every letter becomes a case of the world's kind.
+// Registration implements purchasing.Correspondent: every letter becomes a case of the world's kind.
 func (inviting) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
 	raw, err := json.Marshal(l)
 	return "admission", raw, err

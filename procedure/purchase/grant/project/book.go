@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -47,8 +48,8 @@ func accepted(events []procedure.Event) (at time.Time, err error) {
 	return at, nil
 }
 
-// Settles implements procedure.Settler.
-func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.Settlement, error) {
+// Settles implements purchasing.Settler.
+func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name}, stage) {
 		return nil, nil
 	}
@@ -96,7 +97,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 		if book.Back > 0 {
 			return lacks("project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。", rules.Yuan(book.Back))
 		}
-		return &procedure.Settlement{Says: strings.Join(book.Returns, "")}, nil
+		return &purchasing.Settlement{Says: strings.Join(book.Returns, "")}, nil
 	case Closing.Name:
 		if len(book.Left) > 0 {
 			return lacks("project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
@@ -104,12 +105,10 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*procedure.S
 	default:
 		return paidFor(f.booked(book, stage))
 	}
-	return &procedure.Settlement{}, nil
+	return &purchasing.Settlement{}, nil
 }
 
-var _ procedure.SettlementGuard = intake{}
-
-// CheckSettlement implements procedure.SettlementGuard: a project is settled after its last day, or once its case has asked for that.
+// CheckSettlement implements purchasing.SettlementGuard: a project is settled after its last day, or once its case has asked for that.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) {
@@ -125,8 +124,8 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 }
 
 // paidFor says what was paid for an instalment, or why it is not paid yet.
-func paidFor(milestones []procedure.BookedMilestone) (*procedure.Settlement, error) {
-	s := &procedure.Settlement{}
+func paidFor(milestones []procedure.BookedMilestone) (*purchasing.Settlement, error) {
+	s := &purchasing.Settlement{}
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:
@@ -139,6 +138,6 @@ func paidFor(milestones []procedure.BookedMilestone) (*procedure.Settlement, err
 	return s, nil
 }
 
-func lacks(code, format string, args ...any) (*procedure.Settlement, error) {
-	return &procedure.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...)}, nil
+func lacks(code, format string, args ...any) (*purchasing.Settlement, error) {
+	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...)}, nil
 }

@@ -10,12 +10,13 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // parts are the instalments as the book of the agreement has them. The first is an advance, due on the day that the case has set.
-func (f Form) parts(firstDue calendar.Date) (all []procedure.ContractPart) {
-	for _, p := range []procedure.ContractPart{
+func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
+	for _, p := range []purchasing.ContractPart{
 		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},
 	} {
 		if p.Fen > 0 {
@@ -25,8 +26,8 @@ func (f Form) parts(firstDue calendar.Date) (all []procedure.ContractPart) {
 	return all
 }
 
-// SignedContract implements procedure.Contractor: the agreement on the grant.
-func (i intake) SignedContract(ctx context.Context, number string) (*procedure.SignedContract, error) {
+// SignedContract implements purchasing.Contractor: the agreement on the grant.
+func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
@@ -48,7 +49,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*procedure.S
 		due = f.Until
 	}
 	p, _ := call.At(f.Place)
-	c := &procedure.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
+	c := &purchasing.SignedContract{Title: title(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
 		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, calendar.DateOf(events[0].At)), Signed: cmp.Or(f.SignedOn, day),
 		Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.parts(due)}
 	c.ProviderCode, _ = identity.CreditCode(p.Code)

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -20,6 +21,16 @@ type reads interface {
 }
 
 type intake struct{ reads }
+
+var (
+	_ procedure.Announcer        = intake{}
+	_ procedure.OutcomeWriter    = intake{}
+	_ procedure.Supposer         = intake{}
+	_ procedure.Writer           = intake{}
+	_ purchasing.Contractor      = intake{}
+	_ purchasing.SettlementGuard = intake{}
+	_ purchasing.Settler         = intake{}
+)
 
 // Intake makes the judge of projects.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -118,7 +119,7 @@ func TestParts(t *testing.T) {
 	t.Parallel()
 	f := helping(t)
 	f.Second, f.Rest = 0, f.Second+f.Rest
-	require.Equal(t, []procedure.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts(day(t, "2026-10-15")))
+	require.Equal(t, []purchasing.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts(day(t, "2026-10-15")))
 }
 
 // shelf has one project and the book of its agreement.
@@ -181,7 +182,7 @@ func TestSettles(t *testing.T) {
 					{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
 				c.change(s.book)
 			}
-			found, err := Intake(s).(procedure.Settler).Settles(t.Context(), "XW-XM-2026-001", c.stage)
+			found, err := Intake(s).(purchasing.Settler).Settles(t.Context(), "XW-XM-2026-001", c.stage)
 			require.NoError(t, err)
 			if c.change == nil {
 				require.Nil(t, found)
@@ -195,7 +196,7 @@ func TestSettles(t *testing.T) {
 			require.Equal(t, c.lacks, found.Lacks.Code)
 		})
 	}
-	found, err := Intake(shelf{}).(procedure.Settler).Settles(t.Context(), "XW-XM-2026-001", First.Name)
+	found, err := Intake(shelf{}).(purchasing.Settler).Settles(t.Context(), "XW-XM-2026-001", First.Name)
 	require.NoError(t, err)
 	require.Equal(t, "project.unregistered", found.Lacks.Code)
 }

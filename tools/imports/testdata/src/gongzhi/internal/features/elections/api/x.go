@@ -2,5 +2,8 @@ package api
 
 import (
 	_ "gongzhi/internal/features/polls/api" // want `internal/features/elections/api must not import gongzhi/internal/features/polls/api`
-	_ "gorm.io/gorm"                        // want `internal/features/elections/api must not import gorm.io/gorm`
+	_ "gongzhi/procedure/election"          // want `only the catalogue, the workflow of the kind`
+	_ "gongzhi/procedure/election/electing"
+	_ "gongzhi/procedure/purchase/purchasing" // want `only the catalogue, the workflow of the kind`
+	_ "gorm.io/gorm"                          // want `internal/features/elections/api must not import gorm.io/gorm`
 )

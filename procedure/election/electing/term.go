@@ -1,4 +1,4 @@
-package procedure
+package electing
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -49,10 +50,10 @@ type Term struct {
 	Name      string
 	Street    string // unit above it
 	Path      string
-	Kind      Kind          // of the procedure that elects the next committee
-	Case      string        // the election that is under way; empty: none
-	Elected   calendar.Date // when people voted last; zero: never here
-	Ends      calendar.Date // zero: nobody knows
+	Kind      procedure.Kind // of the procedure that elects the next committee
+	Case      string         // the election that is under way; empty: none
+	Elected   calendar.Date  // when people voted last; zero: never here
+	Ends      calendar.Date  // zero: nobody knows
 	Entry     TermEntry
 	Told      calendar.Date // when the street was reminded last; zero: never
 }

@@ -1,4 +1,4 @@
-package procedure_test
+package electing_test
 
 import (
 	"testing"
@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 func day(t *testing.T, s string) calendar.Date {
@@ -32,8 +32,8 @@ func TestTermEnds(t *testing.T) {
 		"entered, then taken back":  {"2026-11-22", "", "2031-06-01", "2031-11-22"},
 		"entered on the day itself": {"2026-11-22", "2031-12-01", "2026-11-22", "2031-12-01"},
 	} {
-		term := procedure.Term{Elected: day(t, c.elected), Entry: procedure.TermEntry{Ends: day(t, c.entered), On: day(t, c.on)}}
-		term.Reckon(procedure.TermRules{Years: 5})
+		term := electing.Term{Elected: day(t, c.elected), Entry: electing.TermEntry{Ends: day(t, c.entered), On: day(t, c.on)}}
+		term.Reckon(electing.TermRules{Years: 5})
 		require.Equal(t, day(t, c.ends), term.Ends, name)
 	}
 }
@@ -41,7 +41,7 @@ func TestTermEnds(t *testing.T) {
 // TestTermDue: the street is told once of an end, in time before it, and again of another one.
 func TestTermDue(t *testing.T) {
 	t.Parallel()
-	r := procedure.TermRules{Years: 5, Remind: 6, Listed: 12}
+	r := electing.TermRules{Years: 5, Remind: 6, Listed: 12}
 	for name, c := range map[string]struct {
 		ends, running, told, today string
 		due, listed                bool
@@ -58,7 +58,7 @@ func TestTermDue(t *testing.T) {
 		"told, then put off by a year": {"2028-03-08", "", "2026-09-07", "2027-09-08", true, true},
 		"told of the term before":      {"2031-11-22", "", "2026-05-22", "2031-05-22", true, true},
 	} {
-		term := procedure.Term{Ends: day(t, c.ends), Case: c.running, Told: day(t, c.told)}
+		term := electing.Term{Ends: day(t, c.ends), Case: c.running, Told: day(t, c.told)}
 		require.Equal(t, c.due, term.Due(r, day(t, c.today)), name)
 		require.Equal(t, c.listed, term.Listed(r, day(t, c.today)), name)
 	}

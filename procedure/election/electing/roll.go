@@ -1,0 +1,34 @@
+package electing
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Enroller is an Intake whose elections have a voters' roll (选民名单).
+type Enroller interface {
+	// Franchise is what the roll is judged by, by the application as it stands and the figures of the case; the zero value: it has none.
+	Franchise(form []byte, figures map[string]int64) (Franchise, error)
+}
+
+// Franchise is who may vote in an election.
+type Franchise struct {
+	Community string
+	Day       calendar.Date      // on which people have to be of age
+	Mode      rules.ElectionMode // every voter, or one of each household or group
+	Months    int64              // of work here that a community worker from elsewhere needs
+	Proxies   []Proxy            // as far as their list is published
+	Partial   bool               // it fills vacant seats only: the last roll may be taken over, and corrected
+	// Nominees have a name, and a number where the form gives one.
+	Nominees []procedure.RollLine
+}
+
+// Proxy is a voter who is away, and who votes for him (委托投票).
+type Proxy struct {
+	Voter string
+	Agent string
+	// Their numbers on the roll, where the form gives them.
+	VoterNo string
+	AgentNo string
+}

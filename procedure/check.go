@@ -1,5 +1,11 @@
 package procedure
 
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+)
+
 // Weight says how much a finding weighs.
 type Weight string
 
@@ -18,4 +24,34 @@ type Finding struct {
 	Message  string `json:"message"` // 中文
 	Stops    bool   `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
 	Earliest string `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
+}
+
+// Findings collects the findings of a check. A procedure's checker embeds it.
+type Findings []Finding
+
+// Add adds a finding with a formatted message.
+func (f *Findings) Add(level Weight, code, field, format string, args ...any) {
+	*f = append(*f, Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+}
+
+// Block adds a finding that keeps the form from being sent.
+func (f *Findings) Block(code, field, format string, args ...any) {
+	f.Add(Block, code, field, format, args...)
+}
+
+// Warn adds a finding that those who decide should see.
+func (f *Findings) Warn(code, field, format string, args ...any) {
+	f.Add(Warn, code, field, format, args...)
+}
+
+// Fine adds a finding that only informs, such as what the form's figures lead to.
+func (f *Findings) Fine(code, field, format string, args ...any) {
+	f.Add(Fine, code, field, format, args...)
+}
+
+// RequireText blocks a blank text, and one of more than limit characters. name is what the message calls the field.
+func (f *Findings) RequireText(field, name, text string, limit int) {
+	if strings.TrimSpace(text) == "" || utf8.RuneCountInString(text) > limit {
+		f.Block("form.required", field, "请填写%s，最多 %d 字", name, limit)
+	}
 }

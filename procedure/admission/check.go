@@ -2,7 +2,6 @@ package admission
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -45,22 +44,10 @@ func Check(f Form, c Context) []procedure.Finding {
 	k.earlier(f, c)
 	k.lists(f, c)
 	k.running(f, c)
-	return k.findings
+	return k.Findings
 }
 
-type checker struct{ findings []procedure.Finding }
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) warn(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Warn, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) ok(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Fine, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
+type checker struct{ procedure.Findings }
 
 func (k *checker) texts(f Form) {
 	for _, t := range []struct {
@@ -75,11 +62,11 @@ func (k *checker) texts(f Form) {
 	} {
 		switch n := utf8.RuneCountInString(t.text); {
 		case t.need && strings.TrimSpace(t.text) == "":
-			k.block("form.required", t.field, "请填写%s", t.label)
+			k.Block("form.required", t.field, "请填写%s", t.label)
 		case t.limit == maxTitle && strings.ContainsAny(t.text, "\r\n\u2028\u2029"):
-			k.block("form.one_line", t.field, "%s只能写一行", t.label)
+			k.Block("form.one_line", t.field, "%s只能写一行", t.label)
 		case n > t.limit:
-			k.block("form.too_long", t.field, "%s最多 %d 字，现在 %d 字", t.label, t.limit, n)
+			k.Block("form.too_long", t.field, "%s最多 %d 字，现在 %d 字", t.label, t.limit, n)
 		}
 	}
 }
@@ -87,47 +74,47 @@ func (k *checker) texts(f Form) {
 func (k *checker) dates(f Form, c Context) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
-		k.block("form.term", "term", "请选择临时或长期")
+		k.Block("form.term", "term", "请选择临时或长期")
 	case f.Term == Temporary && f.End.IsZero():
-		k.block("form.end_missing", "end", "临时事项须有结束日期")
+		k.Block("form.end_missing", "end", "临时事项须有结束日期")
 	case f.Term == LongTerm && !f.End.IsZero():
-		k.block("form.end_of_long_term", "end", "长期事项不填结束日期")
+		k.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
 	}
 	if f.Start.IsZero() {
-		k.block("form.start_missing", "start", "请填写期望开始日期")
+		k.Block("form.start_missing", "start", "请填写期望开始日期")
 		return
 	}
 	if !f.End.IsZero() && !f.Start.Before(f.End) {
-		k.block("form.end_before_start", "end", "结束日期须在开始日期之后")
+		k.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
 	}
 	if f.Start.Before(c.Today) {
-		k.block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
+		k.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
 	if last := c.Today.Year + 5; f.Start.Year > last {
-		k.block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", last)
+		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", last)
 		return
 	}
 	if last := c.Today.Year + 10; f.End.Year > last {
-		k.block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", last)
+		k.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", last)
 		return
 	}
 	if f.Urgent {
 		if strings.TrimSpace(f.Declaration) == "" {
-			k.block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
+			k.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
 		}
-		k.warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效", c.Figures[Regularisation])
+		k.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效", c.Figures[Regularisation])
 		return
 	}
 	lead := int(c.Figures[FilingLead])
 	earliest, provisional := c.earliest()
 	switch {
 	case f.Start.Before(earliest):
-		k.block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始", lead, earliest.Long())
+		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始", lead, earliest.Long())
 	case provisional:
-		k.warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
+		k.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
-		k.ok("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
+		k.Fine("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
 	}
 }
 
@@ -142,9 +129,9 @@ func (k *checker) offerStart(f Form, c Context) {
 	if f.Urgent || first.Before(c.Today) {
 		first = c.Today
 	}
-	for i, found := range k.findings {
+	for i, found := range k.Findings {
 		if found.Field == "start" {
-			k.findings[i].Earliest = first.String()
+			k.Findings[i].Earliest = first.String()
 		}
 	}
 }
@@ -152,32 +139,32 @@ func (k *checker) offerStart(f Form, c Context) {
 func (k *checker) money(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
-		k.block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
+		k.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
 	case f.Fen == 0:
-		k.warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收，联席会议会看到这一条")
+		k.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收，联席会议会看到这一条")
 	default:
-		k.ok("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
+		k.Fine("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
 	}
 	if f.PersonDays < 1 || f.PersonDays > maxPersonDays {
-		k.block("form.person_days", "person_days", "请填写每社区工作量（人·天），1 至 %d", maxPersonDays)
+		k.Block("form.person_days", "person_days", "请填写每社区工作量（人·天），1 至 %d", maxPersonDays)
 	}
 }
 
 func (k *checker) communities(f Form, c Context) {
 	if len(f.Communities) == 0 {
-		k.block("form.communities", "communities", "请选择涉及的社区")
+		k.Block("form.communities", "communities", "请选择涉及的社区")
 	}
 	if len(f.Communities) > maxCommunities {
-		k.block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
+		k.Block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
 		return
 	}
 	seen := map[string]bool{}
 	for _, code := range f.Communities {
 		switch {
 		case seen[code]:
-			k.block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			k.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
 		case !slices.Contains(c.Communities, code):
-			k.block("form.community_unknown", "communities", "本区没有社区 %s", code)
+			k.Block("form.community_unknown", "communities", "本区没有社区 %s", code)
 		}
 		seen[code] = true
 	}
@@ -193,7 +180,7 @@ func (k *checker) demands(f Form) {
 		{f.Demands.Appraisal, "appraisal", "考核排名"},
 	} {
 		if d.on {
-			k.warn("admission.demand", "demands."+d.field, "要求社区%s属于加重负担，会审时须说明理由", d.text)
+			k.Warn("admission.demand", "demands."+d.field, "要求社区%s属于加重负担，会审时须说明理由", d.text)
 		}
 	}
 }
@@ -202,9 +189,9 @@ func (k *checker) earlier(f Form, c Context) {
 	if f.Renews != "" {
 		switch e, known := c.Earlier[f.Renews]; {
 		case !known:
-			k.block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
+			k.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
 		case e.State != procedure.Executing && e.State != procedure.Completed:
-			k.block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
+			k.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
 		}
 	}
 	if f.Reapplies == "" {
@@ -213,13 +200,13 @@ func (k *checker) earlier(f Form, c Context) {
 	e, known := c.Earlier[f.Reapplies]
 	switch {
 	case !known:
-		k.block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
+		k.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
 	case e.State != procedure.Rejected:
-		k.block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
+		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
-		k.block("admission.reapplies_again", "reapplies", "未通过的事项只能再申请 %d 次，办件 %s 已再次申请过", c.Figures[Reapplications], f.Reapplies)
+		k.Block("admission.reapplies_again", "reapplies", "未通过的事项只能再申请 %d 次，办件 %s 已再次申请过", c.Figures[Reapplications], f.Reapplies)
 	case strings.TrimSpace(f.NewFacts) == "":
-		k.block("admission.new_facts", "new_facts", "再次申请须写明新的事实")
+		k.Block("admission.new_facts", "new_facts", "再次申请须写明新的事实")
 	}
 }
 
@@ -231,7 +218,7 @@ const NoList = "本区还没有清单"
 
 func (k *checker) lists(f Form, c Context) {
 	if c.NoList {
-		k.warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
+		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
 	}
 	clean := true
@@ -239,15 +226,15 @@ func (k *checker) lists(f Form, c Context) {
 		switch hit.Item.Kind {
 		case rules.Negative:
 			clean = false
-			k.block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
-			k.findings[len(k.findings)-1].Stops = true
+			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
+			k.Findings[len(k.Findings)-1].Stops = true
 		default:
 			clean = false
-			k.warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
+			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}
 	}
 	if clean {
-		k.ok("admission.lists", "title", "三张清单中没有相同事项，可以申请准入")
+		k.Fine("admission.lists", "title", "三张清单中没有相同事项，可以申请准入")
 	}
 }
 
@@ -255,7 +242,7 @@ func (k *checker) lists(f Form, c Context) {
 func (k *checker) running(f Form, c Context) {
 	for _, r := range c.Running {
 		if r.Number != f.Renews && r.Number != f.Reapplies && f.Same(r.Form) {
-			k.warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先与对方核对，不要让社区重复做", r.Department, r.Number, r.Stage())
+			k.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先与对方核对，不要让社区重复做", r.Department, r.Number, r.Stage())
 		}
 	}
 }

@@ -44,7 +44,7 @@ func (k *checker) selection(h history) {
 	for _, p := range k.form.People {
 		at := indexOf(h.vetted, p)
 		if at < 0 {
-			k.block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, lawCommittee, remedy)
+			k.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, lawCommittee, remedy)
 			continue
 		}
 		k.unchanged(p, h.vetted[at], remedy)
@@ -55,21 +55,21 @@ func (k *checker) selection(h history) {
 func (k *checker) unchanged(p, vetted Person, remedy string) {
 	switch relative := k.form.relativeOf(vetted); {
 	case p.Office != vetted.Office:
-		k.block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), lawCommittee, remedy)
 	case p.Sex != vetted.Sex:
-		k.block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, lawCommittee, remedy)
 	case relative != "" && k.form.relativeOf(p) != relative:
-		k.block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, lawCommittee, remedy)
+		k.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, lawCommittee, remedy)
 	}
 }
 
 // withoutDuty refuses a new candidate who has been published as staff or as an agent.
 func (k *checker) withoutDuty(p Person, remedy string) {
 	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.is(s.Name, s.No) }) {
-		k.block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s第二十六条）。%s", p.Name, LikeSichuan, remedy)
+		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s第二十六条）。%s", p.Name, LikeSichuan, remedy)
 	}
 	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.is(o.Agent, o.AgentNo) }) {
-		k.block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
+		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
 	}
 }
 
@@ -92,7 +92,7 @@ func (k *checker) renomination(h history) {
 	}
 	for _, p := range h.standing {
 		if indexOf(k.form.People, p) < 0 {
-			k.block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选", p.Name)
+			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选", p.Name)
 		}
 	}
 	k.nominees(added)
@@ -104,7 +104,7 @@ func (k *checker) renomination(h history) {
 	next := k.enoughCandidates(h)
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return hasName(c.Candidates, p.Name) }) {
-			k.block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
+			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
 				p.Name, lawCommittee)
 		}
 	}
@@ -117,7 +117,7 @@ func (k *checker) enoughCandidates(h history) []rules.Contest {
 	next := h.last.next(list)
 	for _, c := range next {
 		if c.Short() {
-			k.add(procedure.Warn, "election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s第二十三条）；不补充的，选民可以另选他人",
+			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s第二十三条）；不补充的，选民可以另选他人",
 				c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
 		}
 	}
@@ -133,19 +133,19 @@ func (k *checker) voided(h history) {
 			found = true
 		case hasName(h.barred, name):
 		case near >= 0:
-			k.block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
+			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
 		default:
-			k.block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, lawCommittee, strings.Join(elected, "、"))
+			k.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, lawCommittee, strings.Join(elected, "、"))
 			return
 		}
 	}
 	for _, name := range h.barred {
 		if !hasName(k.form.Barred, name) {
-			k.block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
+			k.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
 		}
 	}
 	if !found && len(k.form.Barred) > 0 {
-		k.block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
+		k.Block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
 	}
 }

@@ -14,6 +14,6 @@ func TestRelativeWhoHasLeftTheListIsNoFault(t *testing.T) {
 	for name, faults := range map[string]int{"乙": 0, "丙": 1} {
 		k := checker{form: form, vetted: []Person{{Name: name}}}
 		k.nominees(form.People)
-		require.Len(t, k.findings, faults, name)
+		require.Len(t, k.Findings, faults, name)
 	}
 }

@@ -1,7 +1,6 @@
 package election
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -13,29 +12,21 @@ import (
 
 // checker collects what stands against a form at a stage.
 type checker struct {
-	form     Form
-	figures  map[string]int64
-	today    calendar.Date
-	findings []procedure.Finding
+	form    Form
+	figures map[string]int64
+	today   calendar.Date
+	procedure.Findings
 	// nominating tells that the announced window for nominations is still open.
 	nominating bool
 	// vetted are all earlier nominees. One who has left the list may still be named as a relative.
 	vetted []Person
 }
 
-func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.add(procedure.Block, code, field, format, args...)
-}
-
 // Check says what stands against a form at a stage; the empty stage is the filing. The plan of its days is judged apart.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
 	k := checker{form: f, figures: figures, today: today}
 	k.stage(stage)
-	return k.findings
+	return k.Findings
 }
 
 // stage checks what can be judged from the form alone.
@@ -52,13 +43,13 @@ func (k *checker) stage(stage string) {
 
 func (k *checker) filing() {
 	if k.form.Community == "" {
-		k.block("form.required", "community", "请选择社区")
+		k.Block("form.required", "community", "请选择社区")
 	}
 	if k.form.Term < 1 || k.form.Term > 99 {
-		k.block("form.required", "term", "请填写本届是第几届")
+		k.Block("form.required", "term", "请填写本届是第几届")
 	}
 	if k.form.Chooser != Assembly && k.form.Chooser != Representatives {
-		k.block("form.required", "chooser", "请选择由谁推选选举委员会")
+		k.Block("form.required", "chooser", "请选择由谁推选选举委员会")
 	}
 }
 
@@ -67,13 +58,13 @@ func (k *checker) names(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
 		case strings.TrimSpace(name) == "":
-			k.block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
+			k.Block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
 		case hasName(list[:i], name):
-			k.block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
+			k.Block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
 		}
 	}
 	if n := int64(len(list)); n < least || n > most {
-		k.block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人", what, n, least, most)
+		k.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人", what, n, least, most)
 	}
 }
 
@@ -82,7 +73,7 @@ func (k *checker) committee() {
 	k.names("reserves", "候补人员", k.form.Reserves, 0, 30)
 	for _, name := range k.form.Reserves {
 		if hasName(k.form.Organisers, name) {
-			k.block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
+			k.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
 		}
 	}
 	k.meeting(Committee)
@@ -90,24 +81,24 @@ func (k *checker) committee() {
 
 func (k *checker) method() {
 	if k.form.Mode.Label() == "" {
-		k.block("form.required", "mode", "请选择选举方式（%s第十四条）", lawCommittee)
+		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", lawCommittee)
 	}
 	if k.form.Chairs != 1 {
-		k.block("election.seats", "chairs", "主任应选 1 人（%s第八条）", lawCommittee)
+		k.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", lawCommittee)
 	}
 	least, most := k.figures["committee_least"], k.figures["committee_most"]
 	if all := k.form.Chairs + k.form.Vices + k.form.Members; k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
-		k.block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, lawCommittee)
+		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, lawCommittee)
 	}
 	k.meeting(Method)
 }
 
 func (k *checker) roll() {
 	if k.form.Voters < 1 || k.form.Voters > 1_000_000 {
-		k.block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
+		k.Block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
 	}
 	if n := int64(len(k.form.Representatives)); k.form.Mode == rules.ResidentReps && n > 0 && n != k.form.Voters {
-		k.add(procedure.Warn, "election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", k.form.Voters, n)
+		k.Warn("election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", k.form.Voters, n)
 	}
 }
 
@@ -121,21 +112,21 @@ func (k *checker) nomination() {
 func (k *checker) nominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
-			k.block("form.required", "people", "请选择%s的性别", p.Name)
+			k.Block("form.required", "people", "请选择%s的性别", p.Name)
 		}
 		switch {
 		case p.By == ByVoters && p.Signed < k.figures["nominators"]:
-			k.block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, k.figures["nominators"], lawCommittee)
+			k.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, k.figures["nominators"], lawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
-			k.block("form.required", "people", "请选择%s由谁提名", p.Name)
+			k.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
 		if !slices.ContainsFunc(k.form.offices(), func(c rules.Contest) bool { return c.Office == p.Office }) {
-			k.block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
+			k.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
 		k.besideSitting(p)
 		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.among([]string{p.Relative}) })
 		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier {
-			k.block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
+			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
 	next := k.form.successors()
@@ -144,7 +135,7 @@ func (k *checker) nominees(people []Person) {
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
 		}
-		k.add(procedure.Warn, "election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, lawCommittee)
+		k.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, lawCommittee)
 	}
 }
 
@@ -169,7 +160,7 @@ func (k *checker) distinct() {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			k.block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s第十九条、第二十条）。是两位同名选民的，请各自填写名单编号", p.Name, LikeSichuan)
+			k.Block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s第十九条、第二十条）。是两位同名选民的，请各自填写名单编号", p.Name, LikeSichuan)
 		}
 	}
 }
@@ -179,7 +170,7 @@ func (k *checker) faults(allowed margin) {
 	k.distinct()
 	e, err := k.form.Election(k.figures)
 	if err != nil {
-		k.block("election.rule", "people", "%v", err)
+		k.Block("election.rule", "people", "%v", err)
 		return
 	}
 	if allowed != exactly {
@@ -191,43 +182,43 @@ func (k *checker) faults(allowed margin) {
 		switch {
 		case twice, tooFew && allowed == anyFewer:
 		case tooFew && k.nominating && len(k.form.People) > 0:
-			k.add(procedure.Warn, f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
+			k.Warn(f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
 		default:
-			k.block(f.Code, "people", "%s", f.Text)
+			k.Block(f.Code, "people", "%s", f.Text)
 		}
 	}
 }
 
 func (k *checker) place() {
 	if strings.TrimSpace(k.form.Hours) == "" {
-		k.block("form.required", "hours", "请填写投票时间")
+		k.Block("form.required", "hours", "请填写投票时间")
 	}
 	if len(k.form.Stations) == 0 {
-		k.block("form.required", "stations", "请至少填写一个投票站")
+		k.Block("form.required", "stations", "请至少填写一个投票站")
 	}
 	var names []string
 	for _, s := range k.form.Stations {
 		if strings.TrimSpace(s.Name) == "" || hasName(names, s.Name) {
-			k.block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
+			k.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
 		}
 		if names = append(names, s.Name); s.Mobile < 0 || s.Mobile > k.form.Voters {
-			k.block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.form.Voters)
+			k.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.form.Voters)
 		}
 	}
 	for _, s := range k.form.Staff {
 		if k.form.stands(s.Name, s.No) {
-			k.block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s第二十六条）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, LikeSichuan)
+			k.Block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s第二十六条）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, LikeSichuan)
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
-		k.block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", lawCommittee)
+		k.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", lawCommittee)
 	}
 }
 
 // proxies holds the limits of voting for others (art. 19).
 func (k *checker) proxies() {
 	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
-		k.block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)
+		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", lawCommittee)
 		return
 	}
 	most := int(k.figures["proxies_most"])
@@ -236,22 +227,22 @@ func (k *checker) proxies() {
 		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
 		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
-			k.block("election.proxy", "proxies", "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
+			k.Block("election.proxy", "proxies", "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
 		case voters[voter]:
-			k.block("election.proxy", "proxies", "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
+			k.Block("election.proxy", "proxies", "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
 		if k.form.stands(p.Agent, p.AgentNo) {
-			k.block("election.proxy", "proxies", "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
+			k.Block("election.proxy", "proxies", "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
 		}
 		voters[voter] = true
 		if agents[agent]++; agents[agent] == most+1 {
-			k.block("election.proxy", "proxies", "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
+			k.Block("election.proxy", "proxies", "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
 		}
 	}
 	for _, p := range k.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			k.block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, LikeSichuan)
+			k.Block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, LikeSichuan)
 		}
 	}
 }
@@ -263,20 +254,20 @@ func (k *checker) next() {
 	limit := later(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
 	switch {
 	case k.form.Next.IsZero():
-		k.block("form.required", "next", "请选择再次投票的日期")
+		k.Block("form.required", "next", "请选择再次投票的日期")
 	case k.form.Next.Before(k.today):
-		k.block("election.next", "next", "再次投票的日期不能早于今天")
+		k.Block("election.next", "next", "再次投票的日期不能早于今天")
 	case k.figures["postponement"] > 0 && k.form.Next.After(limit):
-		k.block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s第十七条、第三十五条）：请尽早安排，不能晚于%s",
+		k.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s第十七条、第三十五条）：请尽早安排，不能晚于%s",
 			last.Seen(k.today.Start()), LikeSichuan, limit.Seen(k.today.Start()))
 	case k.form.Next.After(last):
-		k.add(procedure.Warn, "election.next", "next", "另行选举最迟%s（%s第三十五条）", last.Seen(k.today.Start()), LikeSichuan)
+		k.Warn("election.next", "next", "另行选举最迟%s（%s第三十五条）", last.Seen(k.today.Start()), LikeSichuan)
 	}
 }
 
 func (k *checker) newDay() {
 	if !k.form.Day.After(k.today) {
-		k.block("election.day", "day", "新的选举日须晚于今天")
+		k.Block("election.day", "day", "新的选举日须晚于今天")
 	}
 }
 

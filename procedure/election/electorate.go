@@ -50,11 +50,11 @@ func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who p
 		k.rollSize(h, voters)
 	case who.Stage != Roll.Name:
 	case voters == 0:
-		k.add(procedure.Warn, "election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
+		k.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
 	case k.form.Voters == 0:
 		proposed = map[string]any{"voters": voters}
 	case k.form.Voters != voters:
-		k.block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, k.form.Voters)
+		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, k.form.Voters)
 	}
 	if voters > 0 && who.Stage != Roll.Name {
 		k.form.Voters = voters
@@ -112,9 +112,9 @@ func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field s
 			*m.no = lines[0].No
 		case m.field != field || asked[m.name+"#"+*m.no]:
 		case *m.no != "":
-			k.block("election.roll_number", field, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
+			k.Block("election.roll_number", field, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
 		case len(lines) > 1:
-			k.block("election.namesake", field, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
+			k.Block("election.namesake", field, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
 		default:
 			strangers = append(strangers, m.name)
 		}
@@ -145,12 +145,12 @@ func (k *checker) strangers(stage string, names []string) {
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
 	case listAt[stage] == "people":
-		k.add(procedure.Warn, "election.stranger", "people", "选民名单上没有%s，请核对", said)
+		k.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
 	case stage != Proxies.Name:
 	case k.form.Mode == rules.AllVoters:
-		k.block("election.proxy", "proxies", "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", said, lawCommittee)
+		k.Block("election.proxy", "proxies", "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", said, lawCommittee)
 	default: // the roll has one of each household
-		k.add(procedure.Warn, "election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
+		k.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
 	}
 }
 

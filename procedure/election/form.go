@@ -175,16 +175,24 @@ func (f Form) Profiles() map[string]electing.Profile {
 }
 
 // Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string {
-	var f Facts
+func (intake) Electorate(facts []byte) string { return CommunityOf(facts) }
+
+// ElectionDay implements electing.Elector.
+func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return VoteDay(p) }
+
+// CommunityOf returns the community in the facts of an election, a by-election or a recall, or "" if they cannot be read.
+func CommunityOf(facts []byte) string {
+	var f struct {
+		Community string `json:"community"`
+	}
 	if json.Unmarshal(facts, &f) != nil {
 		return ""
 	}
 	return f.Community
 }
 
-// ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
+// VoteDay returns the day of the vote in a plan.
+func VoteDay(p procedure.DayPlan) calendar.Date {
 	s, _ := p.Step(Vote)
 	return s.Day
 }

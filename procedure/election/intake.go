@@ -51,7 +51,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" {
 		return form.Review(ctx, i, who, now)
 	}
-	pack, err := rules.Load(PackID)
+	pack, cal, err := procedure.Law(ctx, i, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -60,10 +60,6 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if form.Day.IsZero() {
 		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "day", Message: "请选择选举日"})
 		return check, nil
-	}
-	cal, err := i.Calendar(ctx, "")
-	if err != nil {
-		return check, err
 	}
 	plan, err := Make(cal, Draft{Day: form.Day, Today: today}, pack)
 	if err != nil {

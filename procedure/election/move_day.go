@@ -57,7 +57,7 @@ const maxSearchDays = 90
 // anotherDay checks a new election day against what has happened, and says what follows from it.
 func (k *checker) anotherDay(h history, stage string) error {
 	if h.voting && stage == MoveDay.Name {
-		k.block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
+		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
 		return nil
 	}
 	if !k.form.Day.After(k.today) { // Check has refused it
@@ -71,12 +71,12 @@ func (k *checker) anotherDay(h history, stage string) error {
 		return k.refuseDay(h, stage, tooSoon)
 	}
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
-		k.add(procedure.Warn, "election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s第十七条）", k.figures["postponement"], LikeSichuan)
+		k.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s第十七条）", k.figures["postponement"], LikeSichuan)
 	} else if k.form.Day.Before(p.draft.RollFor) {
-		k.add(procedure.Warn, "election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
+		k.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
 	}
 	if _, published := h.progress.draft.Chosen[Place.Name]; published {
-		k.add(procedure.Warn, "election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
+		k.Warn("election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func (k *checker) refuseDay(h history, stage string, why []string) error {
 			found.Earliest, found.Message = day.String(), found.Message+"。选举日可以定在"+day.Long()
 		}
 	}
-	k.findings = append(k.findings, found)
+	k.Findings = append(k.Findings, found)
 	return nil
 }
 

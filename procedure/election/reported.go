@@ -21,7 +21,7 @@ func (k *checker) meeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {
 		if !m.Body.Known() || m.Held.IsZero() || m.Held.After(k.today) || m.Eligible < 1 || m.Present < 0 || m.Present > m.Eligible || m.Yes < 0 || m.Yes > m.Present {
-			k.block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
+			k.Block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
 			return
 		}
 		if m.About == about.Name {
@@ -31,10 +31,10 @@ func (k *checker) meeting(about procedure.Stage) {
 	switch {
 	case last == nil:
 	case !last.Valid():
-		k.block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
+		k.Block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
 			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), lawCommittee)
 	case about.Name == Method.Name && !last.Adopted():
-		k.block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
+		k.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
 			about.Title, last.Result(), rules.MoreThanHalf.Least(last.Present), lawCommittee)
 	}
 }

@@ -46,7 +46,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	case !f.Day.IsZero():
 		err = k.ahead(h, who.Stage)
 	}
-	return procedure.Check{Findings: k.findings, Proposed: proposed}, err
+	return procedure.Check{Findings: k.Findings, Proposed: proposed}, err
 }
 
 // ahead adds what the plan says against the steps that are still to be taken.
@@ -67,7 +67,7 @@ func (k *checker) ahead(h history, stage string) error {
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
 	}
-	k.findings = append(k.findings, k.form.Ahead(plan, stage, h.figures)...)
+	k.Findings = append(k.Findings, k.form.Ahead(plan, stage, h.figures)...)
 	return nil
 }
 
@@ -75,7 +75,7 @@ func (k *checker) ahead(h history, stage string) error {
 func (k *checker) windowOpen(h history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
 		k.nominating = true
-		k.add(procedure.Warn, "election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
+		k.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
 	}
 }
 

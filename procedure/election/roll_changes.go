@@ -17,14 +17,14 @@ func (k *checker) rollSize(h history, imported int64) {
 	switch f := k.form; {
 	case !h.resized(f), imported > 0 && f.Voters == imported:
 	case imported > 0:
-		k.block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
+		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
 	case f.Voters < 1 || f.Voters > 1_000_000:
 		k.roll()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
-		k.block("election.voters", "voters", "公布的名单是 %d 人，这里填写的是 %d 人：选举是否有效按这个人数计算（%s第十七条、第十九条）。请填写 %[1]d；名单确有更正的，请写明「人数变动的原因」",
+		k.Block("election.voters", "voters", "公布的名单是 %d 人，这里填写的是 %d 人：选举是否有效按这个人数计算（%s第十七条、第十九条）。请填写 %[1]d；名单确有更正的，请写明「人数变动的原因」",
 			h.roll.Voters, f.Voters, lawCommittee)
 	default:
-		k.add(procedure.Warn, "election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
+		k.Warn("election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
 	}
 }
 
@@ -55,13 +55,13 @@ func (k *checker) withoutStruck(stage string, h history, mentions []mention, rol
 		const code = "election.struck"
 		switch name := procedure.WithRollNumber(m.name, *m.no); {
 		case k.form.Mode == rules.AllVoters && stage == Final.Name:
-			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && stage == StandDown.Name:
-			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
-			k.block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
+			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)
 		default:
-			k.add(procedure.Warn, code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
+			k.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}
 		return true
 	})

@@ -3,7 +3,6 @@ package election
 import (
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -29,23 +28,23 @@ func (f Form) quota() string {
 // besideSitting compares a nominee of a by-election with the members who stay.
 func (k *checker) besideSitting(p Person) {
 	if k.form.onlyWomen() && p.Sex == "male" {
-		k.block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, lawCommittee)
+		k.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, lawCommittee)
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	if p.among(k.form.Deceased) {
-		k.block("election.deceased", "people", "%s已经因去世终止职务，不能被提名。%s", p.Name, namesake)
+		k.Block("election.deceased", "people", "%s已经因去世终止职务，不能被提名。%s", p.Name, namesake)
 	}
 	offices := rules.CommitteeOffices()
 	for _, m := range k.form.Sitting {
 		switch {
 		case k.form.relativeOf(p) == m.Name:
-			k.block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, lawCommittee)
+			k.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, lawCommittee)
 		case !p.among([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
-			k.add(procedure.Warn, "election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
+			k.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
 				p.Name, m.Office.Label(), p.Office.Label(), k.figures["committee_least"])
 		default:
-			k.block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s", p.Name, m.Office.Label(), p.Office.Label(), lawCommittee, namesake)
+			k.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s", p.Name, m.Office.Label(), p.Office.Label(), lawCommittee, namesake)
 		}
 	}
 }

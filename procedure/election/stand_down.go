@@ -33,10 +33,10 @@ func (k *checker) withdrawal(h history) {
 		switch {
 		case !p.among(f.Withdrawn):
 			if indexOf(f.People, p) < 0 {
-				k.block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
+				k.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
 		case hasName(h.last.elected(), p.Name):
-			k.block("election.withdrawn", "withdrawn", "%s已经当选：不愿任职的，备案以后办理辞职", p.Name)
+			k.Block("election.withdrawn", "withdrawn", "%s已经当选：不愿任职的，备案以后办理辞职", p.Name)
 			return
 		default:
 			free[p.Office]++
@@ -52,7 +52,7 @@ func (k *checker) withdrawal(h history) {
 		unknown = f.Withdrawn
 	}
 	if len(unknown) > 0 {
-		k.block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"), namesOf(h.standing))
+		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"), namesOf(h.standing))
 	}
 	for _, p := range f.People {
 		if at := indexOf(h.standing, p); at >= 0 {
@@ -68,7 +68,7 @@ func (k *checker) withdrawal(h history) {
 		poll, move = f.Next, MoveNext.Title
 	}
 	if days := k.figures[StandDownFigure]; int64(k.today.DaysUntil(poll)) < days {
-		k.add(procedure.Warn, "election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」", days, move)
+		k.Warn("election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」", days, move)
 	}
 }
 
@@ -76,15 +76,15 @@ func (k *checker) withdrawal(h history) {
 func (k *checker) successor(h history, p Person, free bool) {
 	switch at := indexOf(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
-		k.block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
+		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
 	case p.among(h.withdrawn):
-		k.block("election.successor", "people", "%s已经退出，不能递补", p.Name)
+		k.Block("election.successor", "people", "%s已经退出，不能递补", p.Name)
 	case !free:
-		k.block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
+		k.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
 	default:
 		k.unchanged(p, h.vetted[at], "这里不能更改")
 		k.withoutDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
-		k.add(procedure.Warn, "election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+		k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
 	}
 }
 
@@ -102,11 +102,11 @@ func (k *checker) shortage(h history) {
 			return p.Office != c.Office || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
 		})
 		if len(next) > 0 {
-			k.block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
+			k.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
 				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
 			continue
 		}
-		k.add(procedure.Warn, "election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s第二十三条）",
+		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s第二十三条）",
 			c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
 	}
 }

@@ -47,10 +47,10 @@ func TestStandDown(t *testing.T) {
 			k.stage(StandDown.Name)
 			k.withdrawal(history{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")})
 			var codes []string
-			for _, found := range k.findings {
+			for _, found := range k.Findings {
 				codes = append(codes, found.Code)
 			}
-			require.Equal(t, tc.codes, codes, "%v", k.findings)
+			require.Equal(t, tc.codes, codes, "%v", k.Findings)
 		})
 	}
 }

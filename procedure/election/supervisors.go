@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 )
 
 // independent refuses the elected and their declared close relatives as members of the supervisory committee (art. 36).
@@ -22,11 +21,11 @@ func (k *checker) independent(h history) {
 		})
 		switch {
 		case hasName(elected, name):
-			k.block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+			k.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
 		case related:
-			k.block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
+			k.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, lawCommittee, remedy)
 		case slices.ContainsFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }):
-			k.add(procedure.Warn, "election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, lawCommittee)
+			k.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, lawCommittee)
 		}
 	}
 }

@@ -90,18 +90,10 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // checker collects what stands against a form at a stage.
 type checker struct {
-	form     Form
-	figures  map[string]int64
-	history  History
-	findings []procedure.Finding
-}
-
-func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.add(procedure.Block, code, field, format, args...)
+	form    Form
+	figures map[string]int64
+	history History
+	procedure.Findings
 }
 
 // Check says what stands against a form at a stage; the empty stage is the filing.
@@ -110,17 +102,17 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 	switch stage {
 	case "", Request.Name:
 		if f.Term < 1 || f.Term > 99 {
-			k.block("form.required", "term", "请填写本届是第几届")
+			k.Block("form.required", "term", "请填写本届是第几届")
 		}
 		if !f.Day.After(today) {
-			k.block("party.day", "day", "党员大会的日期须晚于今天")
+			k.Block("party.day", "day", "党员大会的日期须晚于今天")
 		}
 		if f.Seats < 3 || f.Seats > 11 {
-			k.block("party.seats", "seats", "委员名额应为 3 至 11 人")
+			k.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
 		}
 	case Reply.Name:
 		if len(f.Departments) == 0 {
-			k.block("form.required", "departments", "请选择参加联审的部门")
+			k.Block("form.required", "departments", "请选择参加联审的部门")
 		}
 	case Recommend.Name:
 		k.people()
@@ -131,13 +123,13 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 	case Session.Name:
 		k.leaders()
 	}
-	return k.findings
+	return k.Findings
 }
 
 func (k *checker) names(field, what string, names []string) {
 	for i, name := range names {
 		if strings.TrimSpace(name) == "" || find(names[:i], name) >= 0 {
-			k.block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
+			k.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
 		}
 	}
 }
@@ -145,14 +137,14 @@ func (k *checker) names(field, what string, names []string) {
 func (k *checker) people() {
 	k.names("people", "候选人", k.form.People)
 	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.People, Rule: k.rule()}).Faults() {
-		k.block(f.Code, "people", "%s", f.Text)
+		k.Block(f.Code, "people", "%s", f.Text)
 	}
 }
 
 func (k *checker) rule() rules.PartyRule {
 	r, err := rules.NewPartyRule(k.figures)
 	if err != nil {
-		k.block("party.rule", "", "%v", err)
+		k.Block("party.rule", "", "%v", err)
 	}
 	return r
 }
@@ -160,7 +152,7 @@ func (k *checker) rule() rules.PartyRule {
 // leaders: secretary and deputies are of the new committee.
 func (k *checker) leaders() {
 	if strings.TrimSpace(k.form.Secretary) == "" {
-		k.block("form.required", "secretary", "请填写书记")
+		k.Block("form.required", "secretary", "请填写书记")
 		return
 	}
 	leaders := append([]string{k.form.Secretary}, k.form.Deputies...)
@@ -172,7 +164,7 @@ func (k *checker) leaders() {
 			field = "secretary"
 		}
 		if find(members, name) < 0 {
-			k.block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
+			k.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -17,7 +16,7 @@ func (k *checker) counted() bool {
 	}{{"votes", k.form.Votes}, {"again", k.form.Again}, {"more", k.form.More}} {
 		for _, v := range list.votes {
 			if v.For == nil {
-				k.block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
+				k.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
 				return false
 			}
 		}
@@ -28,38 +27,38 @@ func (k *checker) counted() bool {
 func (k *checker) meeting(today calendar.Date) {
 	k.held(today)
 	if k.form.Due < 1 {
-		k.block("form.required", "due", "请填写应到会人数")
+		k.Block("form.required", "due", "请填写应到会人数")
 		return
 	}
 	if !k.counted() {
 		return
 	}
 	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
-		k.block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", k.form.Fewer, k.form.Present)
+		k.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", k.form.Fewer, k.form.Present)
 		return
 	}
 	t := k.form.count(k.figures, k.form.Present)
 	switch {
 	case t.fault != nil:
-		k.block(t.fault.Code, t.field, "%s", t.fault.Text)
+		k.Block(t.fault.Code, t.field, "%s", t.fault.Text)
 		return
 	case t.why != "":
-		k.add(procedure.Warn, "party.invalid", "present", "%s。登记后重新开会", t.why)
+		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.why)
 		return
 	case t.extra != "":
 		k.notDue(t.extra)
 	case t.asks != "":
-		k.block("party.open", t.field, "%s", t.asks)
+		k.Block("party.open", t.field, "%s", t.asks)
 	case len(t.tied) > 0 && len(k.form.Again) > 0:
 		k.stillTied(t)
 	case len(t.tied) > 0:
-		k.add(procedure.Warn, "party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
+		k.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
 	}
 	if t.valid && len(t.confirm) > 0 {
-		k.add(procedure.Warn, "party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
+		k.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
 	}
 	if t.valid && len(t.elected) > 0 {
-		k.add(procedure.Fine, "party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
+		k.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
 	k.sheetNames(t)
 }
@@ -68,13 +67,13 @@ func (k *checker) meeting(today calendar.Date) {
 func (k *checker) held(today calendar.Date) {
 	switch held, h := k.form.Held, k.history; {
 	case held.IsZero():
-		k.block("form.required", "held", "请填写开会日期")
+		k.Block("form.required", "held", "请填写开会日期")
 	case held.After(today):
-		k.block("party.held", "held", "开会日期不能晚于今天")
+		k.Block("party.held", "held", "开会日期不能晚于今天")
 	case !h.DisplayEnd.IsZero() && !held.After(h.DisplayEnd):
-		k.block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", h.DisplayEnd.Long(), Display.Text)
+		k.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", h.DisplayEnd.Long(), Display.Text)
 	case held.Before(h.LastMeeting):
-		k.block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", h.LastMeeting.Long())
+		k.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", h.LastMeeting.Long())
 	}
 }
 
@@ -86,12 +85,12 @@ func (k *checker) sheetNames(t tally) {
 	}
 	for _, name := range k.form.People {
 		if find(named, name) < 0 {
-			k.block("party.candidate", "votes", "%s是批准的候选人，得票里没有：每位候选人都要填写，没有人赞成的填 0；另选他人的，另加一行", name)
+			k.Block("party.candidate", "votes", "%s是批准的候选人，得票里没有：每位候选人都要填写，没有人赞成的填 0；另选他人的，另加一行", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
 		if find(k.form.People, name) < 0 {
-			k.add(procedure.Warn, "party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
+			k.Warn("party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
 		}
 	}
 }
@@ -103,13 +102,13 @@ func (k *checker) runoff(today calendar.Date) {
 	}
 	switch t := k.form.countReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
 	case t.fault != nil:
-		k.block(t.fault.Code, "again", "%s", t.fault.Text)
+		k.Block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:
 		k.stillTied(t)
 	case t.extra == "again":
 		k.notDue(t.extra)
 	default:
-		k.add(procedure.Fine, "party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
+		k.Fine("party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
 	}
 }
 
@@ -122,19 +121,19 @@ func (k *checker) runoffMeeting(today calendar.Date) bool {
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {
 	case f.RunoffHeld.IsZero():
-		k.block("form.required", "runoff_held", "请填写再次开会的日期")
+		k.Block("form.required", "runoff_held", "请填写再次开会的日期")
 	case f.RunoffHeld.After(today) || f.RunoffHeld.Before(f.Held):
-		k.block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
+		k.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
 	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
-		k.block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
+		k.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
 	case err != nil:
-		k.block("party.votes", "runoff_present", "%v", err)
+		k.Block("party.votes", "runoff_present", "%v", err)
 	case r.State == rules.ElectionTooFew:
-		k.block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
+		k.Block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
 	case r.State == rules.ElectionVoid:
-		k.block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
+		k.Block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
 	case excess >= 0:
-		k.block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
+		k.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
 	default:
 		return true
 	}
@@ -142,9 +141,9 @@ func (k *checker) runoffMeeting(today calendar.Date) bool {
 }
 
 func (k *checker) stillTied(t tally) {
-	k.block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
+	k.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
 }
 
 func (k *checker) notDue(field string) {
-	k.block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
+	k.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
 }

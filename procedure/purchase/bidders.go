@@ -76,7 +76,7 @@ func (f Form) TookPart(supplier identity.Firm) bool { return len(supplier.Find(f
 func (k *checker) opening() {
 	f := k.form
 	if k.Today.Before(f.Open) {
-		k.block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[window[f.Channel]].Source).Text)
+		k.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", f.Open.Long(), procedure.BasisOf(k.Pack.Figures[window[f.Channel]].Source).Text)
 	}
 	listed := make([]bool, len(k.Offered))
 	for i, b := range f.Bidders {
@@ -85,42 +85,42 @@ func (k *checker) opening() {
 			k.ruled("bidders", rules.CheckMoney(b.Name+"的报价", b.Price))
 		}
 		if f.Channel == rules.Tender && b.Passed && k.recorded(b).Price == 0 {
-			k.add(procedure.Warn, "purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
+			k.Warn("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", b.Name, lawTender)
 		}
 		twice := slices.ContainsFunc(f.Bidders[:i], func(o Bidder) bool { return o.firm().Same(b.firm()) })
 		if strings.TrimSpace(b.Name) == "" || twice {
-			k.block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
+			k.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
 		}
 		if at, found := k.sealedOffer("bidders", b.firm()); found {
 			listed[at] = true
 			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed {
-				k.block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
+				k.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
 			}
 		} else if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
-			k.add(procedure.Warn, "purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
+			k.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
 		}
 	}
 	for i, firm := range sealedFirms(k.Offered) {
 		if !listed[i] {
-			k.block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", withCode(firm))
+			k.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", withCode(firm))
 		}
 	}
 	k.soleSupplier("bidders", f.passed(), "只给公示的那一家勾选「通过资格审查」")
 	if err := f.tooFew(k.rule, k.Pack, f.passed()); err != nil {
-		k.add(procedure.Warn, rules.CodeSuppliers, "bidders", "%s", saidBy(err))
+		k.Warn(rules.CodeSuppliers, "bidders", "%s", saidBy(err))
 	}
 }
 
 // soleSupplier refuses a choice among n suppliers in a purchase from a single source.
 func (k *checker) soleSupplier(field string, n int64, instead string) {
 	if k.form.Channel == rules.SoleSource && n > 1 {
-		k.block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
+		k.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
 	}
 }
 
 func (k *checker) creditCode(field string, firm identity.Firm) {
 	if _, valid := identity.CreditCode(firm.Code); firm.Code != "" && !valid {
-		k.block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
+		k.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
 	}
 }
 
@@ -136,11 +136,11 @@ func (k *checker) resolve(field string, firm identity.Firm, among []identity.Fir
 	case len(matches) == 0:
 		return 0, false
 	case len(matches) > 1:
-		k.block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
+		k.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
 		return 0, false
 	}
 	if known := among[matches[0]]; !identity.SameName(known.Name, firm.Name) {
-		k.block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
+		k.Block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
 	}
 	return matches[0], true
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
@@ -36,17 +35,9 @@ type Context struct {
 // checker collects what stands against a form at a stage.
 type checker struct {
 	Context
-	form     Form
-	rule     rules.PurchaseRule
-	findings []procedure.Finding
-}
-
-func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.add(procedure.Block, code, field, format, args...)
+	form Form
+	rule rules.PurchaseRule
+	procedure.Findings
 }
 
 // ruled takes up what package rules refuses.
@@ -54,9 +45,9 @@ func (k *checker) ruled(field string, err error) {
 	var own *rules.Error
 	switch {
 	case errors.As(err, &own):
-		k.block(own.Code, field, "%s", own.Text)
+		k.Block(own.Code, field, "%s", own.Text)
 	case err != nil:
-		k.block("purchase.rule", field, "%v", err)
+		k.Block("purchase.rule", field, "%v", err)
 	}
 }
 
@@ -77,30 +68,24 @@ func Check(f Form, stage string, c Context) []procedure.Finding {
 	if check := at[stage]; check != nil {
 		check()
 	}
-	return k.findings
-}
-
-func (k *checker) text(field, name, text string, most int) {
-	if n := utf8.RuneCountInString(text); strings.TrimSpace(text) == "" || n > most {
-		k.block("form.required", field, "请填写%s，最多 %d 字", name, most)
-	}
+	return k.Findings
 }
 
 func (k *checker) filing() {
-	k.text("title", "项目名称", k.form.Title, 60)
-	k.text("item", "采购品目", k.form.Item, 60)
+	k.RequireText("title", "项目名称", k.form.Title, 60)
+	k.RequireText("item", "采购品目", k.form.Item, 60)
 	k.nature()
 	if len(k.form.Communities) == 0 {
-		k.block("form.required", "communities", "请选择服务哪些社区")
+		k.Block("form.required", "communities", "请选择服务哪些社区")
 	}
 	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
-		k.add(procedure.Warn, "purchase.community", "communities", "所选的第 %d 个社区不属于本街道，请核对。几个街道联合采购的，可以提交", i+1)
+		k.Warn("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，请核对。几个街道联合采购的，可以提交", i+1)
 	}
-	k.text("need", "需求", k.form.Need, 5000)
+	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
 	if strings.TrimSpace(k.form.BudgetLine) == "" {
-		k.block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
+		k.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
 	}
 	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {
 		k.ruled("budget", err)
@@ -121,10 +106,10 @@ var never = map[string]string{
 func (k *checker) nature() {
 	switch what, forbidden := never[k.form.Nature]; {
 	case forbidden:
-		k.findings = append(k.findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
+		k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
 			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService)})
 	case k.form.Nature != "service":
-		k.block("form.required", "nature", "请选择买的是什么")
+		k.Block("form.required", "nature", "请选择买的是什么")
 	}
 }
 
@@ -132,7 +117,7 @@ func (k *checker) nature() {
 func (k *checker) term() {
 	f := k.form
 	if f.From.IsZero() || f.Until.IsZero() {
-		k.block("form.required", "until", "请填写服务开始和结束的日期")
+		k.Block("form.required", "until", "请填写服务开始和结束的日期")
 		return
 	}
 	k.ruled("until", k.rule.CheckTerm(f.period()))
@@ -156,7 +141,7 @@ func (k *checker) choice() (rules.ChannelChoice, error) {
 func (k *checker) method() {
 	k.ruled("approval", rules.CheckApproval(k.form.Approval))
 	if k.form.Channel == "" {
-		k.block("form.required", "channel", "请选择采购方式")
+		k.Block("form.required", "channel", "请选择采购方式")
 		return
 	}
 	choice, err := k.choice()
@@ -179,7 +164,7 @@ func (k *checker) similarItems() {
 		}
 	}
 	if choice, err := merged.choice(); err == nil && choice.Check(k.form.Channel) != nil {
-		k.add(procedure.Warn, rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), saidBy(choice.Check(k.form.Channel)))
+		k.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), saidBy(choice.Check(k.form.Channel)))
 	}
 }
 
@@ -192,12 +177,12 @@ func (k *checker) begin() {
 	p, err := Make(k.Calendar, Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
 	switch {
 	case err != nil:
-		k.block("purchase.start", "start", "请填写哪天发布采购公告")
+		k.Block("purchase.start", "start", "请填写哪天发布采购公告")
 	case f.Start.Before(k.Today):
-		k.block("purchase.start", "start", "采购公告的日期不能早于今天")
+		k.Block("purchase.start", "start", "采购公告的日期不能早于今天")
 	case Lawful(f.Channel) && !f.Urgent:
 		if s, _ := p.Step(Intent); s.Latest.Before(k.Today) {
-			k.block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.source("intent"))
+			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.source("intent"))
 		}
 	}
 }

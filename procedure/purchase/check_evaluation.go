@@ -16,7 +16,7 @@ func (k *checker) evaluation() {
 	f := k.form
 	k.committee()
 	if len(f.Offers) == 0 {
-		k.add(procedure.Warn, "purchase.nobody", "offers", "没有有效的响应：登记后废标")
+		k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		return
 	}
 	k.soleSupplier("offers", f.valid(), "只列出公示的那一家")
@@ -25,17 +25,17 @@ func (k *checker) evaluation() {
 	}
 	if err := f.tooFew(k.rule, k.Pack, f.valid()); err != nil {
 		if f.failed(k.rule, k.Pack) {
-			k.add(procedure.Warn, rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", saidBy(err))
+			k.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", saidBy(err))
 			return
 		}
-		k.add(procedure.Warn, rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.valid())
+		k.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.valid())
 	}
 	k.declarations()
 	if !k.scoringAsPublished() {
 		return
 	}
 	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && scored(f.Channel) {
-		k.block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
+		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
 		return
 	}
 	if _, err := ReadSheets(f.Sheets); err != nil {
@@ -49,12 +49,12 @@ func (k *checker) evaluation() {
 	k.ties(ranked)
 	for i := 1; i < len(ranked) && scored(f.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
-			k.add(procedure.Fine, "purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
+			k.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
 	k.lateScoring()
 	if want := f.order(k.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != k.Stored.Ranking {
-		k.block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
+		k.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }
 
@@ -71,27 +71,27 @@ func (k *checker) committee() {
 		codes[code] = b.Name
 	}
 	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= limits.Tender*100, Members: f.Judges}, names) {
-		k.block(fault.Code, "judges", "%s", fault.Text)
+		k.Block(fault.Code, "judges", "%s", fault.Text)
 	}
 	for _, judge := range f.Judges {
 		for _, tie := range judge.Ties {
 			code, valid := identity.CreditCode(tie)
 			switch {
 			case valid && codes[code] != "":
-				k.block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
+				k.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
 			case valid && codes[""] != "":
-				k.add(procedure.Warn, rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
+				k.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
 			}
 		}
 		if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
-			k.add(procedure.Warn, rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
+			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
 		}
 	}
 }
 
 // offers checks that each offer belongs to a qualified bidder and has the price on record. It reports whether nothing was blocked.
 func (k *checker) offers() bool {
-	f, before := k.form, len(k.findings)
+	f, before := k.form, len(k.Findings)
 	bidders := f.bidderFirms()
 	listed := make([]bool, len(bidders))
 	for _, o := range f.Offers {
@@ -102,7 +102,7 @@ func (k *checker) offers() bool {
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			k.block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
+			k.Block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
 			listed[at] = true
 			k.offer(o, f.Bidders[at])
@@ -113,7 +113,7 @@ func (k *checker) offers() bool {
 			k.leftOut(b)
 		}
 	}
-	return !slices.ContainsFunc(k.findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
 }
 
 // leftOut judges a qualified bidder without an offer. A supplier may leave a negotiation. A bid in a tender, and the lowest quote below
@@ -128,11 +128,11 @@ func (k *checker) leftOut(b Bidder) {
 	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
 	switch {
 	case !priceIsFinal(f.Channel):
-		k.add(procedure.Warn, code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
+		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
 	case price > f.Budget, f.failed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
-		k.add(procedure.Warn, code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
+		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
-		k.block(code, "offers", "%s通过了资格审查，须列出它的报价；响应无效的，勾选「响应无效」并写明理由（%s）", name, basis)
+		k.Block(code, "offers", "%s通过了资格审查，须列出它的报价；响应无效的，勾选「响应无效」并写明理由（%s）", name, basis)
 	}
 }
 
@@ -142,31 +142,31 @@ func (k *checker) offer(o Offer, b Bidder) {
 	if at, found := k.sealedOffer("offers", f.firmOf(o)); found {
 		submitted = k.Offered[at].Fen
 	} else if sealed := k.recorded(b); b.Code == "" && sealed.Code != "" {
-		k.block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
+		k.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
 	}
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		k.block(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		k.Block(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
 	case !o.Void && o.Price > f.Budget:
-		k.block(rules.CodeOffer, "offers", "%s的报价 %s 元高于最高限价 %s 元：请勾选「响应无效」并写明理由（%s第六十三条）", name, rules.Yuan(o.Price), rules.Yuan(f.Budget), lawTender)
+		k.Block(rules.CodeOffer, "offers", "%s的报价 %s 元高于最高限价 %s 元：请勾选「响应无效」并写明理由（%s第六十三条）", name, rules.Yuan(o.Price), rules.Yuan(f.Budget), lawTender)
 	}
 	switch corrected := corrections[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
-		k.block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
+		k.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
 	case submitted == 0 && priceIsFinal(f.Channel):
-		k.add(procedure.Warn, "purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
+		k.Warn("purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
 	case submitted == 0 || submitted == o.Price:
 	case !priceIsFinal(f.Channel):
 		level := procedure.Fine
 		if o.Price > submitted {
 			level = procedure.Warn
 		}
-		k.add(level, "purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
+		k.Add(level, "purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
 	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
-		k.block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
+		k.Block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
 	default:
-		k.add(procedure.Warn, "purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), corrections[o.Correction])
+		k.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), corrections[o.Correction])
 	}
 }
 
@@ -178,7 +178,7 @@ func (k *checker) lowOffers() bool {
 	}
 	for _, l := range low {
 		if strings.TrimSpace(k.form.offerOf(l.Bidder).Proof) == "" {
-			k.block(rules.CodeLowReview, "offers", "%s", l.Text)
+			k.Block(rules.CodeLowReview, "offers", "%s", l.Text)
 			return false
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -26,9 +25,9 @@ func (k *checker) termAfterNotice(notice calendar.Date, chosen map[string]calend
 	}
 	switch {
 	case !f.From.After(notice):
-		k.block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", contractFirst, signing.Long())
+		k.Block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", contractFirst, signing.Long())
 	case f.From.Before(signing):
-		k.add(procedure.Warn, "purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), contractFirst)
+		k.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), contractFirst)
 	}
 }
 
@@ -42,21 +41,21 @@ func (k *checker) signature() {
 	last := f.From.AddDays(-1)
 	for i, p := range f.Parts {
 		if rules.CheckMoney("", p.Price) != nil || !p.Day.After(last) || p.Day.After(f.Until) {
-			k.block("purchase.part", "parts", "第 %d 期的金额须大于 0，日期须在服务期限内、晚于上一期", i+1)
+			k.Block("purchase.part", "parts", "第 %d 期的金额须大于 0，日期须在服务期限内、晚于上一期", i+1)
 			return
 		}
 		sum, last = sum+p.Price, p.Day
 	}
 	if len(f.Parts) > 0 && last.Before(f.Until) {
-		k.block("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清（%s第四十五条）。请把最后一期改到服务结束的那一天；"+
+		k.Block("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清（%s第四十五条）。请把最后一期改到服务结束的那一天；"+
 			"合同约定先付款的，登记合同时勾选「预付」", last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winner(k.rule, k.History)
 	switch {
 	case !found:
-		k.block("purchase.award", "parts", "还没有确定供应商")
+		k.Block("purchase.award", "parts", "还没有确定供应商")
 	case sum != won.Price:
-		k.block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
+		k.Block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
 			rules.Yuan(sum), f.label(won), rules.Yuan(won.Price), lawBuy)
 	}
 }
@@ -68,25 +67,25 @@ func (k *checker) signingDay() {
 		day = k.Today
 	}
 	if day.After(k.Today) {
-		k.block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
+		k.Block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
 		return
 	}
 	if day.Before(k.Today) {
 		if end := f.resultChallengeEnd(k.History, k.Calendar, k.Pack); !day.After(end) {
-			k.block("purchase.signed_on", "signed_on", "对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
+			k.Block("purchase.signed_on", "signed_on", "对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
 				end.Long(), end.AddDays(1).Long(), Protests.Text)
 			return
 		}
 	}
 	for _, hold := range k.Holds {
 		if day.After(hold.From) && day.Before(hold.Until) {
-			k.block("purchase.signed_on", "signed_on", "%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
+			k.Block("purchase.signed_on", "signed_on", "%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
 				hold.From.Long(), hold.Until.Long(), lawDetail)
 			return
 		}
 	}
 	if !f.From.IsZero() && f.From.Before(day) {
-		k.block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
+		k.Block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
 			day.Long(), contractFirst, day.Long(), k.Stored.termEndFrom(day).Long())
 	}
 }
@@ -102,22 +101,22 @@ func (k *checker) movedTerm() {
 		earliest = announced.From
 	}
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
-		k.block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
+		k.Block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)
 		return
 	}
 	if f.From.Year > earliest.Year {
-		k.add(procedure.Warn, "purchase.term_late", "from", "公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
+		k.Warn("purchase.term_late", "from", "公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}
 	end := announced.termEndFrom(f.From)
 	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
 	case f.Until.After(end) && f.Until.After(sameDays):
-		k.block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）", f.From.Long(), end.Long(), lawBuy)
+		k.Block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）", f.From.Long(), end.Long(), lawBuy)
 	case f.Until.Before(end) && f.Until.Before(sameDays):
-		k.add(procedure.Warn, "purchase.term_shorter", "until", "服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
+		k.Warn("purchase.term_shorter", "until", "服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
 	default:
-		k.add(procedure.Fine, "purchase.term_moved", "from", "服务期限原定%s至%s，长短不变", announced.From.Long(), announced.Until.Long())
+		k.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，长短不变", announced.From.Long(), announced.Until.Long())
 	}
 }
 

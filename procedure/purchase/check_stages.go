@@ -10,23 +10,23 @@ import (
 
 // need: market players are asked before the need is fixed; a survey of the last year serves again.
 func (k *checker) need() {
-	k.text("need", "需求", k.form.Need, 5000)
+	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
 	k.method()
 	k.reserve()
-	k.text("heard", "意见采纳情况", k.form.Heard, 2000)
+	k.RequireText("heard", "意见采纳情况", k.form.Heard, 2000)
 	f := k.form
 	switch first := k.Today.AddMonths(-int(k.figure("survey"))); {
 	case f.Survey.IsZero():
-		k.block("form.required", "survey", "请填写需求调查的日期（%s）", k.source("survey_asked"))
+		k.Block("form.required", "survey", "请填写需求调查的日期（%s）", k.source("survey_asked"))
 	case f.Survey.After(k.Today):
-		k.block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
+		k.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
 	case f.Survey.Before(first):
-		k.block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.source("survey"))
+		k.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), k.source("survey"))
 	}
 	if n := int64(len(f.Asked)); n < k.figure("survey_asked") {
-		k.block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.source("survey_asked"))
+		k.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", k.figure("survey_asked"), n, k.source("survey_asked"))
 	}
 }
 
@@ -52,20 +52,20 @@ func (k *checker) invitation() {
 func (k *checker) closing() {
 	p, ok := k.plan(map[string]calendar.Date{Open: k.form.Open})
 	if !ok {
-		k.block("purchase.open", "open", "请填写响应截止的日期")
+		k.Block("purchase.open", "open", "请填写响应截止的日期")
 		return
 	}
 	for _, f := range p.Findings {
 		if f.Field == Open {
 			f.Field = "open"
-			k.findings = append(k.findings, f)
+			k.Findings = append(k.Findings, f)
 		}
 	}
 }
 
 // change: one that comes late postpones the opening.
 func (k *checker) change() {
-	k.text("change", "澄清、修改的内容", k.form.Change, 2000)
+	k.RequireText("change", "澄清、修改的内容", k.form.Change, 2000)
 	k.closing()
 	if k.form.statesScoring() || k.ScoringPublished {
 		k.scoringToPublish()
@@ -85,7 +85,7 @@ func (k *checker) change() {
 	for !fits(day) || !k.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	k.block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.source(change[k.form.Channel]))
+	k.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), k.source(change[k.form.Channel]))
 }
 
 // saidBy is a refusal in words.
@@ -100,7 +100,7 @@ func (k *checker) names(field string, n int, name func(int) string) {
 	seen := map[string]bool{}
 	for i := range n {
 		if at := strings.TrimSpace(name(i)); at == "" || seen[at] {
-			k.block("purchase.name", field, "第 %d 项没有写名称，或者写了两次", i+1)
+			k.Block("purchase.name", field, "第 %d 项没有写名称，或者写了两次", i+1)
 		} else {
 			seen[at] = true
 		}
@@ -108,7 +108,7 @@ func (k *checker) names(field string, n int, name func(int) string) {
 }
 
 func (k *checker) again() {
-	k.text("need", "需求", k.form.Need, 5000)
+	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()
 	k.termAfterNotice(k.form.Start, nil)
 	k.method()
@@ -117,26 +117,26 @@ func (k *checker) again() {
 		k.ruled("reserve", k.rule.CheckReserved(k.Stored.passed()))
 	}
 	if k.form.Start.Before(k.Today) {
-		k.block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
+		k.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
 	}
 }
 
 func (k *checker) acceptance() {
 	if len(k.form.Checked) == 0 {
-		k.block("form.required", "checked", "请按合同逐项填写验收结果")
+		k.Block("form.required", "checked", "请按合同逐项填写验收结果")
 	}
 	k.names("checked", len(k.form.Checked), func(i int) string { return k.form.Checked[i].Item })
 	if len(k.Accepted) > 0 && !slices.Equal(k.form.Checked, k.Accepted) {
-		k.block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", said(k.Accepted))
+		k.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", said(k.Accepted))
 	}
 	if n := k.form.refused(); n > 0 {
-		k.add(procedure.Warn, "purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
+		k.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
 }
 
 // termination holds the day to the book of the contract, where it was entered.
 func (k *checker) termination() {
 	if day := k.form.TerminatedOn; !day.IsZero() && !k.TerminatedOn.IsZero() && day != k.TerminatedOn {
-		k.block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())
+		k.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())
 	}
 }

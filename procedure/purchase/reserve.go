@@ -58,7 +58,7 @@ func (k *checker) reserve() {
 	case KeptOpen:
 		k.ruled("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits))
 	default:
-		k.block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
+		k.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
 	}
 }
 
@@ -66,7 +66,7 @@ func (k *checker) reserve() {
 func (k *checker) declarations() {
 	for _, o := range k.form.Offers {
 		if !o.Void && (o.Small || k.form.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == "" {
-			k.block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
+			k.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}
 }

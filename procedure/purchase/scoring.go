@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -72,7 +71,7 @@ func (k *checker) scoringToPublish() {
 	case f.statesScoring():
 		k.lawfulScoring()
 	case f.competes():
-		k.add(procedure.Warn, "purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
+		k.Warn("purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
 			f.withDefaultScoring(k.rule, k.Pack).scoringText())
 	}
 }
@@ -114,7 +113,7 @@ func (k *checker) scoringAsPublished() bool {
 	default:
 		return true
 	}
-	k.block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
+	k.Block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
 		scoringLaw, published.scoringText())
 	return false
 }
@@ -138,7 +137,7 @@ func (k *checker) lateScoring() {
 	case !f.competes() || k.ScoringPublished && k.Stored.statesScoring():
 		return
 	case !k.ScoringPublished:
-		k.add(procedure.Warn, "purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
+		k.Warn("purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
 		return
 	}
 	fallback := f.withDefaultScoring(k.rule, k.Pack)
@@ -159,7 +158,7 @@ func (k *checker) lateScoring() {
 		if scored(f.Channel) && f.Weight != fallback.Weight {
 			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)
 		}
-		k.block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
+		k.Block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
 			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), ranking)
 	}
 }

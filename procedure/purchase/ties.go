@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -65,14 +64,14 @@ func (k *checker) ties(ranked []rules.Scored) {
 	}
 	allowed, rule := tieRule(f.Channel)
 	for _, group := range rules.Tied(ranked) {
-		k.block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
+		k.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
 	}
 	switch {
 	case !slices.Contains(allowed, f.TieBy):
-		k.block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
+		k.Block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
 	case strings.TrimSpace(f.TieNote) == "":
-		k.block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
+		k.Block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
 	default:
-		k.add(procedure.Fine, "purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
+		k.Fine("purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
 	}
 }

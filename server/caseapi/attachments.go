@@ -4,11 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"net/http"
-	"strconv"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
@@ -58,16 +53,5 @@ func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, 
 	if err != nil {
 		return nil, fmt.Errorf("content of attachment: %w", err)
 	}
-	return &rest.Stream{Body: func(hc huma.Context) {
-		defer content.Close()
-		hc.SetHeader("Content-Type", a.Type)
-		hc.SetHeader("Content-Length", strconv.FormatInt(a.Size, 10))
-		hc.SetHeader("Content-Disposition", rest.Disposition(a.Name))
-		// What is opened from here runs nothing and reaches nothing.
-		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
-		hc.SetStatus(http.StatusOK)
-		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
-			s.Logger.InfoContext(ctx, "download broke off", "error", err)
-		}
-	}}, nil
+	return rest.StoredFile(s.Logger, a.Name, a.Type, a.Size, content), nil
 }

@@ -103,18 +103,25 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	return v, nil
 }
 
-// confirmProposal has a proposal carried out in the name of whoever made it, as far as that person may still do so.
-func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest.Reply[RemedyResult], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
+// proposalToDecide returns the caller's area and a proposal in it. It refuses a caller who may not be its second person.
+func (s *Service) proposalToDecide(ctx context.Context, id string) (area string, p ops.Proposal, err error) {
+	if area, err = s.area(ctx); err != nil {
+		return area, p, err
 	}
-	p, err := s.Proposals.Proposal(ctx, area, in.ID)
-	if err != nil {
-		return nil, err
+	if p, err = s.Proposals.Proposal(ctx, area, id); err != nil {
+		return area, p, err
 	}
 	if no, err := s.mayConfirm(ctx, p); err != nil || no != nil {
-		return nil, cmp.Or(err, error(no))
+		return area, p, cmp.Or(err, error(no))
+	}
+	return area, p, nil
+}
+
+// confirmProposal has a proposal carried out in the name of whoever made it, as far as that person may still do so.
+func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest.Reply[RemedyResult], error) {
+	area, p, err := s.proposalToDecide(ctx, in.ID)
+	if err != nil {
+		return nil, err
 	}
 	if p.Incident == "" {
 		return s.confirmWatched(ctx, area, p)
@@ -168,16 +175,9 @@ func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Princip
 }
 
 func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest.Done, error) {
-	area, err := s.area(ctx)
+	area, _, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
 		return nil, err
-	}
-	p, err := s.Proposals.Proposal(ctx, area, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	if no, err := s.mayConfirm(ctx, p); err != nil || no != nil {
-		return nil, cmp.Or(err, error(no))
 	}
 	_, _, err = s.decideProposal(ctx, area, in, ops.Declined)
 	return &rest.Done{}, err

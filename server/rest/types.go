@@ -1,6 +1,8 @@
 package rest
 
 import (
+	"io"
+	"log/slog"
 	"net/http"
 	"strconv"
 
@@ -59,6 +61,22 @@ func File(name, kind string, content []byte) *Stream {
 		hc.SetHeader("Content-Disposition", Disposition(name))
 		hc.SetStatus(http.StatusOK)
 		_, _ = hc.BodyWriter().Write(content) // the caller may have gone away
+	}}
+}
+
+// StoredFile returns the download of a file that somebody uploaded, and closes content once it is sent. A browser that opens the file
+// sandboxes it, so that it runs nothing and reaches nothing.
+func StoredFile(log *slog.Logger, name, kind string, size int64, content io.ReadCloser) *Stream {
+	return &Stream{Body: func(hc huma.Context) {
+		defer content.Close()
+		hc.SetHeader("Content-Type", kind)
+		hc.SetHeader("Content-Length", strconv.FormatInt(size, 10))
+		hc.SetHeader("Content-Disposition", Disposition(name))
+		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
+		hc.SetStatus(http.StatusOK)
+		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
+			log.InfoContext(hc.Context(), "download broke off", "error", err)
+		}
 	}}
 }
 

@@ -28,7 +28,7 @@ var (
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
 	// featureStores are what the store of a feature builds on, and modules what a feature is assembled from.
-	featureStores = join(pure, []string{"internal/notify", "internal/personal", "store"})
+	featureStores = join(pure, []string{"internal/notify", "internal/personal", "internal/roll", "store"})
 	modules       = join(services, []string{"internal/notify", "internal/ops", "internal/personal", "internal/roll", "store"})
 	// effects reach outside of the process. Pure packages and workflows stay away from them.
 	effects = []string{"os", "net", "syscall", "database/sql", "log"}

@@ -1,7 +1,6 @@
 package byelection
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,19 +46,10 @@ func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
 }
 
 // Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string {
-	var f Facts
-	if json.Unmarshal(facts, &f) != nil {
-		return ""
-	}
-	return f.Community
-}
+func (intake) Electorate(facts []byte) string { return election.CommunityOf(facts) }
 
 // ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
-	s, _ := p.Step(election.Vote)
-	return s.Day
-}
+func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
 // Facts is what the workflow decides on.
 type Facts = election.Facts
@@ -78,7 +68,7 @@ type Context = committee.Context
 type checker struct {
 	Form
 	Context
-	committee.Findings
+	procedure.Findings
 }
 
 // Examine says what stands against a form at a stage; the empty stage is the filing. The plan of its days is judged apart.
@@ -141,7 +131,7 @@ func (k *checker) members() {
 		if m.Sex != "female" && m.Sex != "male" || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
 			k.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
-		k.Member(k.Committee, "sitting", m.Name)
+		committee.CheckMember(&k.Findings, k.Committee, "sitting", m.Name)
 		switch known, sits := k.Committee.Find(m.Name); {
 		case !sits:
 		case known.Office != m.Office:

@@ -80,7 +80,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 }
 
 // putOff warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
-func (f Form) putOff(stage string, figures map[string]int64) (found committee.Findings) {
+func (f Form) putOff(stage string, figures map[string]int64) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.Short(left, figures) && f.Day.After(latest) {
 		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s第四十三条）", left, figures["committee_least"], latest.Long(), lawSichuan)
@@ -133,7 +133,7 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
-	found := committee.Findings(check.Findings)
+	found := procedure.Findings(check.Findings)
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err

@@ -51,7 +51,7 @@ func figures() (map[string]int64, error) {
 
 // Place refuses a new case about a community that is neither that of whoever files it nor below his street.
 func (c Context) Place(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
-	found := Findings(check.Findings)
+	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()
 	if community == "" {
 		found.Block("form.required", "community", "请选择社区")

@@ -72,9 +72,9 @@ func (r Rolls) Least(mode rules.ElectionMode) Roll {
 	return Roll{}
 }
 
-// Electorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes, but only
+// CheckElectorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes, but only
 // with a reason in the field roll_note, which those who decide will see.
-func (f *Findings) Electorate(rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
+func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
 	_, exact := rolls[mode]
 	switch roll := rolls.Least(mode); {
 	case typed == roll.Voters, !exact && typed > roll.Voters:

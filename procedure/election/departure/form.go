@@ -91,7 +91,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 type checker struct {
 	Form
 	Context
-	committee.Findings
+	procedure.Findings
 }
 
 func (k *checker) filing() {
@@ -101,7 +101,7 @@ func (k *checker) filing() {
 	if strings.TrimSpace(k.Name) == "" {
 		k.Block("form.required", "name", "请填写是哪一位成员")
 	}
-	k.Member(k.Committee, "name", k.Name)
+	committee.CheckMember(&k.Findings, k.Committee, "name", k.Name)
 	if number := k.Running[identity.FoldName(k.Name)]; number != "" {
 		k.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", k.Name, number)
 	}
@@ -116,7 +116,7 @@ func (k *checker) filing() {
 	if n := utf8.RuneCountInString(k.Proof); strings.TrimSpace(k.Proof) == "" || n > 500 {
 		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", lawCommittee)
 	}
-	k.Strength(k.Committee, k.Serving)
+	committee.CheckStrength(&k.Findings, k.Committee, k.Serving)
 }
 
 // modes are the rolls on which the members of each body stand.
@@ -131,7 +131,7 @@ func (k *checker) meeting() {
 	}
 	// More residents may attend an assembly than have registered to vote.
 	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.Least(mode).Voters) {
-		k.Electorate(k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
+		committee.CheckElectorate(&k.Findings, k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
 	}
 	if doubt := k.unconfirmed(); doubt != "" && len(k.Findings) == 0 {
 		k.Warn("departure.base", "eligible", "%s", doubt)

@@ -28,7 +28,7 @@ type Earlier struct {
 type checker struct {
 	Form
 	Context
-	committee.Findings
+	procedure.Findings
 }
 
 // Examine says what stands against a form at a stage; the empty stage is the filing.
@@ -65,7 +65,7 @@ func (k *checker) filing() {
 	}
 	k.petition()
 	k.people()
-	k.Strength(k.Committee, k.Serving)
+	committee.CheckStrength(&k.Findings, k.Committee, k.Serving)
 	k.verified()
 }
 
@@ -75,7 +75,7 @@ func (k *checker) verified() {
 	case k.Verified < 0 || k.Verified > 1_000_000:
 		k.Block("election.voters", "verified", "请核对有权投票的人数")
 	case k.Verified > 0:
-		k.Electorate(k.Rolls, k.Committee.Mode, "verified", k.Verified, k.RollNote)
+		committee.CheckElectorate(&k.Findings, k.Rolls, k.Committee.Mode, "verified", k.Verified, k.RollNote)
 	}
 }
 
@@ -107,7 +107,7 @@ func (k *checker) petition() {
 		return
 	}
 	if k.All > 0 {
-		k.Electorate(k.Rolls, k.By, "all", k.All, k.RollNote)
+		committee.CheckElectorate(&k.Findings, k.Rolls, k.By, "all", k.All, k.RollNote)
 	}
 	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
 	switch roll := k.Rolls.Least(rules.AllVoters); {
@@ -133,7 +133,7 @@ func (k *checker) people() {
 		case !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, p.Office):
 			k.Block("form.required", "people", "请选择%s的职务", p.Name)
 		}
-		k.Member(k.Committee, "people", p.Name)
+		committee.CheckMember(&k.Findings, k.Committee, "people", p.Name)
 		if m, sits := k.Committee.Find(p.Name); sits && m.Office != p.Office {
 			k.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
 		}

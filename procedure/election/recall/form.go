@@ -2,7 +2,6 @@ package recall
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -93,19 +92,10 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []ele
 }
 
 // Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string {
-	var f Facts
-	if json.Unmarshal(facts, &f) != nil {
-		return ""
-	}
-	return f.Community
-}
+func (intake) Electorate(facts []byte) string { return election.CommunityOf(facts) }
 
 // ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date {
-	s, _ := p.Step(election.Vote)
-	return s.Day
-}
+func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
 // Facts is what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {

@@ -282,7 +282,7 @@ func (intake) PlanDays(_ *calendar.Calendar, raw []byte, figures map[string]int6
 	if !other.IsZero() {
 		vote.Day = other
 	}
-	findings := committee.Findings{}
+	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
 		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s第三十九条）。", vote.Latest.Long(), lawSichuan)
 	}

@@ -2,7 +2,6 @@ package grant
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -26,12 +25,8 @@ type Context struct {
 // checker collects what stands against a form at a stage.
 type checker struct {
 	Context
-	form     Form
-	findings []procedure.Finding
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+	form Form
+	procedure.Findings
 }
 
 // ruled takes up what package rules refuses.
@@ -39,9 +34,9 @@ func (k *checker) ruled(field string, err error) {
 	var own *rules.Error
 	switch {
 	case errors.As(err, &own):
-		k.block(own.Code, field, "%s", own.Text)
+		k.Block(own.Code, field, "%s", own.Text)
 	case err != nil:
-		k.block("grant.rule", field, "%v", err)
+		k.Block("grant.rule", field, "%v", err)
 	}
 }
 
@@ -57,28 +52,22 @@ func Check(f Form, stage string, c Context) []procedure.Finding {
 	if check := at[stage]; check != nil {
 		check()
 	}
-	return k.findings
-}
-
-func (k *checker) text(field, name, text string, most int) {
-	if n := utf8.RuneCountInString(text); strings.TrimSpace(text) == "" || n > most {
-		k.block("form.required", field, "请填写%s，最多 %d 字", name, most)
-	}
+	return k.Findings
 }
 
 func (k *checker) filing() {
 	f := k.form
-	k.text("title", "名称", f.Title, 60)
+	k.RequireText("title", "名称", f.Title, 60)
 	k.needs()
-	k.text("source", "资金来源", f.Source, 80)
-	k.text("conditions", "申报条件", f.Conditions, 2000)
+	k.RequireText("source", "资金来源", f.Source, 80)
+	k.RequireText("conditions", "申报条件", f.Conditions, 2000)
 	k.ruled("budget", rules.CheckMoney("总预算", f.Budget))
 	k.ruled("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
 	if f.Ceiling > f.Budget {
-		k.block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
+		k.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 	if f.Expected < 1 || f.Expected > 200 {
-		k.block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
+		k.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
 	}
 	k.term()
 	k.ruled("criteria", f.scoring().CheckTable())
@@ -86,23 +75,23 @@ func (k *checker) filing() {
 
 func (k *checker) needs() {
 	if len(k.form.Needs) == 0 {
-		k.block("form.required", "needs", "请写明至少一个社区的需求")
+		k.Block("form.required", "needs", "请写明至少一个社区的需求")
 	}
 	seen := map[Need]bool{}
 	for i, n := range k.form.Needs {
 		if !slices.Contains(k.Communities, n.Community) {
-			k.block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
+			k.Block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
 		}
 		for _, t := range []struct {
 			name, text string
 			most       int
 		}{{"方向", n.Field, 30}, {"需求", n.Text, 1000}} {
 			if strings.TrimSpace(t.text) == "" || utf8.RuneCountInString(t.text) > t.most {
-				k.block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
+				k.Block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
 			}
 		}
 		if seen[n] {
-			k.block("grant.twice", "needs", "第 %d 项写了两次", i+1)
+			k.Block("grant.twice", "needs", "第 %d 项写了两次", i+1)
 		}
 		seen[n] = true
 	}
@@ -111,7 +100,7 @@ func (k *checker) needs() {
 // term leaves the time for proposals before the projects begin.
 func (k *checker) term() {
 	if first := k.closing(k.Today); k.length() && !k.form.From.After(first) {
-		k.block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
+		k.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
 	}
 }
 
@@ -120,13 +109,13 @@ func (k *checker) length() bool {
 	f := k.form
 	switch most := int(k.figure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
-		k.block("form.required", "until", "请填写项目开始和结束的日期")
+		k.Block("form.required", "until", "请填写项目开始和结束的日期")
 	case f.Until.Before(f.From):
-		k.block("grant.term", "until", "项目结束的日期早于开始的日期")
+		k.Block("grant.term", "until", "项目结束的日期早于开始的日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
+		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
 	case f.From.After(k.Today.AddMonths(2 * most)):
-		k.block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(2*most).Long())
+		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(2*most).Long())
 	default:
 		return true
 	}
@@ -144,29 +133,29 @@ func (k *checker) notice() {
 	first := k.closing(k.Today)
 	switch last := k.form.Last; {
 	case last.IsZero():
-		k.block("form.required", "last", "请填写申报截止日")
+		k.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		k.block("grant.window", "last", "申报至少 %d 日：最早%s截止（本平台设定）", k.figure("window"), first.Long())
+		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（本平台设定）", k.figure("window"), first.Long())
 	default:
 		k.before(last)
 		return
 	}
-	k.findings[len(k.findings)-1].Earliest = first.String()
+	k.Findings[len(k.Findings)-1].Earliest = first.String()
 }
 
 // before keeps the end of the call ahead of the projects.
 func (k *checker) before(last calendar.Date) {
 	if !last.Before(k.form.From) {
-		k.block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
+		k.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
 	}
 	k.length()
 }
 
 // change: one that comes late postpones the end.
 func (k *checker) change() {
-	k.text("change", "更正的内容", k.form.Change, 2000)
+	k.RequireText("change", "更正的内容", k.form.Change, 2000)
 	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {
-		k.block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（本平台设定）", first.Long())
+		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（本平台设定）", first.Long())
 		return
 	}
 	k.before(k.form.Last)

@@ -18,17 +18,17 @@ func (k *checker) screening() {
 		_, valid := identity.CreditCode(p.Code)
 		switch {
 		case name == "" || slices.ContainsFunc(firms[:i], p.firm().Same):
-			k.block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
+			k.Block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
 		case p.Code != "" && !valid:
-			k.block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
+			k.Block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
 		case strings.TrimSpace(p.Title) == "":
-			k.block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
+			k.Block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
 		case rules.CheckMoney("", p.Price) != nil:
-			k.block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
+			k.Block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
 		case p.Passed && p.Price > k.form.Ceiling:
-			k.block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(k.form.Ceiling))
+			k.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(k.form.Ceiling))
 		case !p.Passed && strings.TrimSpace(p.Why) == "":
-			k.block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
+			k.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
 		}
 	}
 	taken := map[int]bool{}
@@ -36,9 +36,9 @@ func (k *checker) screening() {
 		i := k.form.rowOf(o)
 		switch {
 		case i < 0 || taken[i]:
-			k.block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
+			k.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
 		case !k.form.Proposals[i].is(o): // it has handed in another one since, or somebody has mistyped it
-			k.block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
+			k.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
 	}
@@ -50,13 +50,13 @@ func (k *checker) review() {
 	k.asScreened()
 	f := k.form
 	if n := int64(len(f.Judges)); n < k.figure("judges") || n%2 == 0 {
-		k.block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（本平台设定）", k.figure("judges"), n)
+		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（本平台设定）", k.figure("judges"), n)
 	}
 	_, names := f.judged()
 	seen := map[string]bool{}
 	for i, j := range f.Judges {
 		if strings.TrimSpace(j.Name) == "" || seen[identity.FoldName(j.Name)] {
-			k.block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
+			k.Block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
 		}
 		seen[identity.FoldName(j.Name)] = true
 		for _, tie := range j.Ties {
@@ -64,15 +64,15 @@ func (k *checker) review() {
 			if slices.ContainsFunc(f.Proposals, func(p Proposal) bool {
 				return p.Passed && (identity.SimilarFirm(p.Name, tie) || code != "" && k.codeOf(p) == code)
 			}) {
-				k.block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
+				k.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
 			}
 		}
 	}
-	if slices.ContainsFunc(k.findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
+	if slices.ContainsFunc(k.Findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
 		return
 	}
 	if len(f.Sheets) == 0 && len(names) > 0 {
-		k.block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
+		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
 		return
 	}
 	_, err := f.ranked()
@@ -87,7 +87,7 @@ func (k *checker) selection() {
 		return
 	}
 	if len(f.Grants) != len(ranked) {
-		k.block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
+		k.Block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
 		return
 	}
 	sum, reserve := int64(0), false
@@ -99,27 +99,27 @@ func (k *checker) selection() {
 		r := ranked[i]
 		switch why := strings.TrimSpace(g.Why); {
 		case f.label(named) != r.Bidder || g.Points != r.TotalShown:
-			k.block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, r.Bidder, r.TotalShown)
+			k.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, r.Bidder, r.TotalShown)
 			return
 		case g.Fen < 0 || g.Fen > r.Fen:
-			k.block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
+			k.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
 			return
 		case g.Fen > 0 && !r.Reaches(k.figure("pass_score")):
-			k.block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（本平台设定）", g.Name, g.Points, k.figure("pass_score"))
+			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（本平台设定）", g.Name, g.Points, k.figure("pass_score"))
 		case g.Fen > 0 && reserve:
-			k.block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
+			k.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
 		case g.Fen > 0 && g.Fen < r.Fen && why == "":
-			k.block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
+			k.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
 		case g.Fen > 0 && why == "" && i+1 < len(ranked) && tied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
-			k.block("grant.tie", "grants", "%s与下一名得分、申请金额都相同，只能资助一家：请抽签或者由评审人员议定先后，在原因里写明（本平台设定）", g.Name)
+			k.Block("grant.tie", "grants", "%s与下一名得分、申请金额都相同，只能资助一家：请抽签或者由评审人员议定先后，在原因里写明（本平台设定）", g.Name)
 		case g.Fen == 0 && why == "" && !r.Reaches(k.figure("pass_score")):
-			k.block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
+			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
 		}
 		reserve = reserve || g.Fen == 0 && strings.TrimSpace(g.Why) == ""
 		sum += g.Fen
 	}
 	if sum > f.Budget {
-		k.block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
+		k.Block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
 	}
 }
 
@@ -173,14 +173,14 @@ func (k *checker) codeOf(p Proposal) string {
 func (k *checker) asScreened() {
 	f := k.form
 	if len(k.Screened) > 0 && len(k.Screened) != len(f.Proposals) {
-		k.block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(k.Screened))
+		k.Block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(k.Screened))
 		return
 	}
 	for i, was := range k.Screened {
 		p := f.Proposals[i]
 		online := slices.ContainsFunc(k.Offered, func(o procedure.OpenedOffer) bool { return f.rowOf(o) == i })
 		if !p.firm().Same(was.firm()) || !online && (p.Price != was.Price || p.Title != was.Title) {
-			k.block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
+			k.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}
 	}
 }

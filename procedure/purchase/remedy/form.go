@@ -1,7 +1,6 @@
 package remedy
 
 import (
-	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -54,35 +53,27 @@ const longest = 12
 
 // checker collects what stands against a form.
 type checker struct {
-	form     Form
-	today    calendar.Date
-	findings []procedure.Finding
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) warn(code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: procedure.Warn, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+	form  Form
+	today calendar.Date
+	procedure.Findings
 }
 
 func (k *checker) texts() {
 	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
-		k.block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
+		k.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
 	}
 	for _, t := range []struct {
 		field, name, text string
 		most              int
 	}{{"by", "供应商", k.form.By, 60}, {"points", "事项和理由", k.form.Points, 5000}} {
 		if n := utf8.RuneCountInString(t.text); strings.TrimSpace(t.text) == "" || n > t.most {
-			k.block("form.required", t.field, "请填写%s，最多 %d 字", t.name, t.most)
+			k.Block("form.required", t.field, "请填写%s，最多 %d 字", t.name, t.most)
 		}
 	}
 	switch {
 	case k.form.Received.IsZero():
-		k.block("form.required", "received", "请填写收到的日期")
+		k.Block("form.required", "received", "请填写收到的日期")
 	case k.form.Received.After(k.today), k.form.Received.Before(k.today.AddMonths(-longest)):
-		k.block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
+		k.Block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
 	}
 }

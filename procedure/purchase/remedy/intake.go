@@ -50,7 +50,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err := i.against(ctx, &k, who); err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: k.findings}
+	check := procedure.Check{Findings: k.Findings}
 	if form.Purchase == "" {
 		if check.Proposed, err = i.only(ctx, who); err != nil {
 			return check, err
@@ -101,7 +101,7 @@ func (i intake) concerns(p procedure.Filed, who procedure.Filer) bool {
 func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	if f.Purchase == "" {
-		k.block("form.required", "purchase", "请填写采购的办件编号")
+		k.Block("form.required", "purchase", "请填写采购的办件编号")
 		return nil
 	}
 	bought, err := i.Filed(ctx, f.Purchase)
@@ -109,11 +109,11 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 		return err
 	}
 	if bought == nil || bought.Kind != purchase.Kind || !i.concerns(*bought, who) {
-		k.block("remedy.purchase", "purchase", "没有找到这个编号的采购")
+		k.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
 		return nil
 	}
 	if !bought.State.Open() {
-		k.block("remedy.ended", "purchase", "这次采购已经结束")
+		k.Block("remedy.ended", "purchase", "这次采购已经结束")
 		return nil
 	}
 	switch i.of().Kind {
@@ -142,7 +142,7 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 		}
 	}
 	if n >= pack.Figures["unfounded"].Value {
-		k.warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", k.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
+		k.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", k.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
 	}
 	return err
 }
@@ -151,7 +151,7 @@ func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) erro
 func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed) error {
 	f := k.form
 	if f.About != Documents && f.About != Steps && f.About != Outcome {
-		k.block("form.required", "about", "请选择质疑什么")
+		k.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
 	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
@@ -163,7 +163,7 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 		return err
 	}
 	if _, opened := h.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
-		k.warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
+		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
 	end, err := of.ChallengeDeadline(procedure.LetterAbout(f.About), h, cal, pack, k.today)
 	if err != nil {
@@ -172,11 +172,11 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 	article := pack.Figures["challenge"].Source.Article
 	switch signed := cmp.Or(of.SignedOn, h.Days[purchase.Signed]); {
 	case end.IsZero():
-		k.block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
+		k.Block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
 	case f.Received.After(end):
-		k.block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
+		k.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
 	case h.Contracted && !signed.Before(f.Received):
-		k.warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
+		k.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
 	}
 	return nil
 }
@@ -189,16 +189,16 @@ func (i intake) follows(ctx context.Context, k *checker) error {
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		k.block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）", lawBuy)
+		k.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）", lawBuy)
 		return nil
 	}
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		k.block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的")
+		k.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的")
 		return nil
 	}
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
-		k.warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
+		k.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
 	}
 	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
 	if err != nil {
@@ -208,9 +208,9 @@ func (i intake) follows(ctx context.Context, k *checker) error {
 	end, _ := cal.AddWorkdays(answered, int(pack.Figures["complaint"].Value))
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
-		k.block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
+		k.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
 	case f.Received.After(end):
-		k.block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
+		k.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
 	}
 	return nil
 }
@@ -241,7 +241,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		if err := i.inTime(ctx, &k, bought); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.Untimely = slices.ContainsFunc(k.findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 		facts.Holds = !facts.Untimely && (form.Holds || !h.Serving) // only a running service depends on the tick
 	}
 	filing, err := p.File(who, facts)

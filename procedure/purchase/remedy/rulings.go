@@ -25,7 +25,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	}
 	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
 	var said []string
-	for _, f := range k.findings {
+	for _, f := range k.Findings {
 		if hint := hints[f.Code]; hint != "" {
 			said = append(said, hint)
 		}

@@ -93,8 +93,8 @@ func searched(v electorate.Elector) rolls.Text {
 	return rolls.Text{No: v.No, Texts: []string{v.Name, v.Home}}
 }
 
-// roll finds the roll of a case; the zero row for none.
-func roll(tx *gorm.DB, number string) (rollRow, error) {
+// readRoll finds the roll of a case; the zero row for none.
+func readRoll(tx *gorm.DB, number string) (rollRow, error) {
 	var row rollRow
 	err := tx.Where("case_number = ?", number).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
@@ -108,7 +108,7 @@ func roll(tx *gorm.DB, number string) (rollRow, error) {
 
 // Electorate implements electorate.Reader.
 func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll, error) {
-	row, err := roll(r.db.Read(ctx), number)
+	row, err := readRoll(r.db.Read(ctx), number)
 	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled, Anonymous: row.Anonymous}, err
 }
 

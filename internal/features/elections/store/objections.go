@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/roll"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -87,10 +88,9 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		switch {
 		case err != nil:
 			return err
-		case row.Answered && old.Answer == o.Answer && old.Upheld == o.Upheld:
-			return nil
 		case row.Answered:
-			return db.Conflict(electorate.CodeObjection, "这件申诉已经答复，答复不能更改")
+			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
+			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, electorate.CodeObjection, "申诉")
 		}
 		old.Answer, old.Upheld, old.Answered, old.By = o.Answer, o.Upheld, db.CleanPtr(o.Answered), o.By
 		row.Answered = true

@@ -24,7 +24,7 @@ func noRoll(number string) error {
 // change runs f while a roll is locked, and saves what f changed of it.
 func (w *Writer) change(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := roll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number)
+		row, err := readRoll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number)
 		if err != nil {
 			return err
 		}

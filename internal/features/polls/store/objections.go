@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/roll"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -131,10 +132,9 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 			return err
 		case !found:
 			return db.NotFound(ballot.CodeObjection, "没有编号为 %.40q 的异议", o.ID)
-		case old.Answered != nil && old.Answer == o.Answer && old.Upheld == o.Upheld:
-			return nil
 		case old.Answered != nil:
-			return db.Conflict(ballot.CodeObjection, "这件异议已经答复，答复不能更改")
+			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
+			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, ballot.CodeObjection, "异议")
 		}
 		old.Answer = o.Answer
 		old.Upheld = o.Upheld

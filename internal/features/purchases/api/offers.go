@@ -1,12 +1,10 @@
 package api
 
 import (
+	"bytes"
 	"context"
-	"net/http"
-	"strconv"
+	"io"
 	"time"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -175,16 +173,7 @@ func (s *Service) offerFile(ctx context.Context, in *offerFileInput) (*rest.Stre
 	if err != nil {
 		return nil, err
 	}
-	return &rest.Stream{Body: func(hc huma.Context) {
-		hc.SetHeader("Content-Type", f.Type)
-		hc.SetHeader("Content-Length", strconv.Itoa(len(content)))
-		hc.SetHeader("Content-Disposition", rest.Disposition(f.Name))
-		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
-		hc.SetStatus(http.StatusOK)
-		if _, err := hc.BodyWriter().Write(content); err != nil {
-			s.Logger.InfoContext(ctx, "download broke off", "error", err)
-		}
-	}}, nil
+	return rest.StoredFile(s.Logger, f.Name, f.Type, int64(len(content)), io.NopCloser(bytes.NewReader(content))), nil
 }
 
 func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {

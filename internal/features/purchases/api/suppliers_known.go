@@ -2,13 +2,8 @@ package api
 
 import (
 	"context"
-	"io"
-	"net/http"
 	"slices"
-	"strconv"
 	"time"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/bidding"
@@ -109,17 +104,7 @@ func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stre
 	if err != nil {
 		return nil, err
 	}
-	return &rest.Stream{Body: func(hc huma.Context) {
-		defer content.Close()
-		hc.SetHeader("Content-Type", m.Type)
-		hc.SetHeader("Content-Length", strconv.FormatInt(m.Size, 10))
-		hc.SetHeader("Content-Disposition", rest.Disposition(m.Name))
-		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
-		hc.SetStatus(http.StatusOK)
-		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
-			s.Logger.InfoContext(ctx, "download broke off", "error", err)
-		}
-	}}, nil
+	return rest.StoredFile(s.Logger, m.Name, m.Type, m.Size, content), nil
 }
 
 // ResetCode is a code with which a supplier sets a new password. It is shown once.

@@ -2,7 +2,6 @@ package project
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -29,16 +28,8 @@ type Context struct {
 // checker collects what stands against a form at a stage.
 type checker struct {
 	Context
-	form     Form
-	findings []procedure.Finding
-}
-
-func (k *checker) add(level procedure.Weight, code, field, format string, args ...any) {
-	k.findings = append(k.findings, procedure.Finding{Level: level, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
-}
-
-func (k *checker) block(code, field, format string, args ...any) {
-	k.add(procedure.Block, code, field, format, args...)
+	form Form
+	procedure.Findings
 }
 
 // Check says what stands against a form at a stage; the empty stage is the filing.
@@ -48,16 +39,16 @@ func Check(f Form, stage string, c Context) []procedure.Finding {
 	if check := at[stage]; check != nil {
 		check()
 	}
-	return k.findings
+	return k.Findings
 }
 
 func (k *checker) filing() {
 	if k.Call == nil {
-		k.block("project.call", "call", "没有找到这个编号的公益创投")
+		k.Block("project.call", "call", "没有找到这个编号的公益创投")
 		return
 	}
 	if p, there := k.Call.At(k.form.Place); !there || k.form.Fen < 1 || k.form.Fen > p.Price {
-		k.block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", k.form.Place)
+		k.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", k.form.Place)
 	}
 }
 
@@ -65,33 +56,33 @@ func (k *checker) filing() {
 func (k *checker) agreement() {
 	f := k.form
 	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {
-		k.block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
+		k.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
 	signed := cmp.Or(f.SignedOn, k.Today)
 	if signed.Before(k.Granted) || signed.After(k.Today) {
-		k.block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", k.Granted.Long())
+		k.Block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", k.Granted.Long())
 	}
 	switch most := int(k.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
-		k.block("form.required", "until", "请填写项目开始和结束的日期")
+		k.Block("form.required", "until", "请填写项目开始和结束的日期")
 	case f.Until.Before(f.From) || f.Until.Before(k.Today):
-		k.block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
+		k.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
 	case f.From.Before(signed):
-		k.block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
+		k.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
+		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
 	case f.From.After(k.Today.AddMonths(most)):
-		k.block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(most).Long())
+		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
-		k.block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
+		k.Block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
 	case k.Call != nil && f.Until.After(k.Call.Until):
-		k.add(procedure.Warn, "project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", k.Call.Until.Long())
+		k.Warn("project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", k.Call.Until.Long())
 	}
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
-		k.block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
+		k.Block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
 	case f.Rest == 0:
-		k.block("project.sum", "rest", "须留出尾款，验收以后再付")
+		k.Block("project.sum", "rest", "须留出尾款，验收以后再付")
 	}
 }
 
@@ -99,32 +90,32 @@ func (k *checker) agreement() {
 func (k *checker) acceptance() {
 	f := k.form
 	if len(f.Checked) == 0 {
-		k.block("form.required", "checked", "请按协议逐项填写验收结果")
+		k.Block("form.required", "checked", "请按协议逐项填写验收结果")
 	}
 	seen, refused := map[string]bool{}, 0
 	for i, c := range f.Checked {
 		name := strings.TrimSpace(c.Item)
 		switch {
 		case name == "" || seen[name]:
-			k.block("project.item", "checked", "第 %d 项没有写名称，或者写了两次", i+1)
+			k.Block("project.item", "checked", "第 %d 项没有写名称，或者写了两次", i+1)
 		case !c.Passed && strings.TrimSpace(c.Note) == "":
-			k.block("project.item", "checked", "“%s”不合格，请写明原因", name)
+			k.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
 		}
 		if seen[name] = true; !c.Passed {
 			refused++
 		}
 	}
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
-		k.block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
+		k.Block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
 	}
 	if len(k.Accepted) > 0 && !slices.Equal(f.Checked, k.Accepted) {
-		k.block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(k.Accepted), "；"))
+		k.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(k.Accepted), "；"))
 	}
 	if k.Heard > 0 && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
-		k.block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
+		k.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
 	}
 	if refused > 0 {
-		k.add(procedure.Warn, "project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
+		k.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
 	}
 }
 
@@ -133,17 +124,17 @@ func (k *checker) settlement() {
 	f := k.form
 	switch {
 	case f.Spent == nil:
-		k.block("form.required", "spent", "请填写认定的支出，没有支出的填 0")
+		k.Block("form.required", "spent", "请填写认定的支出，没有支出的填 0")
 	case *f.Spent < 0 || *f.Spent > f.Fen:
-		k.block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
+		k.Block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
 	case k.Spent != nil && *k.Spent != *f.Spent:
-		k.block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*k.Spent))
+		k.Block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*k.Spent))
 	case *f.Spent > k.Paid:
-		k.add(procedure.Fine, "project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元", rules.Yuan(k.Paid), rules.Yuan(*f.Spent-k.Paid))
+		k.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元", rules.Yuan(k.Paid), rules.Yuan(*f.Spent-k.Paid))
 	case *f.Spent < k.Paid:
-		k.add(procedure.Warn, "project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元", rules.Yuan(k.Paid), rules.Yuan(k.Paid-*f.Spent))
+		k.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元", rules.Yuan(k.Paid), rules.Yuan(k.Paid-*f.Spent))
 	default:
-		k.add(procedure.Fine, "project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
+		k.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
 	}
 }
 

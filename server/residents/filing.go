@@ -54,7 +54,7 @@ type publicCaseInput struct {
 		Kind     string          `form:"kind" required:"true" maxLength:"64"`
 		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"JSON"`
 		Notice   int             `form:"notice" required:"false" doc:"the version that was shown"`
-		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at limit, of 5 MiB and 16 megapixels each"`
+		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
 	}]
 }
 

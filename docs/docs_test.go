@@ -324,6 +324,17 @@ func TestEverySettingIsInTheHandbook(t *testing.T) {
 	}
 }
 
+// TestEveryOptionalInterfaceIsDescribed keeps the guide's list as complete as the one that the catalogue's test has.
+func TestEveryOptionalInterfaceIsDescribed(t *testing.T) {
+	t.Parallel()
+	p := read(t)
+	optional := regexp.MustCompile(`reflect\.TypeFor\[(\w+\.\w+)\]`).FindAllStringSubmatch(p.files["procedure/catalog/optional_test.go"], -1)
+	require.NotEmpty(t, optional)
+	for _, m := range optional {
+		assert.True(t, strings.Contains(p.files["docs/add-a-procedure.md"], "`"+m[1]+"`"), m[1])
+	}
+}
+
 var (
 	label = regexp.MustCompile(`「([^」]+)」`)
 	space = regexp.MustCompile(`\s+`)

@@ -189,6 +189,7 @@ func (e *electionRun) arrange(t *Turn) {
 	if w.Upset(5) {
 		t.Form["next"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)), true
 	}
+	t.Doubtful = t.Doubtful || t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"] // an amendment must change something
 	e.offerRenomination(t, 60)
 }
 

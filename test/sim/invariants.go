@@ -3,6 +3,7 @@ package sim
 import (
 	"maps"
 	"net/http"
+	"reflect"
 	"regexp"
 	"slices"
 	"time"
@@ -117,10 +118,17 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	forged := maps.Clone(body)
 	forged["form"] = form
 	accepted := t.By.Post("/tasks/"+t.Task.ID+"/actions", forged).OK()
-	if accepted {
+	if !accepted {
+		return false
+	}
+	// A field that the sender may not read is ignored: a refusal would tell him whether he has guessed it.
+	var now cases.CaseDetail
+	c.W.Auditor.Get("/cases/" + c.Number).Into(&now)
+	var stored Object
+	if c.Decode(now.Filing.Form, &stored); reflect.DeepEqual(stored[field], form[field]) {
 		c.Failf("field.overtyped", "%s has changed %s", t.Task.Title, field)
 	}
-	return accepted
+	return true
 }
 
 // sendTwice repeats a request that was accepted, as a browser does that has lost the response. It is accepted again, and does nothing.

@@ -28,12 +28,13 @@ func day(t testing.TB, s string) calendar.Date {
 // world is what the judge reads: one purchase, whose result was announced on 2026-10-23, and a 质疑 that came on 2026-11-02.
 type world struct {
 	procedure.Reads
-	t      testing.TB
-	ended  bool
-	silent bool              // the 质疑 has no answer yet
-	early  bool              // the result is not known
-	more   []procedure.Event // of the purchase
-	empty  int               // complaints of 乙 that came to nothing, one a month
+	t          testing.TB
+	ended      bool
+	silent     bool              // the 质疑 has no answer yet
+	early      bool              // the result is not known
+	more       []procedure.Event // of the purchase
+	terminated calendar.Date     // the day on which its contract was ended early
+	empty      int               // complaints of 乙 that came to nothing, one a month
 }
 
 func (w world) Concerning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
@@ -67,7 +68,7 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 	switch number {
 	case "XW-CG-1":
 		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Open: day(w.t, "2026-10-12"),
-			Budget: 100, Weight: 20, Judges: []rules.Assessor{{Name: "一"}}, Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
+			TerminatedOn: w.terminated, Budget: 100, Weight: 20, Judges: []rules.Assessor{{Name: "一"}}, Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
 			Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}}}
 		if w.ended {
 			f.State = procedure.Completed
@@ -321,6 +322,10 @@ func TestRefusedRulings(t *testing.T) {
 		require.NoError(t, err)
 		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
+	early := world{t: t, more: []procedure.Event{candidate(1)}, terminated: day(t, "2026-11-04")}
+	refused, err := ChallengeIntake(early).(procedure.AnswerGuard).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
+	require.NoError(t, err)
+	require.ElementsMatch(t, []procedure.Answer{purchase.Next, purchase.Anew}, slices.Collect(maps.Keys(refused)), "terminated before the service")
 }
 
 func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {

@@ -10,13 +10,12 @@ import (
 	"time"
 )
 
-// Calendar knows which days are worked. It never changes: loading a year gives a
-// new Calendar. It is safe for use by several goroutines.
+// Calendar determines which days are working days. It is immutable: loading a year gives a new Calendar. It is safe for
+// concurrent use.
 //
-// A year without a table is provisional: Monday to Friday minus the statutory days
-// of fixed date (1 January, 1–2 May, 1–3 October). The lunar statutory days (春节、
-// 清明、端午、中秋) and all adjusted breaks of such a year are unknown and are
-// counted as ordinary days; nothing is invented.
+// A year without a table is provisional: Monday to Friday minus the statutory days of fixed date (1 January, 1–2 May,
+// 1–3 October). The lunar statutory days (春节、 清明、端午、中秋) and all adjusted breaks of such a year are unknown
+// and are counted as ordinary days; nothing is invented.
 type Calendar struct {
 	tables  map[int]YearTable
 	off     map[Date]string // label for the ledger
@@ -36,12 +35,11 @@ var statutory = [...]struct {
 	{time.October, 1, "国庆节"}, {time.October, 2, "国庆节"}, {time.October, 3, "国庆节"},
 }
 
-// New returns a Calendar of the given tables. It refuses an invalid table and a
-// year given twice. Without any table every year is provisional.
+// New returns a Calendar of the given tables. It refuses an invalid table and a year given twice. Without any table
+// every year is provisional.
 //
-// It does not ask for the festivals of the moon and the sun, as YearTable.Validate
-// does: a calendar that was stored must open, whatever it lacks. Validate a table
-// before it is stored.
+// Unlike YearTable.Validate, it does not require the lunar and solar festivals: a stored calendar must load even if it
+// is incomplete. Validate a table before it is stored.
 func New(tables ...YearTable) (*Calendar, error) {
 	c := &Calendar{tables: map[int]YearTable{}, off: map[Date]string{}, work: map[Date]bool{}}
 	for _, t := range tables {
@@ -98,14 +96,14 @@ func (c *Calendar) Years() []YearTable {
 	return years
 }
 
-// Loaded tells whether the official table of the year is present.
+// Loaded reports whether the official table of the year is present.
 func (c *Calendar) Loaded(year int) bool {
 	_, ok := c.tables[year]
 	return ok
 }
 
-// Version names the tables by their years and a digest of their contents. The same
-// tables give the same version on every machine.
+// Version identifies the tables by their years and a digest of their contents. The same tables give the same version on
+// every machine.
 func (c *Calendar) Version() string { return c.version }
 
 func (c *Calendar) digest() (string, error) {
@@ -122,7 +120,7 @@ func (c *Calendar) digest() (string, error) {
 	return strings.Join(names, "+") + "@" + hex.EncodeToString(sum[:6]), nil
 }
 
-// IsWorkday tells whether d is a working day (工作日). Make-up weekend days are.
+// IsWorkday reports whether d is a working day (工作日). Make-up weekend days are.
 func (c *Calendar) IsWorkday(d Date) bool {
 	if _, off := c.off[d]; off {
 		return false
@@ -133,7 +131,7 @@ func (c *Calendar) IsWorkday(d Date) bool {
 	return !weekend(d) && (c.Loaded(d.Year) || statutoryName(d) == "")
 }
 
-// DayOff says in Chinese why d is a day off (休息日): 周末, 国庆节放假（调休）. It is empty for a working day.
+// DayOff returns, in Chinese, why d is a day off (休息日): 周末, 国庆节放假（调休）. It is empty for a working day.
 func (c *Calendar) DayOff(d Date) string {
 	if c.IsWorkday(d) {
 		return ""
@@ -188,10 +186,9 @@ func weekend(d Date) bool {
 // longestCount keeps AddWorkdays from walking for ever on absurd numbers.
 const longestCount = 36_500
 
-// AddWorkdays returns the n-th working day after d, or before d when n is negative.
-// d itself is not counted; for n = 0 the result is d. provisional is true when the
-// result rests on a year whose table is not loaded. n is limited to ±36,500 and d
-// to the years 1 to 9999; a day outside gives the zero Date.
+// AddWorkdays returns the n-th working day after d, or before d when n is negative. d itself is not counted; for n = 0
+// the result is d. provisional is true when the result depends on a year whose table is not loaded. n is limited to
+// ±36,500 and d to the years 1 to 9999; a day outside gives the zero Date.
 func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 	if !d.Valid() {
 		return Date{}, false

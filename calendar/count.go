@@ -13,16 +13,13 @@ const (
 	farthestPause = 100
 )
 
-// Deadline reckons the deadline that rule r sets from anchor, leaving out the
-// pauses. They may overlap and come in any order; those before the anchor or after
-// the last day change nothing.
+// Deadline computes the deadline that rule r sets from anchor, leaving out the pauses. They may overlap and come in any
+// order; those before the anchor or after the last day change nothing.
 //
-// A backward rule hangs on its anchor, which no pause moves: the pauses are left
-// out of its result.
+// A backward rule counts from its anchor, which no pause moves, so it ignores the pauses.
 //
-// It refuses an anchor outside the years 1900 to 2200 (CodeAnchor), an invalid rule
-// (CodePeriod, CodeRule) and a pause that ends before it begins or lies more than
-// 100 years from the anchor (CodePause).
+// It refuses an anchor outside the years 1900 to 2200 (CodeAnchor), an invalid rule (CodePeriod, CodeRule) and a pause
+// that ends before it begins or lies more than 100 years from the anchor (CodePause).
 func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline, error) {
 	anchor = anchor.In(Zone)
 	if y := anchor.Year(); y < firstAnchor || y > lastAnchor {
@@ -183,7 +180,7 @@ func (d *Deadline) paused(day Date, need, count int) bool {
 }
 
 // rollForward moves a last day that is a day off to the next working day (Civil
-// Code, 民法典, art. 203). A day on which the clock stands still cannot be the last.
+// Code, 民法典, art. 203). A day on which the clock is paused cannot be the last.
 func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {

@@ -20,8 +20,7 @@ type Date struct {
 	Day   int
 }
 
-// ParseDate reads a day written as 2006-01-02. It refuses every other form and
-// days that do not exist, with CodeDate.
+// ParseDate parses a day written as 2006-01-02. It refuses every other form and days that do not exist, with CodeDate.
 func ParseDate(s string) (Date, error) {
 	t, err := time.Parse(layout, s)
 	if err != nil || t.Year() < 1 {
@@ -41,10 +40,10 @@ func civil(t time.Time) Date {
 // utc gives the day a position on a line without zones, for arithmetic only.
 func (d Date) utc() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
 
-// IsZero tells whether d is the zero Date, which means "no day".
+// IsZero reports whether d is the zero Date, which means "no day".
 func (d Date) IsZero() bool { return d == Date{} }
 
-// Valid tells whether d is a day that exists.
+// Valid reports whether d is a day that exists.
 func (d Date) Valid() bool { return d.Year >= 1 && d.Year <= 9999 && civil(d.utc()) == d }
 
 // String returns the day as 2006-01-02, or an empty string for the zero Date.
@@ -107,10 +106,10 @@ func (d Date) Compare(other Date) int {
 	return cmp.Or(cmp.Compare(d.Year, other.Year), cmp.Compare(d.Month, other.Month), cmp.Compare(d.Day, other.Day))
 }
 
-// Before tells whether d is earlier than other.
+// Before reports whether d is earlier than other.
 func (d Date) Before(other Date) bool { return d.Compare(other) < 0 }
 
-// After tells whether d is later than other.
+// After reports whether d is later than other.
 func (d Date) After(other Date) bool { return d.Compare(other) > 0 }
 
 // Start returns 00:00 of the day in Zone.
@@ -135,8 +134,8 @@ func (d Date) Short() string {
 	return fmt.Sprintf("%d月%d日（%s）", int(d.Month), d.Day, weekdays[d.Weekday()])
 }
 
-// Seen returns the day as a screen shows it at a moment: 9月23日(周三), with its
-// year when that is not the present one. What is printed or sent has Long.
+// Seen formats the day for a screen: 9月23日（周三）, with the year if that differs from the year of now. Printed and sent texts use
+// Long.
 func (d Date) Seen(now time.Time) string {
 	if d.Year != DateOf(now).Year {
 		return d.Long()

@@ -2,12 +2,11 @@ package calendar
 
 import "time"
 
-// Pause is a span in which the clock stands still (中止计时), such as a correction
-// by the applicant (补正) or an expert review (鉴定).
+// Pause is a span in which the clock is stopped (中止计时), such as a correction by the applicant (补正) or an expert
+// review (鉴定).
 //
-// In days: the day on which the clock is stopped still counts, the day on which it
-// is started again does not, so exactly the days that remained at the stop remain
-// at the start. In hours: the exact span is left out.
+// In days: the day on which the clock is stopped still counts, the day on which it is started again does not, so
+// exactly the days that remained at the stop remain at the start. In hours: the exact span is left out.
 type Pause struct {
 	From     time.Time  `json:"from"`
 	To       *time.Time `json:"to,omitempty"` // nil while the pause lasts
@@ -15,7 +14,7 @@ type Pause struct {
 	Evidence string     `json:"evidence,omitempty"`
 }
 
-// Status says what one day does in a ledger.
+// Status is how one day counts in a deadline's ledger.
 type Status string
 
 // The statuses of a day.
@@ -38,8 +37,7 @@ type LedgerDay struct {
 	Note  string `json:"note,omitempty"` // in Chinese: why the day counts or not
 }
 
-// Deadline is a reckoned deadline (期限) with all that is needed to check it by
-// hand.
+// Deadline is a computed deadline (期限) with everything needed to check it by hand.
 type Deadline struct {
 	Anchor time.Time `json:"anchor"`
 	Rule   Rule      `json:"rule"`
@@ -50,8 +48,8 @@ type Deadline struct {
 	// happens at Due is late. For NotBefore and MinPublicity it is the first moment
 	// at which the act is permitted. It is the zero time while the deadline is Open.
 	Due time.Time `json:"due,omitzero"`
-	// Provisional is true when the result rests on a year whose table is not loaded
-	// (暂定): reckon again when it is.
+	// Provisional is true when the result depends on a year whose table is not loaded (暂定). Recompute it once the
+	// table is loaded.
 	Provisional bool `json:"provisional,omitempty"`
 	// Open is true while a pause without an end lies before the last day.
 	Open bool `json:"open,omitempty"`
@@ -63,7 +61,7 @@ type Deadline struct {
 	Ledger          []LedgerDay `json:"ledger"`
 }
 
-// Left is what is left of a deadline at one moment.
+// Left is the time remaining until a deadline at one moment.
 type Left struct {
 	Unit Unit `json:"unit"` // Workday, Day or Hour
 	N    int  `json:"n"`    // units left after today; hours rounded up

@@ -1,10 +1,9 @@
-// Package calendar reckons legal time: civil days, working days (工作日) with
-// the State Council's breaks and make-up days (放假、调休、补班) as dated and
-// sourced data, and deadlines (期限) with a ledger that says for every single day
-// whether it counts and why.
+// Package calendar computes legal time limits: civil days, working days (工作日) with the State Council's breaks and
+// make-up days (放假、调休、补班) as dated and sourced data, and deadlines (期限) with a ledger that says for every
+// single day whether it counts and why.
 //
-// The package is pure: it reads no wall clock, no file and no network. Every
-// result depends on its arguments and on the tables of the Calendar alone.
+// The package is pure: it reads no wall clock, no file and no network. Every result depends on its arguments and on the
+// tables of the Calendar alone.
 //
 // How days are counted:
 //

@@ -28,8 +28,7 @@ const (
 	CodeNotice = "calendar.invalid_notice"
 )
 
-// Error is a refusal of this package: a stable code and a Chinese sentence for
-// the person who entered the data.
+// Error is this package's validation error: a stable code and a Chinese message for the person who entered the data.
 type Error struct {
 	Code string `json:"code"`
 	Text string `json:"text"`
@@ -41,7 +40,7 @@ func (e *Error) Error() string { return e.Text }
 // ErrorCode returns the stable code, for callers that know only the interface.
 func (e *Error) ErrorCode() string { return e.Code }
 
-// Is tells whether target is an Error with the same code, so that callers can
+// Is reports whether target is an Error with the same code, so that callers can
 // write errors.Is(err, &calendar.Error{Code: calendar.CodePause}).
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)

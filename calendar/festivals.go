@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// festivals are the days, as month and day, of 春节 (first day of the first lunar month), 清明节 (the sun at 15°), 端午节 (fifth of the
-// fifth month) and 中秋节 (fifteenth of the eighth). They were reckoned from the moments of new moon and of the solar terms in Chinese
-// time (GB/T 33661-2017; Meeus, Astronomical Algorithms, chapters 25 and 49) and are the same as in the conversion table of the Hong
-// Kong Observatory. No moment that they rest on lies closer to midnight than the reckoning is exact: the closest is the new moon of
-// 6 February 2027, 23:56. The notices of 2008 to 2027 agree with them.
+// festivals are the days, as month and day, of 春节 (first day of the first lunar month), 清明节 (the sun at 15°), 端午节 (fifth of
+// the fifth month) and 中秋节 (fifteenth of the eighth). They were computed from the moments of new moon and of the solar terms in
+// Chinese time (GB/T 33661-2017; Meeus, Astronomical Algorithms, chapters 25 and 49) and are the same as in the conversion table of
+// the Hong Kong Observatory. No moment that they depend on lies closer to midnight than the computation's margin of error: the
+// closest is the new moon of 6 February 2027, 23:56. The notices of 2008 to 2027 agree with them.
 var festivals = map[int][4]int{
 	2008: {207, 404, 608, 914}, 2009: {126, 404, 528, 1003}, 2010: {214, 405, 616, 922},
 	2011: {203, 405, 606, 912}, 2012: {123, 404, 623, 930}, 2013: {210, 404, 612, 919},

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The festivals are reckoned again from the sky: 春节, 端午节 and 中秋节 count from a new moon, in the month of the sun's own sign.
+// The festivals are computed again from the sky: 春节, 端午节 and 中秋节 count from a new moon, in the month of the sun's own sign.
 func TestFestivals_FollowFromTheSky(t *testing.T) {
 	t.Parallel()
 	require.Len(t, festivals, lastFestivals-firstFestivals+1)

@@ -54,8 +54,8 @@ func Official() *Calendar {
 	return c
 }
 
-// Released returns the Calendar that was Official in this or an earlier release
-// under a version, so that a deadline reckoned then can be checked day by day.
+// Released returns the Calendar with the given version that was Official in this or an earlier release, so that a
+// deadline computed then can be checked day by day.
 func Released(version string) (c *Calendar, ok bool) {
 	names, _, ok := strings.Cut(version, "@")
 	if !ok {

@@ -100,7 +100,7 @@ const (
 	PreviousWorkday Roll = "previous_workday"
 )
 
-// Rule is one way of reckoning a deadline from an anchor.
+// Rule defines how a deadline is computed from an anchor.
 type Rule struct {
 	Period    Period    `json:"period"`
 	Direction Direction `json:"direction"`

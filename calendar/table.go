@@ -140,10 +140,9 @@ func checkFields(data []byte) error {
 	}
 }
 
-// Validate refuses a table without source or version, a day given twice, a day of
-// another year, a day both off and worked, a worked day (补班) that is an ordinary
-// weekday, a statutory day that is missing (春节 and the other festivals of the moon and the sun included, for the years 2008 to
-// 2060), a year after those, and a year with too few working days.
+// Validate refuses a table without source or version, a day given twice, a day of another year, a day both off and worked, a worked
+// day (补班) that is an ordinary weekday, a statutory day that is missing (春节 and the other lunar and solar festivals included, for
+// the years 2008 to 2060), a year after those, and a year with too few working days.
 func (t YearTable) Validate() error { return t.check(t.checkFestivals) }
 
 // check is Validate with a choice of the statutory days that are looked for.

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Left tells what is left of the deadline at now, in the unit that people count in:
-// working days, calendar days (also for months and years) or hours.
+// Left returns the time remaining at now, in the unit that people count in: working days, calendar days (also for
+// months and years) or hours.
 func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	l := Left{Unit: d.leftUnit(), Open: d.Open, Provisional: d.Provisional, Kind: d.Rule.Kind}
 	if d.Open {
@@ -56,9 +56,8 @@ func (l Left) String() string {
 	return text
 }
 
-// Text names the deadline in Chinese for a sentence: 9月23日(周三). The year is added
-// when it is not the year of now, the time for periods in hours, 暂定 when the
-// deadline is provisional. An open deadline has no day to name.
+// Text formats the deadline in Chinese for use in a sentence: 9月23日(周三). The year is added when it is not the year
+// of now, the time for periods in hours, 暂定 when the deadline is provisional. An open deadline has no day to name.
 func (d Deadline) Text(now time.Time) string {
 	if d.Open {
 		return "暂停计时，恢复后还剩 " + amount(d.Remaining, d.leftUnit())
@@ -73,8 +72,7 @@ func (d Deadline) Text(now time.Time) string {
 	return text
 }
 
-// Sentence says in Chinese by which rule the deadline is reckoned and when it ends:
-// 自9月17日(周四)起 5 个工作日内,至9月23日(周三).
+// Sentence describes in Chinese the deadline's rule and its end: 自9月17日(周四)起 5 个工作日内,至9月23日(周三).
 func (d Deadline) Sentence(now time.Time) string {
 	start := DateOf(d.Anchor).Seen(now)
 	if d.Rule.Direction == Before {

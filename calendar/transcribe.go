@@ -8,15 +8,15 @@ import (
 	"unicode/utf8"
 )
 
-// Transcript is the arrangement of a year as a text has it. Whether the year is whole is asked of YearTable.Validate; source and version
-// may still be missing.
+// Transcript is a year's holiday arrangement parsed from a text. It is not checked for completeness (use YearTable.Validate); source and
+// version may still be missing.
 type Transcript struct {
 	Table YearTable `json:"table"`
 	Notes []string  `json:"notes"` // in Chinese: what the text says and the table cannot hold, or does not say
 }
 
-// Transcribe reads the arrangement of a year in the forms in which people have it: the text of the State Council's notice, the usual
-// public form (a JSON object whose days have isOffDay), or the form of ParseYear. It refuses a text that contradicts itself or the
+// Transcribe parses a year's holiday arrangement from one of three formats: the text of the State Council's notice, the common open-data
+// format (a JSON object whose days have isOffDay), or the format of ParseYear. It refuses a text that contradicts itself or the
 // calendar, with CodeNotice or a code of ParseYear: a weekday or a number of days that does not fit, a day of which it is not said
 // whether it is off.
 func Transcribe(text []byte) (Transcript, error) {

@@ -1,17 +1,17 @@
 package calendar
 
-// The years of a day that people may type. They hold every birth date and every term, and keep a slip of the hand and 9999-12-31 for
-// "no end" away from deadlines and timers. What is stored is read without them.
+// The range of years accepted in user input. It covers every birth date and term of office, and keeps typing errors and 9999-12-31
+// for "no end" out of deadlines and timers. It does not apply to stored data.
 const (
 	MinTypedYear = 1900
 	MaxTypedYear = 2099
 )
 
-// CodeRange refuses a day outside those years.
+// CodeRange is the error code for a day outside those years.
 const CodeRange = "calendar.date_out_of_range"
 
-// CheckTyped refuses, with CodeRange, a text that is a day outside the years that people may type. Any other text passes: whether it
-// is a day at all is for ParseDate to say.
+// CheckTyped returns an error with CodeRange if s is a day outside the years accepted in user input. Any other text passes:
+// ParseDate checks whether it is a day at all.
 func CheckTyped(s string) error {
 	if d, err := ParseDate(s); err == nil && (d.Year < MinTypedYear || d.Year > MaxTypedYear) {
 		return refuse(CodeRange, "日期须在 %d 年至 %d 年之间，请核对年份", MinTypedYear, MaxTypedYear)
@@ -19,7 +19,7 @@ func CheckTyped(s string) error {
 	return nil
 }
 
-// ParseTyped is ParseDate for a day that somebody has typed: it also fails as CheckTyped does.
+// ParseTyped is ParseDate for user input: it also applies CheckTyped.
 func ParseTyped(s string) (Date, error) {
 	if err := CheckTyped(s); err != nil {
 		return Date{}, err

@@ -33,7 +33,7 @@ func mustDeadline(t testing.TB, c *Calendar, anchor string, r Rule, pauses ...Pa
 	return d
 }
 
-// TestWorkedDates reckons dates worked out by hand from the official arrangements.
+// TestWorkedDates computes dates worked out by hand from the official arrangements.
 func TestWorkedDates(t *testing.T) {
 	t.Parallel()
 	clear := AtLeastBefore(Days(20))
@@ -116,7 +116,7 @@ func TestHoursRunThroughDaysOff(t *testing.T) {
 	}, d.Ledger)
 }
 
-// TestAnchorIsACivilDayInChina guards against reckoning in UTC or in the zone of
+// TestAnchorIsACivilDayInChina guards against computation in UTC or in the zone of
 // the machine: 16:30 UTC is already the next day in China.
 func TestAnchorIsACivilDayInChina(t *testing.T) {
 	t.Parallel()

@@ -5,13 +5,14 @@ import (
 	"strings"
 )
 
-// Addressee is to whom an answer may give a matter: the holder of a post, in a unit at one of some levels.
+// Addressee restricts to whom an answer may assign a case: the holder of a post in a unit at one of the given levels.
 type Addressee struct {
 	Role   Role    `json:"role"`
 	Levels []Level `json:"levels,omitempty" enum:"city,district,department,street,community"` // none: at every level
 }
 
-// Admits says why a matter cannot be given to somebody; level is that of his unit. A person is named together with his post.
+// Admits validates the assignee h, whose unit is at level, and returns nil if h is allowed. A named person must come with
+// their post.
 func (a Addressee) Admits(h *Holder, level Level) *Error {
 	switch {
 	case h == nil || h.Unit == "":

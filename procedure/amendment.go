@@ -17,7 +17,7 @@ type Amendment struct {
 	Deciders map[int64]Seat
 }
 
-// AmendmentOptions are the answers of an amendment: to make the change, with a reason, or to leave everything as it is.
+// AmendmentOptions returns the answers of an amendment: make the change, with a reason, or leave everything as it is.
 func AmendmentOptions(label string) []Option {
 	return []Option{
 		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入经过"},
@@ -31,12 +31,12 @@ type Amending struct {
 	Title string `json:"title"`
 }
 
-// Amendments are the stages that are opened on demand.
+// Amendments returns the stages that are opened on demand.
 func (p Procedure) Amendments() []Stage {
 	return slices.DeleteFunc(slices.Clone(p.Stages), func(s Stage) bool { return s.Amends == nil })
 }
 
-// Decider is who holds an amendment in a case with these figures.
+// Decider returns the seat that decides an amendment in a case with these figures.
 func (s Stage) Decider(figures map[string]int64) Seat {
 	if value, pinned := figures[s.Amends.Figure]; pinned {
 		if seat, known := s.Amends.Deciders[value]; known {
@@ -46,7 +46,7 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// Possible tells whether the amendment can be made while these stages and waits are open.
+// Possible reports whether the amendment can be made while these stages and waits are open.
 func (a Amendment) Possible(open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
 	return slices.ContainsFunc(a.During, isOpen) && !slices.ContainsFunc(a.Unless, isOpen)
@@ -84,7 +84,7 @@ func (d Snapshot) mayAmend(c Command) *Error {
 	return nil
 }
 
-// seated tells whether an actor holds a seat, as far as the docket knows the units of the case.
+// seated reports whether an actor holds a seat, as far as the snapshot knows the units of the case.
 func (d Snapshot) seated(by Actor, seat Seat) bool {
 	switch {
 	case by.Role != seat.Role:
@@ -102,7 +102,7 @@ func NoSignerAfter(s Stage) *Error {
 
 // onAmendment judges what is particular to the task of an amendment.
 func (d Snapshot) onAmendment(c Command) *Error {
-	t := d.turn(c.Task)
+	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Filing is what a workflow starts with: ids and the few facts it decides on. Texts, forms and files stay in the database.
+// Filing is a case workflow's input: ids and the few facts that it decides on. Texts, forms and files stay in the database.
 type Filing struct {
 	Case       string           `json:"case"` // the number: XW-ZR-2026-014
 	Kind       Kind             `json:"kind"`
@@ -21,22 +21,22 @@ type Filing struct {
 	Command    string           `json:"command"`          // id of the command that started it
 	Parent     *Parent          `json:"parent,omitempty"` // the case that opened it
 	Resume     *Resume          `json:"resume,omitempty"`
-	// Follows is the case that this one takes up again (再次申请); of one case Most may do so.
+	// Follows is the earlier case that this one reapplies for (再次申请). At most Most cases may follow one case.
 	Follows string `json:"follows,omitempty"`
 	Most    int64  `json:"most,omitempty"`
-	// KeptFrom is the community that the case complains of. Its people see the case only once it is given to them: not because one of them
-	// has entered it, nor as somebody's deputy.
+	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them: not because one of
+	// them entered it, nor as somebody's deputy.
 	KeptFrom string `json:"kept_from,omitempty"`
-	// Definition is the digest of a procedure that is written as data. Its Text joins the filing on the way to the engine: so a replay needs
-	// no database, and the record keeps the digest alone.
+	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal, so that replay needs
+	// no database and the event log stores only the digest.
 	Definition string          `json:"definition,omitempty"`
 	Text       json.RawMessage `json:"text,omitempty"`
 }
 
-// Interpreter is the type of the workflow that carries all procedures which are written as data.
+// Interpreter is the workflow type that runs all procedures defined as data.
 const Interpreter Kind = "flow"
 
-// Carrier is the type of the workflow that carries a case.
+// Carrier returns the workflow type that runs the case.
 func (f Filing) Carrier() Kind {
 	if f.Definition != "" {
 		return Interpreter
@@ -44,12 +44,12 @@ func (f Filing) Carrier() Kind {
 	return f.Kind
 }
 
-// Resume is what a case takes along when its workflow goes on in a new run, because the history of the old one has grown long. It
-// happens only at rest: no task is open.
+// Resume is the state that a case passes to its next run when its history has grown long (continue-as-new). This happens only while no
+// task is open.
 type Resume struct {
 	Seq        int64              `json:"seq"` // last event recorded
 	Rounds     map[string]int     `json:"rounds"`
-	Seen       map[string]Receipt `json:"seen"` // commands carried out lately: their ids count per run in the engine
+	Seen       map[string]Receipt `json:"seen"` // recently applied commands: Temporal deduplicates update ids only within a run
 	Copies     []UnreadCopy       `json:"copies,omitempty"`
 	Executing  []string           `json:"executing"`
 	Complaints []string           `json:"complaints,omitempty"`
@@ -59,7 +59,7 @@ type Resume struct {
 	Children   []Child            `json:"children,omitempty"`  // cases that it has opened
 }
 
-// WorkflowID is the one rule by which a case is found in the engine.
+// WorkflowID returns the Temporal workflow id of a case.
 func WorkflowID(number string) string { return "case:" + number }
 
 // UnreadCopy is a 抄送 that nobody has read yet.
@@ -68,19 +68,18 @@ type UnreadCopy struct {
 	To Holder `json:"to"`
 }
 
-// Clock maps the engine's time to the time of the case: T = At + Speed × (engine time − Since).
-// In production Speed is 1 and both moments are the same; a demo runs faster and jumps. The engine could skip time by itself, but
-// for workflows only: their activities would live at another moment.
+// Clock maps engine time to case time: T = At + Speed × (engine time − Since). In production Speed is 1 and both moments are equal; a demo
+// runs faster and jumps. Temporal's own time skipping would affect workflows only, and their activities would see a different time.
 type Clock struct {
 	Since time.Time `json:"since"`
 	At    time.Time `json:"at"`
 	Speed int64     `json:"speed"`
 }
 
-// RealClock is the identity.
+// RealClock returns the identity mapping.
 func RealClock() Clock { return Clock{Speed: 1} }
 
-// Case reads the time of the case from the engine's time.
+// Case converts engine time to case time.
 func (k Clock) Case(engine time.Time) time.Time {
 	if k.Speed <= 1 && k.Since.Equal(k.At) {
 		return engine
@@ -88,13 +87,14 @@ func (k Clock) Case(engine time.Time) time.Time {
 	return k.At.Add(engine.Sub(k.Since) * time.Duration(max(k.Speed, 1)))
 }
 
-// Sleep is how long the engine must wait for a span of the case's time, rounded up so that nothing is early.
+// Sleep converts a duration of case time to engine time, rounded up so that no timer fires early.
 func (k Clock) Sleep(d time.Duration) time.Duration {
 	s := time.Duration(max(k.Speed, 1))
 	return (min(d, math.MaxInt64-s) + s - 1) / s // a wait of centuries is the longest Duration
 }
 
-// Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. Never a person for a machine's act.
+// Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. An automatic action is never attributed to
+// a person.
 type Actor struct {
 	User    string `json:"user,omitempty"` // login id; empty for the system
 	Name    string `json:"name"`           // 示例-孙一, or 系统·超时
@@ -111,15 +111,16 @@ var (
 	SystemEngine   = Actor{Name: "系统·流程"}
 )
 
-// ResidentOf is a resident without an account, whose case is filed in a unit: whoever has its code. No login can be his.
+// ResidentOf returns the actor for a resident without an account whose case is filed in a unit: whoever has the case's access code. No
+// login can equal its User.
 func ResidentOf(unit string) Actor {
 	return Actor{User: "@resident", Name: "居民", Unit: unit, Role: Resident}
 }
 
-// System tells whether a machine acted.
+// System reports whether the actor is the system rather than a person.
 func (a Actor) System() bool { return a.User == "" }
 
-// Title is the actor as the record shows it: «李某 代 王某».
+// Title returns the actor's display name: «李某 代 王某».
 func (a Actor) Title() string {
 	if a.For != "" {
 		return a.Name + " 代 " + a.ForName
@@ -127,7 +128,7 @@ func (a Actor) Title() string {
 	return a.Name
 }
 
-// Holder is in whose court a task is: a post in a unit, or one named person.
+// Holder is a task's assignee: a post in a unit, or one named person.
 type Holder struct {
 	Unit     string `json:"unit"`
 	UnitName string `json:"unit_name"`
@@ -137,7 +138,7 @@ type Holder struct {
 	UserName string `json:"user_name,omitempty"`
 }
 
-// Title is the holder in a sentence: «梧桐里街道办事处» or «示例-李四（区财政局）».
+// Title returns the holder's display name: «梧桐里街道办事处» or «示例-李四（区财政局）».
 func (h Holder) Title() string {
 	if h.User != "" {
 		return h.UserName + "（" + h.UnitName + "）"
@@ -145,8 +146,8 @@ func (h Holder) Title() string {
 	return h.UnitName
 }
 
-// Told names whom something was reported to. The head of a department is not the department: 「已上报区统计局」 about 区统计局 says
-// nothing.
+// Told returns the display name of the holder as the target of an escalation. It names a department's head as such, because
+// 「已上报区统计局」 says nothing about a task of 区统计局.
 func (h Holder) Told() string {
 	if h.User == "" && h.Role == DepartmentHead {
 		return h.UnitName + "负责人"
@@ -154,7 +155,7 @@ func (h Holder) Told() string {
 	return h.Title()
 }
 
-// Competent tells whether an actor may act for the holder.
+// Competent reports whether an actor may act for the holder.
 func (h Holder) Competent(a Actor) bool {
 	if h.User != "" {
 		return a.User == h.User || a.For == h.User
@@ -179,13 +180,13 @@ const (
 	Terminated CaseState = "terminated" // 终止 (by an operator)
 )
 
-// Open tells whether the case still moves.
+// Open reports whether the case has not ended.
 func (s CaseState) Open() bool { return s == Running || s == Executing }
 
 // Outcome is how a case ended.
 type Outcome struct {
 	State  CaseState `json:"state"`
 	Result string    `json:"result"` // one Chinese sentence
-	// Asks is what a case asks of the one that it is about, as an answer of that one's procedure: 重新采购; empty: nothing.
+	// Asks is what this case demands of the case it is about, as an answer of that case's procedure: 重新采购; empty: nothing.
 	Asks Answer `json:"asks,omitempty"`
 }

@@ -6,17 +6,17 @@ import (
 	"unicode/utf8"
 )
 
-// Weight says how much a finding weighs.
+// Weight is the severity of a finding.
 type Weight string
 
-// The weights.
+// The severities.
 const (
 	Block Weight = "block" // the application cannot be sent
 	Warn  Weight = "warn"  // it can, and those who decide will see it
 	Fine  Weight = "ok"
 )
 
-// Finding is one thing that the running check of a form found.
+// Finding is one result of validating a form.
 type Finding struct {
 	Level    Weight `json:"level" enum:"block,warn,ok"`
 	Code     string `json:"code"`

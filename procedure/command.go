@@ -42,7 +42,7 @@ const (
 	ActAmend     Action = "amend"     // 提出变更: opens the task of a named amendment
 )
 
-// ReturnMode says how a returned matter comes back.
+// ReturnMode says how a case proceeds after it was sent back.
 type ReturnMode string
 
 // The modes of 退回.
@@ -51,8 +51,8 @@ const (
 	Straight ReturnMode = "straight" // 直达: straight back to the returner
 )
 
-// Command is an official's action as it travels to the workflow. What the person wrote (opinion, fields, files) stays in the
-// database under the same id and joins the event when it is recorded: it never passes through the engine.
+// Command is an official's action as it is sent to the workflow. What the person wrote (opinion, fields, files) stays in the database under the
+// same id and is added to the event when that is recorded: it never passes through Temporal.
 type Command struct {
 	ID       string     `json:"id"` // the request's idempotency key, and the update id
 	Case     string     `json:"case"`
@@ -71,14 +71,14 @@ type Command struct {
 	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
 	Notice   *Posted    `json:"notice,omitempty"`  // to be published again; what it says is public
 	Amended  *Amended   `json:"amended,omitempty"` // of an answer that brings the application corrected
-	At       time.Time  `json:"at"`                // case time at which the API took it
-	Head     int64      `json:"head,omitempty"`    // last line of the case's record when the API took it: the reply need not repeat it
+	At       time.Time  `json:"at"`                // case time at which the API accepted it
+	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
 
 	Seats []Assignment `json:"seats,omitempty"` // of ActReseat: the task's holder as he is now, or the units that have got its missing post
 }
 
-// Amended is what the case must know of a corrected application (补正). The form itself stays in the database, as the fields of the
-// event that records the answer.
+// Amended is what the workflow needs of a corrected application (补正). The form itself stays in the database, as the fields of the event that
+// records the answer.
 type Amended struct {
 	Title string          `json:"title"`
 	Facts json.RawMessage `json:"facts"` // the kind's own, as in Filing
@@ -86,16 +86,16 @@ type Amended struct {
 	Base int64 `json:"base,omitempty"`
 }
 
-// Receipt is what a command's sender gets back.
+// Receipt acknowledges a command to its sender.
 type Receipt struct {
 	Command string    `json:"command"`
 	Case    string    `json:"case"`
-	Seq     int64     `json:"seq"` // last event of the case when it stood still again
+	Seq     int64     `json:"seq"` // last event of the case when the workflow became idle again
 	At      time.Time `json:"at"`
 }
 
-// Reply is the result of a command's update: the receipt, and the events that the sender must add to the record before he shows
-// the receipt to anybody. It may begin with events that other commands have caused and nobody is known to have recorded yet.
+// Reply is the result of a command's update: the receipt, and the events that the sender must record before it shows the receipt to anybody. It
+// may begin with events of other commands that are not yet known to be recorded.
 type Reply struct {
 	Receipt Receipt `json:"receipt"`
 	Events  []Event `json:"events,omitempty"`
@@ -105,13 +105,13 @@ type Reply struct {
 const (
 	ActUpdate   = "act"   // an Update carrying a Command
 	ClockSignal = "clock" // a Signal carrying a Clock: the demo's time has jumped
-	// CalendarSignal tells that a year's days off have been loaded: provisional deadlines are reckoned anew. It carries CalendarNews.
+	// CalendarSignal announces that a year's days off were loaded, so that provisional deadlines are recomputed. Its payload is CalendarNews.
 	CalendarSignal = "calendar"
-	// RollSignal tells a vote that a new version of its roll has been imported: one that is on display is shown anew.
+	// RollSignal tells a vote that a new version of its roll was imported. If the roll is on display, the display restarts.
 	RollSignal = "roll"
 )
 
-// CalendarNews is what CalendarSignal carries. Earlier programs sent the year alone, as a number: it has no Version then.
+// CalendarNews is the payload of CalendarSignal. Earlier releases sent only the year, as a number; Version is empty then.
 type CalendarNews struct {
 	Version string `json:"version"` // of the calendar in force
 }
@@ -127,13 +127,14 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	return json.Unmarshal(raw, (*plain)(n))
 }
 
-// Announced tells whether the last day of a clock has been announced to the public, so that nothing moves it: a display (公示), a
-// period for objections, the window of a vote.
+// Announced reports whether the last day of a clock has been announced to the public, so that it cannot be moved: a display (公示), a period for
+// objections, the window of a vote.
 func Announced(clock string) bool {
 	return ReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }
 
-// ReservedClock tells whether the name of an announced clock is closed to definitions. The set never grows: stored definitions must stay valid.
+// ReservedClock reports whether the name of an announced clock may not be used by definitions. The set never grows: stored definitions must stay
+// valid.
 func ReservedClock(clock string) bool {
 	switch clock {
 	case "display", "roll", "notice", "opinions", "voting":

@@ -7,7 +7,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// ContractBook is a contract as its book has it now.
+// ContractBook is the current state of a contract in the contract ledger.
 type ContractBook struct {
 	Signed     calendar.Date
 	Milestones []BookedMilestone
@@ -24,7 +24,7 @@ type ContractBook struct {
 	Returns    []string
 }
 
-// BookedMilestone is a part of the work as the book has it. Money is in fen.
+// BookedMilestone is a milestone in the contract ledger. Money is in fen.
 type BookedMilestone struct {
 	Name             string
 	Due              calendar.Date  // as it was agreed at first
@@ -38,18 +38,18 @@ type BookedMilestone struct {
 	Payments         []string       // that count, in Chinese
 }
 
-// ReducedNote begins the note of an item that was taken for less money.
+// ReducedNote is the prefix of the note of an item that was accepted at a reduced price.
 const ReducedNote = "减价接收"
 
 // AcceptedItem is an item of an acceptance.
 type AcceptedItem struct {
 	Name   string
-	Passed bool // also one that was taken for less money
+	Passed bool // also one accepted at a reduced price
 	Note   string
 }
 
-// SubjectNamer is an Intake that can name whom a task is about. The workflow knows no names.
+// SubjectNamer is an Intake that supplies the name of whom a task is about, since the workflow has no names.
 type SubjectNamer interface {
-	// NameSubject is what an open task's own subject leaves unsaid; empty: nothing.
+	// NameSubject returns what an open task's own subject leaves out; empty: nothing.
 	NameSubject(ctx context.Context, number, stage, subject string) (string, error)
 }

@@ -8,10 +8,10 @@ import (
 	"gongzhi/rules"
 )
 
-// DayPlan is every day of a matter that is planned backward from one day, in the order in which people go through them.
+// DayPlan is the schedule of a case that is planned backward from one day, in the order of its steps.
 type DayPlan struct {
 	Steps []DayStep `json:"steps"`
-	// Findings are what the law forbids (Block) and what it allows and makes trouble (Warn). Field is the Key of the step.
+	// Findings are what the law forbids (Block) and what is lawful but risky (Warn). Field is the Key of the step.
 	Findings []Finding `json:"findings"`
 	// RollHolds is the last election day for which the published roll of voters holds. Once the election is postponed beyond it, the roll
 	// is verified and published again.
@@ -25,20 +25,20 @@ type DayStep struct {
 	Title string        `json:"title"`
 	Stage string        `json:"stage,omitempty"` // of the procedure, which ends with it; empty: it is only a day
 	Day   calendar.Date `json:"day"`
-	// Chosen tells that people chose the day, or that the step was taken on it; otherwise it is the proposed one, or the last one of a period.
+	// Chosen is true if people chose the day, or the step was taken on it; otherwise it is the proposed one, or the last one of a period.
 	Chosen bool `json:"chosen,omitempty"`
 	// Done says whether the step is taken, where its stage is answered more than once; nil: it is once the stage is finished.
 	Done *bool `json:"-"`
-	// Earliest and Latest are the first and the last day that the law and the other steps leave, as these stand now.
+	// Earliest and Latest are the first and last day allowed by the law and the other steps as they are now.
 	Earliest calendar.Date `json:"earliest,omitzero"`
 	Latest   calendar.Date `json:"latest,omitzero"`
-	// Counted is the day that the count gives, where Day is another one because that is a day off or too close to the next step.
+	// Counted is the computed day, where Day differs because that is a day off or too close to the next step.
 	Counted calendar.Date `json:"counted,omitzero"`
-	// Safe is the last working day before a period whose end has moved over days off: who is done by then is in time by every reading.
+	// Safe is the last working day before a period whose end has moved over days off: finishing by then is in time under every interpretation.
 	Safe calendar.Date `json:"safe,omitzero"`
 	// Off says why Day is a day off, in Chinese. People can register and vote on one.
 	Off string `json:"off,omitempty"`
-	// Provisional marks a day that rests on a year whose days off are not loaded (暂定).
+	// Provisional marks a day that depends on a year whose days off are not loaded (暂定).
 	Provisional bool `json:"provisional,omitempty"`
 	// Basis is where the limit comes from, or the proposal where the law sets none.
 	Basis Basis `json:"basis"`
@@ -46,18 +46,18 @@ type DayStep struct {
 
 // DayPlanner is an Intake whose cases are planned from one day.
 type DayPlanner interface {
-	// PlanDays plans the application as it stands. done are the days on which its stages were finished, by name, and under no name that on
-	// which it was filed; another day than that of the form can be tried.
+	// PlanDays computes the schedule of the current application. done maps stage names to the days on which they finished, and the empty name to the
+	// filing day. other tries a day different from the form's.
 	PlanDays(cal *calendar.Calendar, form []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date) (DayPlan, error)
 }
 
-// RecordPlanner is an Intake whose cases are planned from one day and from their record: what was announced keeps its days.
+// RecordPlanner is an Intake whose cases are planned from one day and from their event log: what was announced keeps its days.
 type RecordPlanner interface {
-	// PlanFrom plans the application as it stands. Another day than that of the form can be tried.
+	// PlanFrom computes the schedule of the current application. other tries a day different from the form's.
 	PlanFrom(cal *calendar.Calendar, form []byte, events []Event, other, today calendar.Date) (DayPlan, error)
 }
 
-// BasisOf says where a figure comes from as an official form may state it: what is our own proposal says so.
+// BasisOf converts a figure's source to the Basis printed on official forms. A product default is labelled as such.
 func BasisOf(s rules.Source) Basis {
 	if s.Tag == rules.Default {
 		return Basis{Text: "本平台设定：" + s.Text, Tag: string(rules.Default)}
@@ -74,7 +74,7 @@ func (p DayPlan) Step(key string) (DayStep, bool) {
 	return p.Steps[i], true
 }
 
-// DayMove is a step that has another day in another plan.
+// DayMove is a step whose day differs between two plans.
 type DayMove struct {
 	Key   string        `json:"key"`
 	Title string        `json:"title"`
@@ -82,7 +82,7 @@ type DayMove struct {
 	To    calendar.Date `json:"to,omitzero"`   // zero: no longer needed
 }
 
-// String says the move in Chinese: 公布选民名单：2026年10月28日（周三） → 2026年11月4日（周三）.
+// String describes the move in Chinese: 公布选民名单：2026年10月28日（周三） → 2026年11月4日（周三）.
 func (m DayMove) String() string {
 	switch {
 	case m.From.IsZero():
@@ -93,7 +93,7 @@ func (m DayMove) String() string {
 	return fmt.Sprintf("%s：%s → %s", m.Title, m.From.Long(), m.To.Long())
 }
 
-// Moves returns what changes its day when the other plan takes the place of p.
+// Moves returns the steps whose day changes if other replaces p.
 func (p DayPlan) Moves(other DayPlan) []DayMove {
 	moves := []DayMove{}
 	for _, s := range other.Steps {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// Decode reads a form strictly: unknown fields, names in another case, wrong types, impossible dates and trailing content are
+// Decode decodes a form strictly: unknown fields, names in another case, wrong types, impossible dates and trailing content are
 // refused.
 func Decode[T any](raw []byte) (T, error) {
 	var form T
@@ -36,7 +36,7 @@ func Decode[T any](raw []byte) (T, error) {
 
 var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
-// exact tells whether every name of a JSON value is written as the type declares it. encoding/json alone takes Title for title.
+// exact reports whether every name of a JSON value is written as the type declares it. encoding/json alone takes Title for title.
 func exact(v any, t reflect.Type) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

@@ -11,9 +11,9 @@ import (
 // Elections is the board of a procedure that elects people: see Procedure.Board.
 const Elections = "elections"
 
-// Writer is an Intake whose notices name people: what a notice says about them is added to the record when it is published.
+// Writer is an Intake whose notices name people. That part of a notice is added to the event log when it is published.
 type Writer interface {
-	// Names is that part of a notice, by the application as it stands and by what was recorded before; empty: nobody is named.
+	// Names returns that part of a notice, from the current application and the earlier events; empty if nobody is named.
 	Names(n Posted, form []byte, before []Event) (string, error)
 }
 
@@ -23,7 +23,7 @@ type OutcomeWriter interface {
 	ReadsOutcomes()
 }
 
-// Counted is the payload of BallotCounted: what a ballot came to, in numbers. The recorder adds the result with its names.
+// Counted is the payload of BallotCounted: a ballot's result, in numbers. The recorder adds the result with its names.
 type Counted struct {
 	Ballot   int                 `json:"ballot"` // from 1
 	State    rules.ElectionState `json:"state"`
@@ -36,11 +36,11 @@ type Counted struct {
 	Sitting  int64               `json:"sitting"` // on the committee, earlier ballots included
 	// Short: the next ballot has too few candidates for an office.
 	Short bool `json:"short,omitempty"`
-	// Recall: it was voted on a recall. Seats are those who were voted on, Filled those who are recalled.
+	// Recall: the vote was on a recall. Seats counts the members voted on, Filled those recalled.
 	Recall bool `json:"recall,omitempty"`
 }
 
-// Text says the result of a ballot in one sentence without its full stop.
+// Text describes the result of a ballot in one sentence without a full stop.
 func (c Counted) Text() string {
 	text := fmt.Sprintf("第 %d 次投票计票完成：%d 人有选举权，发出选票 %d 张，收回 %d 张", c.Ballot, c.Voters, c.Issued, c.Returned)
 	switch c.State {

@@ -8,14 +8,14 @@ import (
 	"gongzhi/calendar"
 )
 
-// Error is a refusal with a stable code and a Chinese sentence for the person. It says what happened and what to do.
+// Error is a refusal: a stable code and a Chinese message for the user that says what happened and what to do.
 type Error struct {
 	Code    string // "task.closed"; stable, part of the API
 	Message string // 中文
 	Kind    Refusal
 }
 
-// Refusal groups codes by the answer the API gives.
+// Refusal is the category of an Error, which determines the HTTP status.
 type Refusal string
 
 // The kinds of refusal.
@@ -37,12 +37,12 @@ func FullStop(text string) string {
 	return text + "。"
 }
 
-// Errorf makes a refusal.
+// Errorf returns an Error with a formatted message.
 func Errorf(kind Refusal, code, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Kind: kind}
 }
 
-// AsError finds the refusal in an error; nil when the error is a fault. What the calendar refuses is input that is wrong.
+// AsError returns the Error in err's chain, or nil for an internal error. A calendar error becomes an Invalid one.
 func AsError(err error) *Error {
 	var refusal *Error
 	if errors.As(err, &refusal) {
@@ -55,14 +55,14 @@ func AsError(err error) *Error {
 	return nil
 }
 
-// BlockReason is why something cannot be done yet; empty: it can. A workflow gets it in place of an error, which the engine would try again
-// for ever: people have to do something first.
+// BlockReason is why something cannot be done yet; empty means that it can. Activities return it instead of an error, which Temporal would
+// retry for ever although a person must act first.
 type BlockReason struct {
 	Code string `json:"code,omitempty"`
 	Why  string `json:"why,omitempty"`
 }
 
-// Mendable turns a refusal into a hindrance, and leaves every other error as it is.
+// Mendable converts a refusal into a BlockReason and returns every other error unchanged.
 func Mendable(err error) (BlockReason, error) {
 	var refusal *Error
 	if errors.As(err, &refusal) {

@@ -10,10 +10,10 @@ import (
 	"gongzhi/calendar"
 )
 
-// EventType names a kind of line in a case's record (记录).
+// EventType is the type of an event in a case's event log (记录).
 type EventType string
 
-// The kinds of event. Payload types of the same name are below; everything on a screen is folded from them.
+// The event types. Their payload types are below; everything on a screen is projected from them.
 const (
 	CaseStarted    EventType = "case.started"
 	CasePhased     EventType = "case.phased" // approval → execution
@@ -25,12 +25,12 @@ const (
 	ClockStarted   EventType = "clock.started"
 	ClockPaused    EventType = "clock.paused"
 	ClockResumed   EventType = "clock.resumed"
-	ClockRedated   EventType = "clock.redated" // it was reckoned anew: for a new calendar, or with more days
+	ClockRedated   EventType = "clock.redated" // it was computed anew: for a new calendar, or with more days
 	ClockStopped   EventType = "clock.stopped"
 	TaskOpened     EventType = "task.opened"
 	TaskUnmanned   EventType = "task.unmanned" // nobody holds the post: an incident at once
 	TaskRead       EventType = "task.read"
-	TaskReminded   EventType = "task.reminded" // one rung of the ladder
+	TaskReminded   EventType = "task.reminded" // one reminder or escalation: see Rung
 	TaskUrged      EventType = "task.urged"
 	TaskMoved      EventType = "task.moved"   // 转办, 委派, back from the helper
 	TaskBlocked    EventType = "task.blocked" // waits for a 前加签 or a helper
@@ -55,7 +55,7 @@ const (
 	AmendmentOpened EventType = "amendment.opened" // 提出变更
 )
 
-// Event is one line of a case's append-only, hash-chained record.
+// Event is one entry of a case's append-only, hash-chained event log.
 type Event struct {
 	Case    string          `json:"case"`
 	Seq     int64           `json:"seq"` // from 1, without gaps, given by the workflow
@@ -72,7 +72,7 @@ type Event struct {
 	Hash   string          `json:"hash"`
 }
 
-// Sum is the hash of an event: SHA-256 of its canonical JSON with Hash left out, in hex.
+// Sum returns the hash of an event: SHA-256 of its canonical JSON with Hash left out, in hex.
 func (e Event) Sum() string {
 	e.Hash = ""
 	e.At = e.At.UTC().Truncate(time.Microsecond)
@@ -160,7 +160,7 @@ type Clocked struct {
 	Deadline calendar.Deadline `json:"deadline"` // without its ledger, which the reader computes from the same calendar version
 	Ground   string            `json:"ground,omitempty"`
 	Wait     string            `json:"wait,omitempty"` // for whom, while paused
-	Was      string            `json:"was,omitempty"`  // the day before it was reckoned anew
+	Was      string            `json:"was,omitempty"`  // the day before it was computed anew
 }
 
 // Opened is the payload of TaskOpened.
@@ -181,7 +181,7 @@ type Opened struct {
 	Options     []Option   `json:"options"`
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
 	Returns     []string   `json:"returns,omitzero"`  // stages to which the matter can be sent back from here; nil: not said
-	Lane        string     `json:"lane,omitempty"`    // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not said
+	Lane        string     `json:"lane,omitempty"`    // its parallel branch, as an outline number: 1, and below it 1.1; empty: not said
 	Seat        *Holder    `json:"seat,omitempty"`    // the post whose task it is, where the holder is another
 	Recused     *Recused   `json:"recused,omitempty"` // in whose place the holder acts
 	Overdue     *Overdue   `json:"overdue,omitempty"`
@@ -191,14 +191,14 @@ type Opened struct {
 type Tasked struct {
 	Task    string `json:"task"`
 	Text    string `json:"text,omitempty"`
-	Recused bool   `json:"recused,omitempty"` // of TaskUnmanned: the post is held, by parties alone
+	Recused bool   `json:"recused,omitempty"` // of TaskUnmanned: the post is held, but only by recused people
 }
 
-// Rung is a step of the reminder ladder.
+// Rung is a level of reminder or escalation.
 type Rung string
 
-// The ladder. Those of 09:00 come in that minute, each case at its own second. A period without a day before its last one is warned of on
-// that day, at 09:00 and 14:00; one in hours when half and when three quarters of it are over.
+// The levels. Those of 09:00 fire within that minute, each case at its own second. A period with no day before its last one gets its
+// warnings on that day, at 09:00 and 14:00; a period in hours gets them after half and after three quarters.
 const (
 	RungEarly    Rung = "early"    // 提前提醒: RemindDays working days before
 	RungYellow   Rung = "yellow"   // 黄牌: 09:00 one working day before the due day
@@ -207,7 +207,7 @@ const (
 	RungEscalate Rung = "escalate" // 上报上级: 09:00 on the first working day after
 )
 
-// Alarm is a moment at which an open task wants attention.
+// Alarm is the time of a reminder or escalation for an open task.
 type Alarm struct {
 	At   time.Time `json:"at"`
 	Rung Rung      `json:"rung"`
@@ -241,7 +241,7 @@ type Moved struct {
 // Redated is the payload of TaskRedated.
 type Redated struct {
 	Task    string     `json:"task"`
-	Due     *time.Time `json:"due"` // nil while the clock stands
+	Due     *time.Time `json:"due"` // nil while the clock is paused
 	Day     string     `json:"day"`
 	Overdue *Overdue   `json:"overdue,omitempty"`
 }
@@ -262,7 +262,7 @@ type Answered struct {
 	To       *Holder    `json:"to,omitempty"` // to whom it gives the matter (派单)
 }
 
-// Words are the answer with the name of whoever was named: 受理，派给 槐荫社区.
+// Words returns the answer's label with the assignee's name, if any: 受理，派给 槐荫社区.
 func (a Answered) Words() string {
 	if a.To == nil {
 		return a.Label
@@ -270,7 +270,7 @@ func (a Answered) Words() string {
 	return strings.TrimSuffix(a.Label, "…") + " " + a.To.Title()
 }
 
-// Amends says that the fields of an event are the application as corrected: from here on it is the one in force.
+// Amends marks an event whose fields are the corrected application, which is the current one from then on.
 type Amends struct {
 	Version int    `json:"version"` // from 2: the first is the filing
 	Title   string `json:"title"`
@@ -283,26 +283,26 @@ type Dropped struct {
 	Why  string `json:"why"` // 中文
 }
 
-// WhySilent is why a task is closed whose holder said nothing in time, where silence is noted.
+// WhySilent is the reason for closing a task whose holder did not answer in time, where silence is noted.
 const WhySilent = "逾期未反馈"
 
-// WhyTakenBack is why a task is closed whose answer was taken back after its round had ended: the next round of the stage asks again,
-// and the answers of the neighbours stand there.
+// WhyTakenBack is the reason for closing a task whose answer was taken back after its round had ended. The stage's next round asks again,
+// and the other holders' answers remain valid in it.
 const WhyTakenBack = "决定已撤回，本环节重新办理"
 
-// Waiting is the payload of WaitOpened and WaitClosed: every await says what for, whose court, since when, until when.
+// Waiting is the payload of WaitOpened and WaitClosed: what the case waits for, on whom, and until when.
 type Waiting struct {
 	Wait    string     `json:"wait"`
 	What    string     `json:"what,omitempty"`    // code of what it is for
 	For     string     `json:"for"`               // 执行期届满
-	Court   string     `json:"court"`             // Time, or a body
-	Outside bool       `json:"outside,omitempty"` // of anybody's hands: time itself, or voters who are free to stay silent. It is no delay
+	Court   string     `json:"court"`             // on whom it waits: Time, or a body
+	Outside bool       `json:"outside,omitempty"` // nobody can speed it up: time itself, or voters who may stay silent. It is no delay
 	Until   *time.Time `json:"until,omitempty"`
 	Basis   Basis      `json:"basis"`
 	Segment string     `json:"segment,omitempty"` // part of the stage bar that it is; empty: that of the last stage
 }
 
-// Time is the court of waits that end by themselves.
+// Time is the Waiting.Court of waits that end by themselves.
 const Time = "时间"
 
 // Posted is the payload of NoticePosted. Days are civil days, inclusive.
@@ -316,7 +316,8 @@ type Posted struct {
 	Until      string    `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
 	What       string    `json:"what,omitempty"`       // code of the kind of notice within its procedure
-	// One of a numbered set has a heading on paper: whose notices they are, its number (16, 2-1) and what it is about. Title says all three.
+	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject. Title contains all
+	// three.
 	Series  string `json:"series,omitempty"`
 	No      string `json:"no,omitempty"`
 	Subject string `json:"subject,omitempty"`
@@ -324,7 +325,8 @@ type Posted struct {
 	Local bool `json:"local,omitempty"`
 	// Missing are the variables of its text that had no value: see Fill.
 	Missing []string `json:"missing,omitempty"`
-	// Least is how long it must be on display, by Basis: whoever watches over displays need not know the procedure. nil: no rule says.
+	// Least is the minimum display period under Basis, so that displays can be monitored without knowing the procedure. nil: no rule sets
+	// one.
 	Least *calendar.Period `json:"least,omitempty"`
 	Basis Basis            `json:"basis,omitzero"`
 }
@@ -370,7 +372,7 @@ type Issued struct {
 	Text    string `json:"text"`
 }
 
-// NewEvent encodes a payload. It panics on a payload that cannot be encoded, which only a programming error makes.
+// NewEvent builds an event with a JSON payload. It panics if the payload cannot be encoded, which is a programming error.
 func NewEvent(kind EventType, at time.Time, by Actor, command string, payload any) Event {
 	b, err := json.Marshal(payload)
 	if err != nil {

@@ -9,15 +9,15 @@ import (
 	"gongzhi/calendar"
 )
 
-// Reassign is the word for a transfer by an operator, who gives away what others hold.
+// Reassign is the label of a transfer by an operator, who reassigns other people's tasks.
 const Reassign = "改派"
 
-// groundTitles are the grounds on which a clock may stand still (中止计时的事由).
+// groundTitles are the grounds on which a clock may be paused (中止计时的事由).
 var groundTitles = map[string]string{
 	"supplement": "补正材料", "review": "专家评审", "inspection": "勘验检查", "hearing": "听证", "mediation": "调解", "remedy": "处理质疑、投诉",
 }
 
-// GroundTitle names the ground of a pause; a ground without a title names itself.
+// GroundTitle returns the Chinese title of a ground for a pause, or the ground itself if it has none.
 func GroundTitle(ground string) string {
 	if t, ok := groundTitles[ground]; ok {
 		return t
@@ -25,7 +25,7 @@ func GroundTitle(ground string) string {
 	return ground
 }
 
-// PauseGrounds are the grounds that a person may give, in the order shown.
+// PauseGrounds returns the grounds that a person may give, in display order.
 func PauseGrounds() []string { return []string{"review", "inspection", "hearing", "mediation"} }
 
 var rungTexts = map[Rung]string{
@@ -40,7 +40,7 @@ var actionTitles = map[Action]string{
 	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更", ActReseat: "调整办理人",
 }
 
-// Title is the action as a screen names it.
+// Title returns the action's Chinese label.
 func (a Action) Title() string {
 	if t, ok := actionTitles[a]; ok {
 		return t
@@ -48,8 +48,8 @@ func (a Action) Title() string {
 	return string(a)
 }
 
-// Text says in one sentence what an event is, with the name of a picture for it. An event whose payload cannot be read is
-// said by its type, since a record must be readable whatever wrote it.
+// Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it returns the
+// event's type, since an event log must be readable whatever release wrote it.
 func (e Event) Text() (text, icon string) {
 	tell, known := tellings[e.Type]
 	if !known {

@@ -2,7 +2,7 @@ package procedure
 
 import "encoding/json"
 
-// Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits for what they come to.
+// Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits for their outcomes.
 
 // Parent is the case that opened another.
 type Parent struct {
@@ -14,16 +14,16 @@ type Parent struct {
 	Kinds []Kind `json:"kinds,omitempty"`
 }
 
-// ChildFailedSuffix ends the name of a stage that is asked because a child could not be filed, or ended without a decision.
+// ChildFailedSuffix is the suffix of a stage that opens because a child could not be filed, or ended without a decision.
 const ChildFailedSuffix = "-child-failed"
 
-// Opening asks for a child. It is opened once, however often it is asked for: parent and key are its name.
+// Opening is a request to open a child case. It is idempotent by parent and key.
 type Opening struct {
 	Parent
 	Kind Kind  `json:"kind"`
 	By   Actor `json:"by"` // in whose name: he must be allowed to start such a case by hand
-	// Form are the ids and figures of the child's form that the parent's procedure knows, Take the fields whose content comes from the
-	// parent's form, by name: what people wrote does not pass through the engine.
+	// Form holds the ids and figures of the child's form that the parent's workflow knows. Take names the fields that are copied from the
+	// parent's form, so that what people wrote does not pass through Temporal.
 	Form json.RawMessage   `json:"form"`
 	Take map[string]string `json:"take,omitempty"`
 	AsOf AsOf              `json:"as_of,omitzero"`
@@ -40,7 +40,7 @@ type Child struct {
 	After   string   `json:"after,omitempty"`   // the key of the child that goes before it
 	Segment string   `json:"segment,omitempty"` // of the parent's stage bar, while it waits for this one
 	Outcome *Outcome `json:"outcome,omitempty"` // once it has ended
-	Holds   bool     `json:"holds,omitempty"`   // its parent stands still until it has ended, or says that it may go on
+	Holds   bool     `json:"holds,omitempty"`   // its parent is on hold until it has ended, or releases the parent
 }
 
 // Title names a child in a sentence: 社区党组织换届选举（XW-DZ-2026-003）.
@@ -48,29 +48,29 @@ func (c Child) Title() string { return c.Name + "（" + c.Case + "）" }
 
 // Codes of waits for linked cases.
 const (
-	WaitChild  = "child"  // for what a child comes to
+	WaitChild  = "child"  // for a child's outcome
 	WaitRemedy = "remedy" // while a 质疑 or a 投诉 holds the case
 )
 
-// FamilySignal tells a case that a child or the case before it has ended, or that its parent has ended early and it ends too. It also
-// tells a parent of a child that somebody has filed by hand. It carries FamilyNews.
+// FamilySignal tells a case that a child or the preceding case has ended, or that its parent has ended early and it must end too. It also
+// tells a parent of a child that was filed by hand. Its payload is FamilyNews.
 const FamilySignal = "family"
 
-// FamilyNews is how another case has ended, or that it belongs to this one.
+// FamilyNews is the payload of FamilySignal: how a linked case has ended, or that it joins this one.
 type FamilyNews struct {
 	Case    string   `json:"case"` // its number
 	Outcome Outcome  `json:"outcome"`
 	Joins   *Joining `json:"joins,omitempty"`
 }
 
-// Joining is a case that somebody has filed about another one (质疑), which did not open it. It says so when it begins, and again when that
-// one need not wait for it any more.
+// Joining is a case that was filed about another one (质疑) and not opened by it. It is sent when the case starts, and again when the
+// other need not wait for it any more.
 type Joining struct {
 	Child
 	By Actor `json:"by"`
 }
 
-// EndsWith is the end of a case whose parent has ended early.
+// EndsWith returns the outcome of a case whose parent has ended early.
 func (n FamilyNews) EndsWith() Outcome {
 	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
 }

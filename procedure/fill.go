@@ -13,7 +13,7 @@ var (
 	clause = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
 )
 
-// Fill puts values into the title and the text of a notice. What a value says is not read for names again.
+// Fill substitutes the variables in the title and the text of a notice. Values are not scanned for further variables.
 //
 // A variable without a value is an error of the procedure: Missing names it, the record says so, and the tests of every procedure
 // refuse it. The case must go on all the same, so the notice is published without the clause in which the variable stands.

@@ -2,9 +2,9 @@ package procedure
 
 import "slices"
 
-// Fits says what is wrong with the choices that come with a command which May admits: where to, to whom, for how long.
+// Fits validates the arguments of a command that May has allowed: the target stage, the assignee, the duration.
 func (d Snapshot) Fits(c Command) *Error {
-	t := d.turn(c.Task)
+	t := d.findTask(c.Task)
 	if t == nil {
 		t = &TaskSnapshot{}
 	}

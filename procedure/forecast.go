@@ -7,13 +7,13 @@ import (
 	"gongzhi/calendar"
 )
 
-// Forecast is how a case goes on if everybody agrees, on the last day of his period or on the day that is assumed for him (试算).
+// Forecast is the projected course of a case if everybody agrees, each on the last day of their period or on an assumed day (试算).
 type Forecast struct {
 	Steps    []ForecastStep `json:"steps" doc:"what is open or still to come, in the order in which it begins"`
 	End      string         `json:"end,omitempty" doc:"civil day; absent: it cannot be known yet"`
 	Sentence string         `json:"sentence"`
 	Supposed []string       `json:"supposed" doc:"what was taken for granted beside the days"`
-	// Provisional is true while the days off of a year that it rests on are not published (暂定).
+	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool `json:"provisional,omitempty"`
 }
 
@@ -35,19 +35,19 @@ type ForecastBody struct {
 	Name string `json:"name"`
 }
 
-// Assumption is the day on which a step is answered. One before the step has begun means: at once.
+// Assumption is the day on which a step is assumed to be answered. A day before the step begins means at once.
 type Assumption struct {
 	Step string        `json:"step" maxLength:"100"`
 	Unit string        `json:"unit,omitempty" maxLength:"32" doc:"absent: all of its bodies"`
 	Day  calendar.Date `json:"day"`
 }
 
-// Supposer is an Intake whose stages bring facts to light on which the order depends. It tells a forecast what they are when all goes well.
+// Supposer is an Intake whose stages establish facts on which the workflow branches. It gives a forecast their values on the happy path.
 type Supposer interface {
 	Suppose(Supposing) (Supposed, error)
 }
 
-// Supposing is a stage that a forecast is about to answer.
+// Supposing is the input of Supposer: a stage that a forecast is about to answer.
 type Supposing struct {
 	Stage       string
 	District    string
@@ -57,20 +57,20 @@ type Supposing struct {
 	Calendar    *calendar.Calendar
 }
 
-// Supposed is what comes of a stage. The zero value: nothing that matters.
+// Supposed is the assumed result of a stage. The zero value changes nothing.
 type Supposed struct {
 	Facts   map[string]any // that change, by their names in JSON
 	Text    string         // the same for people: 会议人数够，表决通过
 	Unused  bool           // nobody answers it
-	Unknown bool           // people fix a day there on which all that follows hangs
+	Unknown bool           // people set a day there on which everything after it depends
 }
 
-// Adopting is a meeting to which enough have come, and which agrees: see rules.Meeting.
+// Adopting returns the assumption that a meeting has its quorum and agrees: see rules.Meeting.
 func Adopting() Supposed {
 	return Supposed{Facts: map[string]any{"eligible": 1, "present": 1, "yes": 1}, Text: "会议人数够，表决通过"}
 }
 
-// DiaryLine is one thing that happens in a rehearsal (预演).
+// DiaryLine is one line of the transcript of a dry run (预演).
 type DiaryLine struct {
 	At   time.Time `json:"at"`
 	Type EventType `json:"type"`

@@ -9,14 +9,14 @@ import (
 	"gongzhi/rules"
 )
 
-// Intake judges the applications of one procedure before anything is stored. It never writes.
+// Intake validates the applications of one procedure before anything is stored. It never writes.
 type Intake interface {
 	Check(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
-	// File turns a form that Check passed into the filing of a case, without a number, and its title.
+	// File converts a form that Check passed into a Filing, without a case number, and its title.
 	File(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
 }
 
-// Publisher is an Intake whose cases change the district's list: it says how, before they do.
+// Publisher is an Intake whose cases change the district's list: it previews the change.
 type Publisher interface {
 	Publishes(ctx context.Context, number string) (ListPreview, error)
 }
@@ -30,27 +30,27 @@ type Comparer interface {
 type Filer struct {
 	Actor    Actor
 	District string // unit code
-	// Of an application that is being corrected (补正): its case, and when it was filed. Its own case is no other that stands
-	// against it, and its lead time counts from the day on which it was filed.
+	// For an application that is being corrected (补正): its case, and when it was filed. Its own case does not count as a conflicting one,
+	// and its lead time counts from the filing day.
 	Case  string
 	Filed time.Time
 	Stage string // at which it is corrected
 }
 
-// Check is the judgement of an application that is still being typed. Money is in fen (分).
+// Check is the validation result of an application that is still being typed. Money is in fen (分).
 type Check struct {
 	OK       bool       `json:"ok"`
 	Findings []Finding  `json:"findings"`
 	Hits     []ListHit  `json:"hits"`
 	Plan     []PlanStep `json:"plan"`
 	Money    *Money     `json:"money,omitempty"`
-	// Proposed are values for fields that nobody has filled in, by path: the reason that was found, the words of a title.
+	// Proposed are suggested values for empty fields, by path: the reason that was found, the words of a title.
 	Proposed map[string]any `json:"proposed,omitempty"`
 	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it.
 	Derived map[string]any `json:"-"`
 }
 
-// ListHit is an item of a list that a text touches, with the words that matched.
+// ListHit is an item of a list that a text matches, with the words that matched.
 type ListHit struct {
 	Item  ListItem `json:"item"`
 	Words []string `json:"words"`
@@ -78,7 +78,7 @@ type ItemChange struct {
 	New *ListItem `json:"new,omitempty" doc:"as it is; absent when removed"`
 }
 
-// AlikeCase is all that anybody is told about another application for the same work: who may see the case finds the rest there.
+// AlikeCase is all that is disclosed about another application for the same work. Those who may see that case find the rest there.
 type AlikeCase struct {
 	Number   string    `json:"number"`
 	UnitName string    `json:"unit_name"`
@@ -86,7 +86,7 @@ type AlikeCase struct {
 	Visible  bool      `json:"visible" doc:"the caller may open it"`
 }
 
-// Law is by what every application is judged: the rule pack of its procedure and the working calendar, both as they are in force.
+// Law returns what every application is validated against: the current rule pack of its procedure and the current working calendar.
 func Law(ctx context.Context, c Calendars, pack string) (rules.Pack, *calendar.Calendar, error) {
 	figures, err := rules.Load(pack)
 	if err != nil {
@@ -96,7 +96,7 @@ func Law(ctx context.Context, c Calendars, pack string) (rules.Pack, *calendar.C
 	return figures, cal, err
 }
 
-// File pins the figures of the rule pack in force into a case: a change of law never changes a running one.
+// File builds a Filing and pins the current figures of the rule pack in it, so that a change of law never changes a running case.
 func (p Procedure) File(who Filer, facts any) (Filing, error) {
 	pack, err := rules.Load(p.Pack)
 	if err != nil {
@@ -110,7 +110,7 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Facts: raw}, nil
 }
 
-// Period is how long a span is for a case that is filed today. It is not known where the rule pack has no figure, or only the case can tell.
+// Period returns the length of a span for a case filed today. known is false if the rule pack has no such figure, or only the case can tell.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	n := p.Figures[span.Figure]
 	if p.Pack != "" {
@@ -120,7 +120,7 @@ func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
 }
 
-// Figures are the numbers of a rule pack.
+// Figures returns the values of a rule pack by key.
 func Figures(pack rules.Pack) map[string]int64 {
 	m := make(map[string]int64, len(pack.Figures))
 	for key, f := range pack.Figures {
@@ -129,7 +129,7 @@ func Figures(pack rules.Pack) map[string]int64 {
 	return m
 }
 
-// PreviewList is the notice of a list that has no number yet.
+// PreviewList returns the preview of the notice of a list version that has no number yet.
 func PreviewList(why, more string) ListPreview {
 	view := ListPreview{Changes: []ItemChange{}, Title: "社区工作清单变更公告", Text: "清单新版自公布之日起施行。" + why + "。"}
 	if more != "" {

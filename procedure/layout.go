@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// Application stands in Stage.Writes for all fields of the filing: those that no stage asks for, without the procedure's Fixed ones.
+// Application is a wildcard in Stage.Writes for all fields of the filing: those that no stage asks for, except the procedure's Fixed ones.
 const Application = "*"
 
 // formField is a field of a form as its schema describes it.
@@ -69,11 +69,10 @@ func (p Procedure) askedAt(field string) int {
 	return slices.IndexFunc(p.Stages, func(s Stage) bool { return slices.Contains(s.Asks, field) })
 }
 
-// Writable are the fields that an answer to a stage may change; the empty stage is the filing.
+// Writable returns the fields that an answer to a stage may change; the empty stage is the filing.
 func (p Procedure) Writable(stage string) []string { return p.access(p.schema(), stage).writable }
 
-// Described is the procedure as the API shows it: each stage that takes the form lists the fields that it writes, and those that are
-// settled there.
+// Described returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields.
 func (p Procedure) Described() Procedure {
 	schema, stages := p.schema(), slices.Clone(p.Stages)
 	for i, s := range stages {
@@ -89,12 +88,12 @@ func (p Procedure) Described() Procedure {
 // FieldLocker is an Intake whose stages write some fields in some cases only. Its check refuses a change of a locked field, and derives the
 // value when an answer leaves the field out.
 type FieldLocker interface {
-	// LockedFields are the fields that a stage may write in general but not in this case.
+	// LockedFields returns the fields that a stage may write in general but not in this case.
 	LockedFields(ctx context.Context, number, stage string) ([]string, error)
 }
 
-// Layout is how the application form is laid out at a stage; the empty stage is the filing. To the hints of the procedure it adds which
-// fields only later stages ask for, and which are settled here: in every case, and in this one (alsoSettled).
+// Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds which fields only later
+// stages ask for, and which are read-only here: in every case, and in this one (alsoSettled).
 func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage, error) {
 	a := p.access(p.schema(), stage)
 	a.settled = append(a.settled, alsoSettled...)
@@ -111,7 +110,7 @@ func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage,
 	return json.Marshal(hints)
 }
 
-// Fields are the titles of the form's fields by their names, and those that a filing must have.
+// Fields returns the titles of the form's fields by name, and the fields that a filing requires.
 func (p Procedure) Fields() (titles map[string]string, required []string) {
 	schema := p.schema()
 	titles = map[string]string{}

@@ -6,13 +6,13 @@ import (
 	"gongzhi/calendar"
 )
 
-// TimeLeft is what is left of a deadline as every row, list and tab says it. Nobody else reckons: one deadline has one figure.
+// TimeLeft is the remaining time of a deadline as every row, list and tab shows it. It is computed only here, so that they all agree.
 type TimeLeft struct {
 	Text string `json:"text"`
 	Tone Tone   `json:"tone"`
 }
 
-// SayLeft says what is left in the unit of the deadline: 还剩 3 个工作日（暂定）. The card is the one that the task has.
+// SayLeft formats the remaining time in the deadline's unit: 还剩 3 个工作日（暂定）. card is the task's current card.
 func SayLeft(l calendar.Left, card string) TimeLeft {
 	said := TimeLeft{Text: "还剩 " + amount(l.N, l.Unit), Tone: ToneNormal}
 	switch {
@@ -34,7 +34,7 @@ func SayLeft(l calendar.Left, card string) TimeLeft {
 	return said
 }
 
-// DaysLeft says what is left until the end of a day, in calendar days: so people count a display and a vote.
+// DaysLeft formats the time until the end of a day in calendar days, as displays and votes are counted.
 func DaysLeft(end, now time.Time) *TimeLeft {
 	d := calendar.Deadline{Day: calendar.DateOf(end.Add(-1)), Due: end, Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}}
 	said := SayLeft(d.Left(nil, now), "")

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// What may be done now, by whom, and the words where it may not. The server asks before it shows a button and before it stores a
-// command, the case when the command arrives: a refusal has one rule, one code and one sentence, whoever gives it.
+// The permission check: who may do what now, and the refusal otherwise. The server calls it before it shows a button and before it
+// stores a command, and the workflow when the command arrives, so that a refusal has one rule, one code and one message.
 //
-// A running case asks again when its history is replayed, and must come to what it came to then. Words and codes may change here; what
-// is admitted and refused may not, unless the workflow tells old histories apart (workflow.GetVersion).
+// A workflow calls it again on replay and must get the same result. Messages and codes may change here; what is allowed and refused
+// may not, unless the workflow tells old histories apart (workflow.GetVersion).
 
-// May says why somebody cannot do something now; nil when he can. Of the command it looks at the action, the task, the answer and the
-// actor: what else has to be chosen is for Fits to judge.
+// May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the task, the answer
+// and the actor; Fits validates the other arguments.
 func (d Snapshot) May(c Command) *Error {
 	if err := d.awake(c); err != nil {
 		return err
@@ -23,25 +23,25 @@ func (d Snapshot) May(c Command) *Error {
 	return d.onCase(c)
 }
 
-// whileStill is what can be done to a case that lies still.
-var whileStill = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate}
+// whileSuspended is what can be done to a suspended case.
+var whileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate}
 
 // awake says why nothing can be done to a case, or nothing of the kind.
 func (d Snapshot) awake(c Command) *Error {
 	if !d.State.Open() {
 		// What came first says more than that the case has ended.
-		if t := d.turn(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
+		if t := d.findTask(c.Task); t != nil && !t.Live && c.Action != ActTakeBack {
 			return t.gone(c.Actor)
 		}
 		return CaseOver()
 	}
-	if d.Still != nil && !slices.Contains(whileStill, c.Action) {
+	if d.Still != nil && !slices.Contains(whileSuspended, c.Action) {
 		return CaseStill(d.Still.By)
 	}
 	return nil
 }
 
-// Posts are the posts whose business an action is, whoever holds the task; nil where it is not the business of a post.
+// Posts returns the posts that may perform an action whoever holds the task, or nil if the action is not tied to a post.
 func (p Procedure) Posts(a Action) []Role {
 	switch a {
 	case ActTransfer, ActEscalate, ActExtend, ActSendBack, ActTerminate, ActSuspend, ActContinue, ActRepublish:
@@ -142,12 +142,12 @@ func (d Snapshot) mayPause() *Error {
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }
 
-// Idle says why there is no use in something that somebody may do. The case would do it; a button says so beforehand.
+// Idle returns why an allowed action would be pointless. The workflow would accept it; its button shows the reason beforehand.
 func (d Snapshot) Idle(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
 	}
-	t := d.turn(c.Task)
+	t := d.findTask(c.Task)
 	switch {
 	case t == nil:
 	case c.Action == ActUrge && t.Holder.Competent(c.Actor):

@@ -11,7 +11,7 @@ import (
 
 // onTask judges what concerns one task.
 func (d Snapshot) onTask(c Command) *Error {
-	t := d.turn(c.Task)
+	t := d.findTask(c.Task)
 	if t == nil {
 		return NoTask()
 	}
@@ -50,14 +50,14 @@ func (d Snapshot) onTask(c Command) *Error {
 	return nil
 }
 
-// Holds says why somebody cannot work on a task at all, whether or not the case lies still.
+// Holds returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the case is suspended.
 func (d Snapshot) Holds(task string, by Actor) *Error {
 	c := Command{Action: ActAnswer, Task: task, Actor: by}
 	d.Still = nil
 	if err := d.awake(c); err != nil {
 		return err
 	}
-	t := d.turn(task)
+	t := d.findTask(task)
 	switch {
 	case t == nil:
 		return NoTask()
@@ -154,7 +154,7 @@ func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 		return nil
 	}
 	// An extension: once, and by no more than the period itself. Both are product defaults [D]; whether the law knows an extension is for
-	// the reason to say. A day that the matter itself names, and a clock that stands still, cannot be moved.
+	// the reason to say. A day that the matter itself names, and a paused clock, cannot be moved.
 	switch k := t.Clock; {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
@@ -223,7 +223,7 @@ func lateAfter(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
-// MayRead says why somebody cannot mark a copy (抄送) as read: nothing else can be done to it.
+// MayRead returns nil if the actor may mark a copy (抄送) as read, which is the only action on a copy.
 func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	switch {
 	case !d.State.Open():

@@ -78,8 +78,8 @@ func TestHandover(t *testing.T) {
 		"by a colleague":         {AdmissionMember, ActTransfer, "gu", "gu", false},
 		"anything but giving it": {Admin, ActRead, "gu", "gu", false},
 	} {
-		turn := TaskSnapshot{Holder: Holder{Unit: "XW-CZ", Role: AdmissionMember, User: c.holder}}
-		refusal := Snapshot{}.holds(turn, Command{Action: c.action, Actor: Actor{User: "shui", Role: c.by}, Leaver: c.leaver})
+		task := TaskSnapshot{Holder: Holder{Unit: "XW-CZ", Role: AdmissionMember, User: c.holder}}
+		refusal := Snapshot{}.holds(task, Command{Action: c.action, Actor: Actor{User: "shui", Role: c.by}, Leaver: c.leaver})
 		require.Equal(t, c.may, refusal == nil, name)
 	}
 }

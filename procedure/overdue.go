@@ -6,8 +6,9 @@ import (
 	"gongzhi/calendar"
 )
 
-// Overdue says that the period of a stage had run out when a task came to its holder. He is late only from the end of that day: the day
-// on which a period begins does not count (民法典第二百零一条). The delay before stays with whoever had the matter then.
+// Overdue records that a stage's period had already run out when a task reached its holder. The holder is late only from the end of
+// that day: the day on which a period begins does not count (民法典第二百零一条). The earlier delay is attributed to whoever had the
+// case then.
 type Overdue struct {
 	Due time.Time `json:"due"` // of the stage
 	Day string    `json:"day"`
@@ -25,7 +26,7 @@ func (o *Overdue) text() string {
 	return "（本环节已在 " + o.By.Title() + " 手上超期，不计在接手人名下）"
 }
 
-// Delay is an Overdue as the sentence needs it.
+// Delay is an Overdue in the form that Situation.Say needs.
 type Delay struct {
 	By   *Holder
 	Left *calendar.Left // of the stage

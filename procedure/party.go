@@ -42,8 +42,9 @@ func (p Party) includes(who Person) bool {
 	return slices.Contains(who.Units, p.Unit) && (p.Name == "" || identity.SameName(p.Name, who.Name))
 }
 
-// ExcludesApplicant tells whether a stage judges an application that was filed in a post. Every stage does, except the applicant's own
-// work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage says Judges or Screens.
+// ExcludesApplicant reports whether an applicant who filed in the given post is recused from a stage. That holds for every stage except
+// the applicant's own work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage
+// says Judges or Screens.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
@@ -52,13 +53,13 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role
 }
 
-// Recusal is who must stay out of one stage of one case. The zero value excludes nobody.
+// Recusal is who is recused from one stage of one case. The zero value excludes nobody.
 type Recusal struct {
 	Applicant *Actor  // nil: the stage does not judge the application
 	Parties   []Party // of the kinds that the stage excludes
 }
 
-// NewRecusal excludes whoever filed a case, if a stage judges his application, and the parties of some kinds.
+// NewRecusal returns a Recusal that excludes the parties of the given kinds and, if judges is set, the filer.
 func NewRecusal(filer Actor, judges bool, kinds []PartyKind, parties []Party) Recusal {
 	var r Recusal
 	if judges {
@@ -73,11 +74,11 @@ func NewRecusal(filer Actor, judges bool, kinds []PartyKind, parties []Party) Re
 	return r
 }
 
-// Empty tells whether nobody is excluded.
+// Empty reports whether nobody is excluded.
 func (r Recusal) Empty() bool { return r.Applicant == nil && len(r.Parties) == 0 }
 
-// Reason says why a person may not act on a task whose post lies in a unit; empty: he may. The applicant's colleagues may act where the
-// post is one of their own unit, as the head who approves what his clerk has filed.
+// Reason returns why a person may not act on a task whose post is in postUnit, or "" if they may. The applicant's colleagues may act
+// where the post is in their own unit, as when a head approves what a clerk has filed.
 func (r Recusal) Reason(who Person, postUnit string) string {
 	for _, p := range r.Parties {
 		if p.includes(who) {
@@ -94,12 +95,12 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 	return ""
 }
 
-// MustRecuse refuses somebody who is a party. subject is 您, or the person for whom he acts.
+// MustRecuse returns the refusal for an actor who is a party. subject is 您, or the person represented.
 func MustRecuse(subject, why, stage string) *Error {
 	return Errorf(Forbidden, "task.recused", "%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。", subject, why, stage)
 }
 
-// TargetRecused refuses to give a task to somebody who is a party.
+// TargetRecused returns the refusal to assign a task to a party.
 func TargetRecused(h Holder, why, stage string) *Error {
 	return Errorf(Invalid, "target.recused", "%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
 		h.Post(), why, stage)

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// Private are the fields of the form that not everybody who sees a case may read, each with the stages whose holders may: «only» in
-// the form's ui.json. The contact of whoever complains must not reach the unit that he complains about.
+// Private returns the form's restricted fields, each with the stages whose holders may read it («only» in the form's ui.json). For example, a
+// complainant's contact must not reach the unit complained about.
 func (p Procedure) Private() (map[string][]string, error) {
 	if len(p.UI) == 0 { // it left the catalogue: its cases stay readable
 		return nil, nil
@@ -22,8 +22,7 @@ func (p Procedure) Private() (map[string][]string, error) {
 	return ui.Only, nil
 }
 
-// Hidden lists the fields that somebody may not read who holds the posts of these stages and has nothing else to do with the case.
-// A stage reads the fields that it writes.
+// Hidden returns the fields hidden from somebody whose only part in the case is to hold the given stages. A stage may read the fields that it writes.
 func (p Procedure) Hidden(stages []string) ([]string, error) {
 	private, err := p.Private()
 	if err != nil || len(private) == 0 {
@@ -44,8 +43,8 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 	return hidden, nil
 }
 
-// Unshared are those of some hidden fields that the applicant has not opened to all who handle his case: «shared» in the form's ui.json
-// names the tick with which he does.
+// Unshared returns those of the hidden fields that the applicant has not shared with all who handle the case. «shared» in the form's ui.json names
+// the checkbox that shares each.
 func (p Procedure) Unshared(hidden []string, form json.RawMessage) []string {
 	var ui struct{ Shared map[string]string }
 	var filled map[string]any

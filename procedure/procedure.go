@@ -1,5 +1,5 @@
-// Package procedure describes procedures (事项) as data, and the messages, events and words of a case (办件).
-// It is pure: no engine, no database, no clock of its own.
+// Package procedure defines procedures (事项) as data, and the commands, events, permission checks and display texts of a case (办件). It is pure:
+// no Temporal, no database, no clock of its own.
 package procedure
 
 import (
@@ -31,7 +31,7 @@ const (
 
 var levelTitles = map[Level]string{City: "市", District: "区", Department: "区级部门", Street: "街道", Community: "社区"}
 
-// Title is the level in words.
+// Title returns the level's Chinese name.
 func (l Level) Title() string { return levelTitles[l] }
 
 // Basis is where a duty or a period comes from, with the confidence tag of the rule pack (T, X, M, P or D).
@@ -40,7 +40,7 @@ type Basis struct {
 	Tag  string `json:"tag"`
 }
 
-// Procedure is one 事项: its stages, form and figures. Order is not here: the workflow of the same kind holds it.
+// Procedure is one 事项: its stages, form and figures. The order of the stages is defined by the workflow of the same kind.
 type Procedure struct {
 	Kind      Kind     `json:"kind"`
 	Version   int      `json:"version"`
@@ -64,44 +64,44 @@ type Procedure struct {
 	Voters string `json:"voters,omitempty"`
 	// AtOnce: it takes effect when it is filed. Nobody decides; its stages say who has taken note.
 	AtOnce bool `json:"at_once,omitempty"`
-	// Refuses: with it a community refuses work that is on no list.
+	// Refuses: a community uses it to refuse work that is on no list.
 	Refuses bool `json:"refuses,omitempty"`
 	// Start is the button that leads to its form: 拒绝一项工作; empty: 填写申请.
 	Start string `json:"start,omitempty"`
-	// Sealed names the stage after whose answer, or noted silence, nobody withdraws the matter any more; empty: it can be withdrawn until the end.
+	// Sealed names the stage after whose answer, or noted silence, the case can no longer be withdrawn; empty: it can until the end.
 	Sealed string `json:"sealed,omitempty"`
-	// Bound: nobody withdraws it once it is filed, because it is somebody else who has asked for it.
+	// Bound: it cannot be withdrawn once filed, because somebody else has asked for it.
 	Bound bool `json:"bound,omitempty"`
-	// SealedWhy says so to whoever would withdraw it.
+	// SealedWhy is the message for whoever tries to withdraw it then.
 	SealedWhy string `json:"sealed_why,omitempty"`
-	// Ends are the words for how its cases end, where the common ones say too little: 准入后撤销.
+	// Ends overrides the labels of final states where the default ones say too little: 准入后撤销.
 	Ends map[CaseState]string `json:"ends,omitempty"`
-	// Pauses is the post that may make the clocks of a case stand still (中止计时); empty: none.
+	// Pauses is the post that may pause the clocks of a case (中止计时); empty: none.
 	Pauses Role `json:"pauses,omitempty"`
-	// Bears is the answer with which a unit takes the matter on. While it is carried out, that unit may report that more is demanded
-	// than was agreed (反映加码).
+	// Bears is the answer with which a unit accepts the work. During execution that unit may report that more is demanded than was agreed
+	// (反映加码).
 	Bears *Bears `json:"bears,omitempty"`
-	// Board is the page that belongs to each of its cases, beside the case's own: Polls; empty: none.
+	// Board is the additional page that each of its cases has, such as Polls; empty: none.
 	Board string `json:"board,omitempty"`
 	// Organisers are the posts that organise its votes: those of the unit that holds one, and a street for the communities below it.
 	// Witnesses may also enter what came in on paper or at the door: each sheet needs two people.
 	Organisers []Role `json:"organisers,omitempty"`
 	Witnesses  []Role `json:"witnesses,omitempty"`
-	// Fixed are fields of the form that no correction can change: what followed from them has happened.
+	// Fixed are form fields that no correction can change, because they have already taken effect.
 	Fixed []string `json:"fixed,omitempty"`
 	// Early are fields that a stage asks for and a filing may propose already.
 	Early    []string `json:"-"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
-	// Elsewhere says how other places do it. It helps to understand the procedure and binds nobody here: no form prints it.
+	// Elsewhere describes how other places do it. It is background only, binds nobody here and is printed on no form.
 	Elsewhere []string `json:"elsewhere,omitempty"`
 	Stages    []Stage  `json:"stages"`
 	// Schema is the JSON Schema of the application form, UI its layout hints; both are embedded files of the kind.
 	Schema json.RawMessage `json:"schema"`
 	UI     json.RawMessage `json:"ui"`
 
-	// Of one that a district has written as data (package flow):
+	// For a procedure that a district has defined as data (package flow):
 	District   string           `json:"-"` // whose it is
 	Definition string           `json:"-"` // the digest of its text
 	Figures    map[string]int64 `json:"-"` // in the place of a rule pack
@@ -109,23 +109,23 @@ type Procedure struct {
 	Retired    bool             `json:"-"` // it takes no new cases
 }
 
-// Offered tells whether a district can file the procedure.
+// Offered reports whether a district can file the procedure.
 func (p Procedure) Offered(district string) bool {
 	return !p.Retired && (p.District == "" || p.District == district)
 }
 
-// Bears is an answer to a stage.
+// Bears identifies an answer to a stage: see Procedure.Bears.
 type Bears struct {
 	Stage  string `json:"stage"`
 	Answer Answer `json:"answer"`
 }
 
-// Starts tells whether a post of the role may start the procedure.
+// Starts reports whether a post of the role may start the procedure.
 func (p Procedure) Starts(r Role) bool {
 	return !p.Child && (r == p.Initiator || slices.Contains(p.Also, r))
 }
 
-// Opens tells whether another case may open the procedure in the name of a post.
+// Opens reports whether another case may open the procedure in the name of a post.
 func (p Procedure) Opens(r Role) bool {
 	return r == p.Initiator || slices.Contains(p.Also, r) || slices.Contains(p.Within, r)
 }
@@ -139,7 +139,7 @@ func (p Procedure) Stage(name string) (Stage, bool) {
 	return p.Stages[i], true
 }
 
-// Display is a notice that must have been published before the matter goes on. How long it hangs the notice says itself.
+// Display is a notice that must have been published before the matter goes on. The notice itself has the display period.
 type Display struct {
 	What   string   `json:"what"`  // code of the notice
 	Title  string   `json:"title"` // 清册公示
@@ -168,7 +168,7 @@ const (
 	Noted Silence = "noted" // the step ends; the silence itself is recorded (逾期未反馈), never as consent
 )
 
-// Where says which units a seat is looked for in.
+// Where selects the units in which a seat's holders are looked up.
 type Where string
 
 // The places a seat may be in, relative to the case.
@@ -192,7 +192,7 @@ type Span struct {
 	Unit   calendar.Unit `json:"unit"`
 }
 
-// Period reads the span from the figures pinned into the case.
+// Period resolves the span with the figures pinned in the case.
 func (s Span) Period(figures map[string]int64) (calendar.Period, error) {
 	n, ok := figures[s.Figure]
 	if !ok {
@@ -218,7 +218,7 @@ type Stage struct {
 	RemindDays int     `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
 	EscalateTo Seat    `json:"escalate_to"`
 	Silence    Silence `json:"silence,omitempty"`
-	// Undated says why the stage has no period of its own; the matter gives its date, or there is none.
+	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
 	Undated string `json:"undated,omitempty"`
 	// Optional: it is done only when something happens, and nobody waits for it.
 	Optional bool `json:"optional,omitempty"`
@@ -229,19 +229,18 @@ type Stage struct {
 	Recall bool `json:"recall,omitempty"`
 	// Corrects: the applicant answers with the application itself, corrected (补正).
 	Corrects bool `json:"corrects,omitempty"`
-	// Asks are fields of the application that are asked for here and not before: what the stage itself has brought to light. Such a
-	// stage Corrects.
+	// Asks are fields of the application that are asked for here and not before: what the stage itself establishes. Such a stage Corrects.
 	Asks []string `json:"asks,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
 	Writes []string `json:"writes,omitempty"`
-	// Anew tells that what a stage asks for is filled in from nothing each time: another meeting has another result.
+	// Anew: the fields in Asks start empty in each round, since another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
-	// Settled are the fields that a stage which Corrects takes over as they are. Procedure.Described computes them.
+	// Settled are the read-only fields of a stage that Corrects. Procedure.Described computes them.
 	Settled []string `json:"settled,omitempty"`
-	// Many: an answer that leads on and asks for nothing may be given to several matters at once. It says so where a matter is checked or
-	// asked about, not where it is weighed.
+	// Many: an answer that moves forward and needs no input may be given to several cases at once. It is set on stages that check or consult,
+	// not on those that weigh a case.
 	Many bool `json:"many,omitempty"`
-	// Halts names a clock of the case that stands still while the stage is open.
+	// Halts names a clock of the case that is paused while the stage is open.
 	Halts string `json:"halts,omitempty"`
 	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
 	Amends *Amendment `json:"-"`
@@ -262,14 +261,14 @@ type Option struct {
 	Answer  Answer `json:"answer"`
 	Label   string `json:"label"`          // the button: 「同意并转入会审」
 	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
-	Effect  Effect `json:"effect"`         // what it does to the order of things
+	Effect  Effect `json:"effect"`         // what it does to the control flow
 	Opinion bool   `json:"opinion"`        // an opinion is compulsory
 	// Attachment: at least one file is compulsory (拨付凭证).
 	Attachment bool `json:"attachment,omitempty"`
 	Danger     bool `json:"danger,omitempty"`
 	// To: whoever answers names to whom the matter goes (派单). The label leaves the name open: 「受理，派给…」.
 	To *Addressee `json:"to,omitempty"`
-	// Requires names what people have to bring before the answer can be given, in a vote.
+	// Requires is the precondition that must be met before the answer can be given.
 	Requires Precondition `json:"stands,omitempty"`
 	// Then names the stages that follow, so that a person sees who comes next before he answers. The order itself is the workflow's.
 	Then []string `json:"then,omitempty"`
@@ -277,18 +276,18 @@ type Option struct {
 	Last bool `json:"last,omitempty"`
 	// After says what follows where that is no stage: 公示 15 日.
 	After string `json:"after,omitempty"`
-	// Told: the resident who has filed the case reads the opinion.
+	// Told: the opinion is shown to the resident who filed the case.
 	Told bool `json:"told,omitempty"`
-	// Resident are the words with which he may give the answer himself, in the place of the holder (回访); empty: he may not.
+	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
 	Resident string `json:"resident,omitempty"`
 }
 
-// Leads tells whether an answer leads on and asks for nothing beside itself.
+// Leads reports whether the answer moves the case forward and needs no further input.
 func (o Option) Leads() bool {
 	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == ""
 }
 
-// UnitUntil is the unit in which a task counts: one whose period ends within a day counts hours, whatever others of its stage do.
+// UnitUntil returns the unit in which a task's deadline counts: hours if it ends within a day, whatever the stage's other tasks use.
 func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	if due != nil && !due.Equal(calendar.DateOf(*due).Start()) {
 		return calendar.Hour
@@ -296,7 +295,7 @@ func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	return s.Unit()
 }
 
-// Unit is the unit in which the deadline of the stage counts. A day that the matter itself names has none: people count working days.
+// Unit returns the unit in which the stage's deadline counts: working days if it has no period of its own.
 func (s Stage) Unit() calendar.Unit {
 	if s.Within == nil {
 		return calendar.Workday
@@ -307,12 +306,12 @@ func (s Stage) Unit() calendar.Unit {
 // AsksOpinion is what an extra signer and a helper are asked for, whatever their stage decides.
 const AsksOpinion = "提出意见"
 
-// HelperOptions are what somebody may say to whom a task was delegated (委派): he advises, the owner decides.
+// HelperOptions returns the answers of somebody to whom a task was delegated (委派): the helper advises, the owner decides.
 func HelperOptions() []Option {
 	return []Option{{Answer: Known, Label: "回复意见，交回决定", Effect: Forward, Opinion: true}}
 }
 
-// SignerOptions are the answers of an extra signer (加签).
+// SignerOptions returns the answers of an extra signer (加签).
 func SignerOptions() []Option {
 	return []Option{
 		{Answer: Agree, Label: "同意", Effect: Forward},
@@ -329,7 +328,7 @@ func (s Stage) Option(a Answer) (Option, bool) {
 	return s.Options[i], true
 }
 
-// Answer is what a holder says.
+// Answer is a holder's decision on a task.
 type Answer string
 
 // The answers procedures share.
@@ -365,10 +364,10 @@ var said = map[Answer]string{
 	Known: "已阅", Return: "退回", Silent: "逾期未反馈",
 }
 
-// Word is an answer as the record sums it up.
+// Word returns the answer's short label for summaries in the event log.
 func (o Option) Word() string { return orElse(o.Said, orElse(said[o.Answer], o.Label)) }
 
-// Effect is what an answer does to the order of things.
+// Effect is what an answer does to the control flow.
 type Effect string
 
 // The effects.

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Reads is all that applications can be judged by. An intake asks for the parts that it needs.
+// Reads is all the read access that intakes validate applications with. Each intake declares the parts that it needs.
 type Reads interface {
 	Calendars
 	Seats
@@ -23,12 +23,12 @@ type Reads interface {
 	Offers
 }
 
-// Calendars gives the working calendar of a version; the empty version is the one in force.
+// Calendars returns the working calendar of a version; the empty version is the one in force.
 type Calendars interface {
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 }
 
-// Seats tells who holds a seat.
+// Seats looks up who holds a seat.
 type Seats interface {
 	Holders(ctx context.Context, q HolderQuery) ([]Holder, error)
 }
@@ -43,28 +43,28 @@ type HolderQuery struct {
 	Day           string
 }
 
-// Units knows the tree of units.
+// Units reads the tree of units.
 type Units interface {
-	// UnitsAt are the codes of a district's units in use at a level.
+	// UnitsAt returns the codes of a district's active units at a level.
 	UnitsAt(ctx context.Context, district string, level Level) ([]string, error)
 	// CommunitiesOf are the codes of a street's communities in use.
 	CommunitiesOf(ctx context.Context, street string) ([]string, error)
-	// UnitNames names units, in their order; one that does not exist has its code for a name.
+	// UnitNames returns the names of units, in order. An unknown unit's name is its code.
 	UnitNames(ctx context.Context, codes ...string) ([]string, error)
 }
 
-// Lists gives a district's list in force.
+// Lists reads a district's current list.
 type Lists interface {
 	CurrentList(ctx context.Context, district string) (List, error)
 }
 
-// List is the list (清单) of a district. One that was never brought says nothing about work that is not on it.
+// List is the list (清单) of a district. If none was ever imported (Brought is false), it says nothing about work that is not on it.
 type List struct {
 	Brought bool
 	Items   []ListItem
 }
 
-// On are the items that are valid on a day, as the matcher wants them.
+// On returns the items valid on a day, in the form that rules.Match takes.
 func (l List) On(day calendar.Date) []rules.Item {
 	items := make([]rules.Item, 0, len(l.Items))
 	for _, item := range l.Items {
@@ -77,7 +77,7 @@ func (l List) On(day calendar.Date) []rules.Item {
 	return items
 }
 
-// Hits are what a text touches, as a page shows them.
+// Hits returns the items that a text matches, in the form that pages show.
 func Hits(items []rules.Item, text string) []ListHit {
 	hits := rules.Match(items, text)
 	out := make([]ListHit, len(hits))
@@ -89,21 +89,21 @@ func Hits(items []rules.Item, text string) []ListHit {
 	return out
 }
 
-// Cases reads other cases, whoever may see them: an intake tells no more of them than it must.
+// Cases reads other cases without an access check, so an intake must disclose no more of them than necessary.
 type Cases interface {
 	// Filed finds a case by its number; nil: there is none.
 	Filed(ctx context.Context, number string) (*Filed, error)
-	// Running are the cases of a kind under way in a district.
+	// Running returns the cases of a kind under way in a district.
 	Running(ctx context.Context, district string, kind Kind) ([]Filed, error)
-	// Concerning are the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
+	// Concerning returns the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
 	Concerning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
-	// Mentioning are the cases of some kinds that a unit or the one above it has filed with the unit's code in the application, ended ones
-	// too, the oldest first. The unit need not have had a task in them.
+	// Mentioning returns the cases of some kinds that a unit or the one above it has filed with the unit's code in the application, ended
+	// ones too, the oldest first. The unit need not have had a task in them.
 	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
 }
 
-// Filed is a case as another application looks at it.
+// Filed is the view of a case that intakes validate other applications against.
 type Filed struct {
 	Number    string
 	Kind      Kind
@@ -117,7 +117,7 @@ type Filed struct {
 
 // Votes reads the votes of a unit.
 type Votes interface {
-	// FailedVotes are those that were counted and did not pass, of the last few hundred.
+	// FailedVotes returns those of the last few hundred votes that were counted and did not pass.
 	FailedVotes(ctx context.Context, unit string) ([]FailedVote, error)
 }
 
@@ -128,38 +128,38 @@ type FailedVote struct {
 	Ended  time.Time
 }
 
-// Numbers knows how this place numbers the notices of an election, by what they are (Posted.What). Others keep their number.
+// Numbers returns the local numbering of election notices, by Posted.What. Notices that it omits keep their number.
 type Numbers interface {
 	NoticeNumbers() map[string]string
 }
 
 // Electorates reads the voters' rolls (选民名单) of elections.
 type Electorates interface {
-	// VotersOn is how many stand on the newest roll of a case; 0: none was brought.
+	// VotersOn returns the number of voters on a case's newest roll; 0 if none was imported.
 	VotersOn(ctx context.Context, number string) (int64, error)
-	// Namesakes are the lines of that roll that have one of some names, however it is spaced and whatever remark follows it.
+	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
-	// StruckOff are the lines with such names that only earlier versions of the roll have.
+	// StruckOff returns the lines with such names that only earlier versions of the roll have.
 	StruckOff(ctx context.Context, number string, names []string) ([]RollLine, error)
 }
 
-// Books reads the books of contracts (合同台账).
+// Books reads the contract ledger (合同台账).
 type Books interface {
-	// ContractBook is the book of the contract that a case has led to; nil: none is registered.
+	// ContractBook returns the ledger state of the contract that a case has led to, or nil if none is registered.
 	ContractBook(ctx context.Context, number string) (*ContractBook, error)
 	// WithContracts adds to the purchases that a unit has made in cases those that only its contracts show.
 	WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error)
 }
 
-// Offers reads what suppliers have handed in for a purchase.
+// Offers reads what suppliers have submitted for a purchase.
 type Offers interface {
-	// OpenedOffers are those of the last round of a tender in the order in which they came; none until they are opened.
+	// OpenedOffers returns the offers of a tender's last round in order of arrival; none until they are opened.
 	OpenedOffers(ctx context.Context, number string, t Tender) ([]OpenedOffer, error)
-	// UnregisteredLetters are the letters of suppliers about a purchase that have not become cases, the oldest first.
+	// UnregisteredLetters returns the letters of suppliers about a purchase that have not become cases, the oldest first.
 	UnregisteredLetters(ctx context.Context, number string) ([]Letter, error)
 }
 
-// OpenedOffer is an offer that anybody who opens it reads first.
+// OpenedOffer is the summary of an offer that is read out at the opening.
 type OpenedOffer struct {
 	Name    string // of the supplier
 	Code    string // its 统一社会信用代码

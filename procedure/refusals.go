@@ -1,8 +1,8 @@
 package procedure
 
-// The words for what may not be done now.
+// Constructors of the refusals that the permission check returns.
 
-// AnsweredBefore says that somebody has decided a task. Whoever hears it may have done so himself, in another window.
+// AnsweredBefore is the refusal for a task that is already answered, possibly by the same user in another window.
 func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
 		return Errorf(Conflict, "task.closed", "您已办理这件待办：「%s」。", label)
@@ -10,22 +10,23 @@ func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。", orElse(name, "同事"), label)
 }
 
-// TaskShut says that a task was closed without an answer.
+// TaskShut is the refusal for a task that was closed without an answer.
 func TaskShut(why string) *Error {
 	return Errorf(Conflict, "task.closed", "这件待办已关闭：%s。", why)
 }
 
-// CaseOver says that a case has ended.
+// CaseOver is the refusal for a case that has ended.
 func CaseOver() *Error {
 	return Errorf(Conflict, "case.closed", "办件已结束，不能再操作。")
 }
 
-// CaseStill says who has made a case lie still; the case itself knows only that it was an operator.
+// CaseStill is the refusal for a suspended case. by names who suspended it; the workflow knows only that it was an
+// operator.
 func CaseStill(by string) *Error {
 	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", orElse(by, Operator.Title()+"人员"))
 }
 
-// NotHolder says whose task it is.
+// NotHolder is the refusal for somebody who does not hold the task. It names the holder.
 func NotHolder(h Holder) *Error {
 	who := h.Title()
 	if h.RoleName != "" {
@@ -34,25 +35,25 @@ func NotHolder(h Holder) *Error {
 	return Errorf(Forbidden, "task.not_holder", "这件待办由%s办理，您不是办理人。", who)
 }
 
-// TaskWaits says that a task waits for an extra signer or a helper.
+// TaskWaits is the refusal for a task that waits for an extra signer or a helper.
 func TaskWaits() *Error {
 	return Errorf(Conflict, "task.blocked", "要等加签人或受委派人办完，才能办理。")
 }
 
-// NotInPost says which post an action needs.
+// NotInPost is the refusal for an action that needs another post.
 func NotInPost(a Action, needs, has Role) *Error {
 	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。", a.Title(), needs.Title(), has.Title())
 }
 
-// NotInitiator says who alone can withdraw a case.
+// NotInitiator is the refusal for a withdrawal by anybody but the applicant.
 func NotInitiator(unit string) *Error {
 	return Errorf(Forbidden, "case.not_initiator", "只有申请单位%s可以撤销。", unit)
 }
 
-// NoSigner says that no extra signer is left who could be removed.
+// NoSigner is the refusal to remove an extra signer when none is left.
 func NoSigner() *Error { return Errorf(Conflict, "signer.none", "没有尚未签署的加签人。") }
 
-// NoTask says that a task does not exist, or not for whoever asks.
+// NoTask is the refusal for a task that does not exist or that the caller may not see.
 func NoTask() *Error {
 	return Errorf(NotFound, "task.not_found", "没有这项待办，或您无权查看。")
 }

@@ -11,7 +11,7 @@ import (
 // Registered is the payload of RegisterEntered. The recorder adds the values, from the form in force, as the event's Fields.
 type Registered struct {
 	Register string `json:"register"` // its title: 驻区单位
-	// Columns are what is written. The first names the row: a unit has one row of a name, which later cases bring up to date.
+	// Columns are what is written. The first is the row's key: a unit has one row per name, which later cases update.
 	Columns []Column `json:"columns"`
 	State   string   `json:"state,omitempty"` // of the row from now on: 结对中; empty: as it was
 }
@@ -26,7 +26,7 @@ type Column struct {
 // FieldType is what a field of a form holds.
 type FieldType string
 
-// The types, each with what stands for it in JSON.
+// The field types, each with its JSON representation.
 const (
 	FieldText   FieldType = "text"   // one line
 	FieldLong   FieldType = "long"   // several
@@ -42,11 +42,11 @@ const (
 
 // Registers reads what earlier cases have written, so that nobody is asked twice.
 type Registers interface {
-	// Registered is the row of a name: that of the unit, or else the newest in its district. nil: there is none.
+	// Registered returns the row with a name: the unit's own, or else the newest in its district; nil if there is none.
 	Registered(ctx context.Context, district, unit, register, name string) (*KnownRow, error)
 }
 
-// KnownRow is a row of a register as a form takes it over.
+// KnownRow is a register row used to prefill a form.
 type KnownRow struct {
 	Values map[string]json.RawMessage // by the titles of their columns
 	Case   string                     // that wrote it last

@@ -28,7 +28,7 @@ const (
 	Auditor           Role = "auditor"            // 审计
 )
 
-// Resident is no post: see ResidentOf.
+// Resident is the role of a resident, who holds no post: see ResidentOf.
 const Resident Role = "resident"
 
 var roleTitles = map[Role]string{
@@ -41,11 +41,11 @@ var roleTitles = map[Role]string{
 	Operator: "运行监控", Admin: "系统管理", Auditor: "审计",
 }
 
-// Separated are the posts of which nobody holds two (三员分立): the administrator of the system, the one of its security, and the auditor.
-// 运行监控 is the one of security: it watches the whole and is asked before somebody gets one of these posts, but gives none itself.
+// Separated returns the posts of which nobody may hold two (三员分立): system administrator, security officer and auditor. 运行监控 is the security
+// officer: it monitors everything and must approve before somebody gets one of these posts, but grants none itself.
 func Separated() []Role { return []Role{Admin, Operator, Auditor} }
 
-// Title is the role as a screen shows it.
+// Title returns the role's Chinese name.
 func (r Role) Title() string {
 	if t, ok := roleTitles[r]; ok {
 		return t
@@ -60,7 +60,7 @@ func Roles() []Role {
 		Witness, ElectionCommittee, GridWorker, StreetParty, Organisation, Hotline, Operator, Admin, Auditor}
 }
 
-// Level is that of the units which have such a post.
+// Level returns the level of the units that have such a post.
 func (r Role) Level() Level {
 	switch r {
 	case CommunityDirector, PartySecretary, OwnersCommittee, Witness, ElectionCommittee, GridWorker:

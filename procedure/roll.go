@@ -13,7 +13,7 @@ type RollLine struct {
 	No, Name, Group, Home string
 }
 
-// RollNumber writes a typed number as the roll does: 12 is 00012. What is no number is only folded.
+// RollNumber normalises a typed roll number: 12 becomes 00012. Text that is no number is only folded.
 func RollNumber(typed string) string {
 	folded := identity.FoldName(typed)
 	if n, err := strconv.Atoi(folded); err == nil {
@@ -22,7 +22,7 @@ func RollNumber(typed string) string {
 	return folded
 }
 
-// WithRollNumber is a name with its number on the roll, where one is given: 王芳（00012）.
+// WithRollNumber returns a name with its roll number, if there is one: 王芳（00012）.
 func WithRollNumber(name, no string) string {
 	if no == "" {
 		return name

@@ -1,6 +1,6 @@
 package procedure
 
-// The search attributes by which Temporal's own console finds cases. The engine does not encrypt them: none names a person.
+// The search attributes by which Temporal's own console finds cases. They are not encrypted, so none names a person.
 const (
 	SearchUnit    = "GongzhiUnit"    // code of the unit that filed it; a case that was started with it keeps the others up to date
 	SearchHolders = "GongzhiHolders" // codes of the units that have open tasks

@@ -6,14 +6,14 @@ import (
 	"slices"
 )
 
-// Staffing tells who holds a seat, and which people can act for a holder.
+// Staffing looks up who holds a seat, and which people can act for a holder.
 type Staffing interface {
 	Seats
-	// Incumbents are the people with open accounts who hold a post on a civil day, or the person whom a holder names.
+	// Incumbents returns the people with active accounts who hold a post on a civil day, or the person whom a holder names.
 	Incumbents(ctx context.Context, h Holder, day string) ([]Person, error)
 }
 
-// Assignment is a holder of a stage, with what keeps him from acting.
+// Assignment is a holder of a stage, with anything that prevents them from acting.
 type Assignment struct {
 	Holder   Holder   `json:"holder"`
 	Vacant   bool     `json:"vacant,omitempty"`
@@ -29,20 +29,20 @@ type Recused struct {
 	Why  string  `json:"why"`
 }
 
-// Text says it for the record.
+// Text describes the recusal for the event log.
 func (r Recused) Text() string { return r.From.Post() + r.Why + "，应当回避" }
 
 const noPost = "未设岗位"
 
-// NoPost is the holder of a task for which no unit of a district has the post.
+// NoPost returns the placeholder holder of a task whose post no unit of the district has.
 func NoPost(district string, r Role) Holder {
 	return Holder{Unit: district, UnitName: noPost, Role: r, RoleName: r.Title()}
 }
 
-// Missing tells whether a holder stands for a post that no unit has.
+// Missing reports whether the holder is the placeholder from NoPost.
 func (h Holder) Missing() bool { return h.UnitName == noPost && h.User == "" }
 
-// WhySeated is why the task of a missing post is closed: those who have the post now get tasks of their own.
+// WhySeated is the reason for closing the task of a missing post: its new holders get tasks of their own.
 const WhySeated = "岗位已经任命，改交任职的单位办理"
 
 // Post names a holder with his post: «槐荫社区的社区主任», or the person.
@@ -64,7 +64,7 @@ type Seating struct {
 	Above     Seat // the stage's EscalateTo
 }
 
-// Check tells whether anybody can act for a holder of a task whose post lies in a unit. why is set when all who could are recused.
+// Check reports whether anybody can act for a holder of a task whose post lies in a unit. why is set when all who could are recused.
 func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
 	if h.User == "" { // the unit itself may be the party, whoever works there
 		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
@@ -142,8 +142,8 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 	return nil, nil
 }
 
-// Same tells whether two holders are the same post or person, whatever they are called.
+// Same reports whether two holders are the same post or person, whatever they are called.
 func (h Holder) Same(o Holder) bool { return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User }
 
-// Unanimous tells whether every holder must sign, each by a different person.
+// Unanimous reports whether every holder must sign, each by a different person.
 func (s Sign) Unanimous() bool { return s == All || s == InTurn }

@@ -9,7 +9,7 @@ import (
 	"gongzhi/calendar"
 )
 
-// Sentence is a state said as a person would say it, in phrases of which some are strong.
+// Sentence is a status described in plain Chinese, in phrases of which some are emphasised.
 type Sentence struct {
 	Text  string   `json:"text"`
 	Parts []Phrase `json:"parts"`
@@ -22,7 +22,7 @@ type Phrase struct {
 	Strong bool   `json:"strong,omitempty"`
 }
 
-// Tone is how a sentence is coloured; the words alone say the same.
+// Tone is a sentence's colour. The text conveys the same without it.
 type Tone string
 
 // The tones.
@@ -40,7 +40,7 @@ const (
 	CardRed    = "red"    // 红牌
 )
 
-// Situation is what is known about where a case stands.
+// Situation is the current status of a case, as input to Say.
 type Situation struct {
 	Now    time.Time
 	State  CaseState
@@ -48,13 +48,13 @@ type Situation struct {
 	Result string     // of a case that has ended
 	Closed *time.Time // of a case that has ended
 	Open   []Pending  // open tasks, the nearest deadline first
-	Waits  []Waiting  // waits that no task stands for
-	Pause  *Standing  // a clock of the case that stands still
-	Still  *Stillness // the whole case lies still
+	Waits  []Waiting  // waits that have no task
+	Pause  *Standing  // a paused clock of the case
+	Still  *Stillness // the whole case is suspended
 	AtOnce bool       // it has taken effect when it was filed: others only take note
 }
 
-// Stillness says that a case lies still by an operator's order (挂起), and why.
+// Stillness records that an operator has suspended a case (挂起), and why.
 type Stillness struct {
 	By    string    `json:"by"`
 	Since time.Time `json:"since"`
@@ -81,17 +81,17 @@ type Pending struct {
 	Escalated   string     // the superior who was told
 	EscalatedAt *time.Time // nil: not known
 	Unmanned    bool
-	Recused     bool   // it is unmanned because parties alone hold its post
+	Recused     bool   // it is unmanned because all holders of its post are recused
 	Delay       *Delay // of its stage, before the task came to the holder
 	Blocked     bool   // waits for a signer added before it, or for a helper
 	Pause       *Standing
 	Still       *Stillness // of the whole case
 }
 
-// Applicant is how a record names the unit that filed the case, where a clock waits for it. A reader is told its name.
+// Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are shown the unit's name.
 const Applicant = "申请单位"
 
-// Standing is a clock that stands still.
+// Standing is a paused clock.
 type Standing struct {
 	Who   string // for whom it waits
 	For   string // 补正材料
@@ -100,7 +100,7 @@ type Standing struct {
 	Left  calendar.Left
 }
 
-// Say says where a case stands, in one sentence that screen, mail and print share.
+// Say describes a case's status in one sentence, shared by screens, mail and print.
 func (s Situation) Say() Sentence {
 	switch {
 	case !s.State.Open():
@@ -119,7 +119,7 @@ func (s Situation) Say() Sentence {
 	return words{}.plain("正在流转，暂无待办。").done(ToneNormal)
 }
 
-// Say says in whose court one task is, and until when.
+// Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the case is late, he is not
@@ -128,7 +128,7 @@ func (p Pending) Say(now time.Time) Sentence {
 	return said
 }
 
-// late tells whether the holder is. Who waits for another signer is not, unless he was before.
+// late reports whether the holder is. Who waits for another signer is not, unless he was before.
 func (p Pending) late() bool {
 	return p.Card == CardRed || p.Left != nil && p.Left.Late && !p.Blocked
 }
@@ -138,13 +138,13 @@ var endings = map[CaseState]string{
 	Revoked: "撤销批准", Lapsed: "已失效", Terminated: "已终止",
 }
 
-// Ending is how a case ended, in words: 已办结. It is empty while the case is open.
+// Ending returns the label of a final state: 已办结. It is empty while the case is open.
 func (s CaseState) Ending() string { return endings[s] }
 
-// Ending is the same in the words of the procedure: 准入后撤销.
+// Ending returns the procedure's own label of a final state (准入后撤销), or else the default one.
 func (p Procedure) Ending(s CaseState) string { return orElse(p.Ends[s], endings[s]) }
 
-// StateName is the state of a case in a word.
+// StateName returns the Chinese label of a case's state.
 func (p Procedure) StateName(s CaseState) string {
 	switch {
 	case p.AtOnce && (s.Open() || s == Completed): // what is open is that others take note
@@ -295,7 +295,7 @@ type words []Phrase
 func (w words) plain(text string) words  { return append(w, Phrase{Text: text}) }
 func (w words) strong(text string) words { return append(w, Phrase{Text: text, Strong: true}) }
 
-// holders names at most two of those in whose court something is.
+// holders names at most two of those who must act.
 func (w words) holders(all []Pending) words {
 	const named = 2
 	for i, p := range all {

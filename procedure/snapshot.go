@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// Snapshot is where a case stands, as far as it decides who may do what now. The rules in may.go look at nothing else. The case makes it
-// of its own state, the server of the rows that people see: so a button and the case behind it say the same. What rows do not tell is
-// left out there and speaks against nobody; the case has the last word.
+// Snapshot is the state of a case that decides who may do what now. The rules in may.go use nothing else. The workflow builds it from
+// its own state and the server from the projections, so that buttons and workflow agree. What the projections lack is left out there and
+// refuses nobody; the workflow has the final say.
 type Snapshot struct {
 	Of        Procedure
 	Now       time.Time // case time
 	State     CaseState
-	Still     *Stillness      // it lies still by an operator's order
+	Still     *Stillness      // it is suspended by an operator
 	Initiator Actor           // who filed it, in which post. Without a role: any post that may start the procedure
 	Applicant string          // the initiator's unit by name, where it is known
 	Sealed    bool            // nobody withdraws it any more
@@ -26,14 +26,14 @@ type Snapshot struct {
 	Open    []string
 	Figures map[string]int64
 	Units   []string
-	// Passed tells whether the case has gone past the step that followed the round of a task.
+	// Passed reports whether the case has gone past the step that followed the round of a task.
 	Passed func(TaskSnapshot) bool
 }
 
-// TaskSnapshot is a task (待办): somebody's turn to act.
+// TaskSnapshot is the state of one task (待办) in a Snapshot.
 type TaskSnapshot struct {
 	Task    string
-	Lane    string // its line of work, as the record numbers it; empty: the record does not say
+	Lane    string // its parallel branch, as Opened.Lane; empty: not recorded
 	Parent  string // the task it was added to
 	Added   string // before, after
 	Stage   Stage
@@ -66,19 +66,19 @@ type TaskSnapshot struct {
 	Reader   string // who has read it
 }
 
-// ClockSnapshot is a clock of the case (期限).
+// ClockSnapshot is the state of one clock (期限) in a Snapshot.
 type ClockSnapshot struct {
 	Name     string
 	Title    string
 	Most     int  // days of its period
 	Stopped  bool // its duty is fulfilled
 	Stands   bool
-	ByHand   bool // stands because an official said so, and for nothing else
+	ByHand   bool // paused because an official said so, and for nothing else
 	Fixed    bool // its last day was announced, or is named by the matter: nothing moves it
 	Extended bool
 }
 
-// Answers are what may be said to a task now: its own options, or a helper's advice.
+// Answers returns the task's current options: its own, or a helper's while it is delegated.
 func (t TaskSnapshot) Answers() []Option {
 	if t.Owner != nil {
 		return HelperOptions()
@@ -86,12 +86,12 @@ func (t TaskSnapshot) Answers() []Option {
 	return t.Options
 }
 
-// Beside tells whether a task belongs to work that runs beside another's: neither on its lane nor below it.
+// Beside reports whether t runs in parallel to o: neither on its lane nor below it.
 func (t TaskSnapshot) Beside(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }
 
-func (d Snapshot) turn(task string) *TaskSnapshot {
+func (d Snapshot) findTask(task string) *TaskSnapshot {
 	i := slices.IndexFunc(d.Tasks, func(t TaskSnapshot) bool { return t.Task == task })
 	if i < 0 {
 		return nil

@@ -6,15 +6,15 @@ import (
 	"gongzhi/calendar"
 )
 
-// Tender is an invitation to hand in offers.
+// Tender is an invitation to submit offers.
 type Tender struct {
 	Title   string
 	Need    string
 	Channel string // in Chinese: 竞争性磋商
 	Budget  int64  // in fen
-	// Final tells that the price of an offer is the last one: nobody negotiates it.
+	// Final: an offer's price is not negotiated.
 	Final bool
-	// Call is what is said of projects where organisations propose their own (公益创投); nil: something is bought.
+	// Call holds the terms where organisations propose their own projects (公益创投); nil for a purchase.
 	Call *Call
 	// Rounds are those of the purchase, each with offers of its own; none: suppliers were not invited yet.
 	Rounds []TenderRound
@@ -34,7 +34,7 @@ type CallNeed struct {
 	Text  string
 }
 
-// TenderRound is one time that suppliers were invited.
+// TenderRound is one round of inviting suppliers.
 type TenderRound struct {
 	From  time.Time // suppliers were invited
 	Until time.Time // offers are opened; one that comes at this moment is late
@@ -45,7 +45,7 @@ type TenderRound struct {
 	Papers []string // attachments: the documents of the purchase, and what was changed in them
 }
 
-// Last is the round that counts; nil: there is none.
+// Last returns the current round, or nil if there is none.
 func (t Tender) Last() *TenderRound {
 	if len(t.Rounds) == 0 {
 		return nil
@@ -68,7 +68,7 @@ const (
 // LetterAbouts are all of them.
 var LetterAbouts = []LetterAbout{AboutQuestion, AboutDocuments, AboutSteps, AboutOutcome, AboutCall}
 
-// Title names the letter.
+// Title returns the Chinese name of the kind of letter.
 func (a LetterAbout) Title() string {
 	switch a {
 	case AboutQuestion:
@@ -95,5 +95,5 @@ type Letter struct {
 	Points   string
 }
 
-// Supplier is no post: it is the role in which a supplier files a letter on its own pages.
+// Supplier is the role in which a supplier files a letter on its own pages. It is not a post.
 const Supplier Role = "supplier"

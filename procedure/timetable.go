@@ -14,12 +14,12 @@ type PlanStep struct {
 	Who    []string `json:"who"`
 	From   string   `json:"from,omitempty" doc:"civil day"`
 	DueDay string   `json:"due_day,omitempty" doc:"civil day"`
-	// Provisional is true while the days off of a year that it rests on are not published (暂定).
+	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool  `json:"provisional,omitempty"`
 	Basis       Basis `json:"basis"`
 }
 
-// Timetable lays out who would act and by when, if everybody took all of his time.
+// Timetable computes who would act and by when, if everybody used their full period.
 type Timetable struct {
 	Seats       Seats
 	Calendar    *calendar.Calendar

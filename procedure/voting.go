@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// What a procedure with a vote (表决) and the vote itself have in common. Ballots are counted elsewhere.
+// Types shared by procedures with a vote (表决) and the vote itself. Ballots are counted elsewhere.
 
 // Polls is the board of a procedure whose people vote: see Procedure.Board.
 const Polls = "polls"
@@ -16,10 +16,10 @@ const Polls = "polls"
 // VotingClock is the period in which people vote.
 const VotingClock = "voting"
 
-// Precondition is what an answer in a vote stands on. People bring it first; the vote judges whether it is there (ballot.Ready).
+// Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as ballot.Ready does.
 type Precondition string
 
-// What answers stand on.
+// The preconditions of a vote.
 const (
 	OnRoll       Precondition = "roll"       // a roll (清册)
 	OnShownRoll  Precondition = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
@@ -27,7 +27,7 @@ const (
 	OnObjections Precondition = "objections" // every objection to the result is answered
 )
 
-// RollHead is what the notice of a roll says of it. The list itself hangs beside the notice.
+// RollHead is the summary of a roll in its notice. The list itself is posted beside the notice.
 type RollHead struct {
 	Version     int          `json:"version"`
 	Voters      int          `json:"voters"`
@@ -35,7 +35,7 @@ type RollHead struct {
 	Fingerprint string       `json:"fingerprint"`
 }
 
-// Schedule is for how long the notice of a vote stands, and then the vote is open.
+// Schedule holds the length of a vote's notice period and of the voting that follows.
 type Schedule struct {
 	Notice calendar.Period `json:"notice"`
 	Voting calendar.Period `json:"voting,omitzero"` // zero where the vote is held on an official platform
@@ -47,7 +47,7 @@ type Dates struct {
 	Voting *calendar.Deadline `json:"voting,omitempty"` // nil where the vote is held on an official platform
 }
 
-// From reckons the dates of a notice that is published at a moment.
+// From computes the dates of a notice published at the given moment.
 func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, error) {
 	notice, err := cal.Deadline(published, calendar.Within(s.Notice), nil)
 	if err != nil {
@@ -67,22 +67,22 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	return d, nil
 }
 
-// Extended is the deadline of a vote that is extended by some days: they are counted from its last day, as its notice says.
+// Extended returns the deadline of a vote extended by some days, counted from its last day as its notice says.
 func Extended(cal *calendar.Calendar, closes time.Time, days int) (calendar.Deadline, error) {
 	return cal.Deadline(LastMoment(closes), calendar.Within(calendar.Period{N: days, Unit: calendar.Day}), nil)
 }
 
-// LastMoment is the last one that still belongs to a window: it ends at 24:00 of its last day, which is 00:00 of the next.
+// LastMoment returns the last instant within a window. A window closes at 24:00 of its last day, which is 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
 
-// Announcer is an Intake that writes the notices of its answers before they are published, in the words of the case that will publish
-// them. A Writer adds whom they name.
+// Announcer is an Intake that previews the notices of its answers, in the same words as the workflow will publish them. A Writer adds
+// the names.
 type Announcer interface {
-	// Announce are the notices that an answer to a stage publishes, in their order, by the facts as the answer leaves them.
+	// Announce returns the notices that an answer to a stage publishes, in order, from the facts after that answer.
 	Announce(facts []byte, stage string, answer Answer, on Hanging) ([]Posted, error)
 }
 
-// Hanging is what a notice says that is not in the filing.
+// Hanging holds the inputs of a notice that are not in the filing.
 type Hanging struct {
 	Now      time.Time
 	Calendar *calendar.Calendar

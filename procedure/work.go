@@ -3,15 +3,15 @@ package procedure
 // Lister is an Intake whose cases put their own matter on the district's list. Texts of forms and decisions do not pass through the
 // engine: the recorder adds them to what the workflow publishes.
 type Lister interface {
-	// Entry is what the list says of the matter, from its form and the answers in the case; nil: no more than the workflow knows.
-	// names gives the names of units by their codes.
+	// Entry returns the list entry for the matter, from its form and the answers in the case; nil if there is nothing to add to the
+	// workflow's. names resolves unit codes to names.
 	Entry(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
-	// Notice is what the notice of the list says about it.
+	// Notice returns the text about it in the notice of the list.
 	Notice(w Work) string
 }
 
-// Work is what communities may hold a department to once its matter stands on the list: the work, on what conditions, the
-// communities by name, and the time.
+// Work is what an admitted matter commits a department to towards the communities: the work, its conditions, the communities by
+// name, and the period.
 type Work struct {
 	Content     string   `json:"content"`
 	Conditions  string   `json:"conditions,omitempty"`
@@ -20,14 +20,14 @@ type Work struct {
 	Until       string   `json:"until,omitempty"` // civil day; none for what goes on
 }
 
-// On completes an entry of the list.
+// On returns item with the work's content, conditions and communities filled in.
 func (w Work) On(item ListItem) ListItem {
 	item.Part, item.Conditions, item.Communities = w.Content, w.Conditions, w.Communities
 	return item
 }
 
-// Recaller is an Intake whose first records did not say what their notices were.
+// Recaller is an Intake whose events from early releases do not say what kind of notice was posted.
 type Recaller interface {
-	// Recall completes such a notice as it would be recorded today.
+	// Recall upgrades such a notice to what would be recorded today.
 	Recall(f Filing, n Posted) (Posted, error)
 }

@@ -16,9 +16,9 @@ type Written struct {
 	Refused []Finding // values out of bounds, and changes that the stage may not make: these Form does not have
 }
 
-// Write applies the form that comes with an answer to the form in force. A field that the stage writes takes the value that was sent,
+// Write applies the form that comes with an answer to the current form. A field that the stage writes takes the value that was sent,
 // and is cleared when none was. Any other field keeps its value: it may be left out or sent unchanged. The exception is what a later
-// stage fills in from nothing each time: it is cleared when a stage that is repeated leaves it out.
+// stage fills in afresh each time: it is cleared when a stage that is repeated leaves it out.
 func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
 	var was, form map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {
@@ -60,7 +60,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	return w, err
 }
 
-// Screen finds what no filing may have: a field that only a later stage fills in, and a value out of bounds.
+// Screen returns the findings that block any filing: a field that only a later stage fills in, and a value out of bounds.
 func (p Procedure) Screen(filed json.RawMessage) (found []Finding) {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(filed, &form) // the intake refuses one that cannot be read
@@ -95,7 +95,7 @@ func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding
 	return f
 }
 
-// same tells whether a value that was sent says what is in force. For a field without a value its default does too.
+// same reports whether a value that was sent says what is in force. For a field without a value its default does too.
 func (f formField) same(was, sent json.RawMessage) bool {
 	old, value := content(was), content(sent)
 	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(content(f.Default), value)

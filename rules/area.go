@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// ParseArea reads an area in m² as 0.01 m², exactly: 80, 80.5, 5440.00. It returns 0 and says in Chinese why the text is none. most is
-// the largest area that can be meant, in 0.01 m².
+// ParseArea parses an area in m² (80, 80.5, 5440.00) exactly into units of 0.01 m². For invalid text it returns 0 and the reason in
+// Chinese. most is the largest area accepted, in 0.01 m².
 func ParseArea(text string, most int64) (area int64, why string) {
 	if strings.HasPrefix(text, "-") {
 		return 0, "面积须大于零"
@@ -29,7 +29,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 	return n, ""
 }
 
-// allDigits tells whether text is one or more ASCII digits.
+// allDigits reports whether text is one or more ASCII digits.
 func allDigits(text string) bool {
 	return text != "" && strings.Trim(text, "0123456789") == ""
 }

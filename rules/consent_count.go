@@ -24,8 +24,8 @@ func (c Counting) Label() string {
 	return map[Counting]string{ByOwner: "业主", ByHousehold: "户", ByResident: "年满十八周岁的居民"}[c]
 }
 
-// Weight is what an entry, or a group of entries, counts for: heads, and area in
-// 0.01 m². A household or a resident has no area.
+// Weight is the voting weight of an entry or a group of entries: heads, and area in 0.01 m². A household or a resident
+// has no area.
 type Weight struct {
 	Heads int64 `json:"heads"`
 	Area  int64 `json:"area"`
@@ -56,11 +56,11 @@ type RollUnit struct {
 	// Developer marks a unit of which the developer votes: unsold, or sold and not yet
 	// delivered, whoever its buyer is.
 	Developer bool `json:"developer"`
-	// Place is where the unit stands in the roll. Where it is the same, codes decide.
+	// Place is the unit's position in the roll. Ties are ordered by code.
 	Place int64 `json:"place,omitempty"`
 }
 
-// BuyerKey says which units have the same buyer.
+// BuyerKey selects how units of the same buyer are recognised.
 type BuyerKey string
 
 // The ways to tell the same buyer. No authority says how to count an owner who owns one
@@ -68,8 +68,8 @@ type BuyerKey string
 const (
 	// ExactSet: the same set of owners. A alone and A with B are two buyers.
 	ExactSet BuyerKey = "exactSet"
-	// AnySharedOwner: one owner in common is enough, and passes on: a unit of A, one of A
-	// and B and one of B are one head.
+	// AnySharedOwner: one owner in common is enough, and is transitive: a unit of A, one of A and B and one of B are
+	// one head.
 	AnySharedOwner BuyerKey = "anySharedOwner"
 )
 
@@ -98,10 +98,9 @@ type Roll struct {
 	Total    Weight      `json:"total"`
 }
 
-// CountRoll counts the units into voting heads. By owner one exclusive unit is one head
-// with its area, but all units of the developer together are one head, and so are all
-// units of one buyer (最高法建筑物区分所有权解释 arts 8 and 9). By household or resident
-// every line is one head without area. The order of the units makes no difference.
+// CountRoll groups the units into voting heads. By owner one exclusive unit is one head with its area, but all units of
+// the developer together are one head, and so are all units of one buyer (最高法建筑物区分所有权解释 arts 8 and 9). By
+// household or resident every line is one head without area. The order of the units makes no difference.
 func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	if o.Counting.Label() == "" {
 		return Roll{}, refuse(CodeRollOptions, "计票单位 %.60q 无效", o.Counting)

@@ -2,7 +2,7 @@ package rules
 
 import "math/big"
 
-// Prospect says what the ballots cast so far allow.
+// Prospect is the outcome that the ballots cast so far point to.
 type Prospect string
 
 // The prospects.
@@ -24,16 +24,15 @@ type Forecast struct {
 	Text    string `json:"text"`
 }
 
-// Need is what is missing in one measure: heads, or area in 0.01 m². A number is 0 when
-// nothing is missing and Unreachable when no ballots can help.
+// Need is the shortfall of a vote in one measure: heads, or area in 0.01 m². A number is 0 when nothing is missing and
+// Unreachable when no ballots can help.
 //
-// Each number is exact for its own measure. Heads and area come together, entry by
-// entry, so the ballots that fill one measure may fall short of, or exceed, the other,
-// and whether some entries have exactly a given area is a subset-sum question: it is
-// not asked here, and Prospect does not depend on it.
+// Each number is exact for its own measure. Heads and area come together, entry by entry, so the ballots that fill one
+// measure may fall short of, or exceed, the other, and whether some entries have exactly a given area is a subset-sum
+// question: it is not asked here, and Prospect does not depend on it.
 type Need struct {
 	Measure Measure `json:"measure"`
-	// Left is what entries without a ballot count for.
+	// Left is the weight of the entries without a ballot.
 	Left int64 `json:"left"`
 	// Participants is what must still take part to meet the quorum.
 	Participants int64 `json:"participants"`
@@ -47,11 +46,11 @@ type Need struct {
 	YesForCertainty int64 `json:"yes_for_certainty"`
 }
 
-// Predict says whether the vote under r is decided by the ballots cast so far. Pass
-// final when a ballot that is cast can no longer be changed.
+// Predict computes whether the vote under r is decided by the ballots cast so far. Pass final when a ballot that is
+// cast can no longer be changed.
 //
-// It is exact for every named rule and every mode of silent votes, though heads and
-// area of the open entries are linked:
+// It is exact for every named rule and every mode of silent votes, though heads and area of the open entries are
+// linked:
 //
 //   - It surely fails when it fails with every open entry voting yes. That is the best
 //     ending for every test at once: a further yes raises participation, and raises a
@@ -61,8 +60,7 @@ type Need struct {
 //     nobody else votes, consent when every open entry votes no: then the moving
 //     denominator, those who take part, has become the whole roll.
 //
-// For a rule that is not named it is sound, and where the silent follow the majority it
-// may leave open what is decided.
+// For a rule that is not named it is sound, and where the silent follow the majority it may leave open what is decided.
 func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	if err := r.admit(t); err != nil {
 		return Forecast{}, err

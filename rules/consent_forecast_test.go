@@ -196,7 +196,7 @@ func outcomeOf(r ConsentRule, t Totals) Outcome {
 	return outcome
 }
 
-// certain tells whether r passes when everybody else stays away and when everybody else
+// certain reports whether r passes when everybody else stays away and when everybody else
 // votes no, which are the two worst endings.
 func certain(r ConsentRule, t Totals) bool {
 	against := t

@@ -43,14 +43,14 @@ type Verdict struct {
 	Totals  Totals       `json:"totals"`
 	Tests   []TestResult `json:"tests"`
 	Outcome Outcome      `json:"outcome"`
-	// Conditions must hold beside the count, whatever the outcome; people confirm them.
+	// Conditions must hold in addition to the count, whatever the outcome; people confirm them.
 	Conditions []string `json:"conditions,omitempty"`
 	Warning    string   `json:"warning,omitempty"`
 	// Art278 is set for a rule that is not art. 278 itself.
 	Art278 *Art278 `json:"art278,omitempty"`
 }
 
-// Headline is the result as people pass it on, with the fraction that decided it: 通过：同意 45/59 人.
+// Headline returns the outcome in one line, with the fraction that decided it: 通过：同意 45/59 人.
 func (v Verdict) Headline() string {
 	for _, t := range v.Tests {
 		if t.Quorum() == (v.Outcome == Invalid) && t.Met == (v.Outcome == Passed) {
@@ -60,7 +60,7 @@ func (v Verdict) Headline() string {
 	return v.Outcome.Label()
 }
 
-// Fraction is what t compared, without the percentage: 同意 45/59 人.
+// Fraction formats what t compared, without the percentage: 同意 45/59 人.
 func (t TestResult) Fraction(c Counting) string {
 	who, part := "同意", grouped(t.Left)
 	if t.Quorum() {
@@ -72,7 +72,7 @@ func (t TestResult) Fraction(c Counting) string {
 	return who + " " + part + "/" + t.Measure.amount(t.Right, c)
 }
 
-// Needed is the least that t asked for, in words: 45 人. It is empty when nothing would have been enough.
+// Needed formats the minimum that t required: 45 人. It is empty when no number would have been enough.
 func (t TestResult) Needed(c Counting) string {
 	least := t.Ratio.Least(t.Right)
 	if least == Unreachable {
@@ -89,7 +89,7 @@ type Art278 struct {
 	Text      string `json:"text"`
 }
 
-// Judge judges the totals of a closed vote by r.
+// Judge applies rule r to the totals of a closed vote and returns the verdict.
 func Judge(r ConsentRule, t Totals) (Verdict, error) {
 	if err := r.admit(t); err != nil {
 		return Verdict{}, err

@@ -1,7 +1,7 @@
 package rules
 
-// Plain says every test of r in whole numbers of a roll, as people say them: 同意至少 45 户（全体 59 户）。 It is empty while there is
-// no roll.
+// Plain describes every test of r in absolute numbers for a roll: 同意至少 45 户（全体 59 户）。 It returns nothing while
+// there is no roll.
 func (r ConsentRule) Plain(c Counting, all Weight) []string {
 	if all.Heads <= 0 {
 		return nil
@@ -46,7 +46,7 @@ func (m Measure) amount(n int64, c Counting) string {
 	return grouped(n) + " 人"
 }
 
-// Text says what a group of entries counts for: 87 人、专有部分面积 8,000.00 平方米; 1,640 户.
+// Text formats the weight in Chinese: 87 人、专有部分面积 8,000.00 平方米; 1,640 户.
 func (w Weight) Text(c Counting) string {
 	text := Heads.amount(w.Heads, c)
 	if c == ByOwner {

@@ -1,6 +1,6 @@
 package rules
 
-// Quorate tells whether as many take part as the rule asks; true where it asks nothing.
+// Quorate reports whether the rule's quorum is met; it is true if the rule has none.
 func (r ConsentRule) Quorate(t Totals) (bool, error) {
 	verdict, err := Judge(r, t)
 	if err != nil {
@@ -14,9 +14,9 @@ func (r ConsentRule) Quorate(t Totals) (bool, error) {
 	return true, nil
 }
 
-// Extendable tells whether more time can still be given to a vote whose notice allows an extension: it is given once, at the
-// close, when too few take part. Who has taken part does so at the close, so that a quorum that is met stays met; only where the
-// silent follow the majority may it be lost again, and how the majority stands is not to be told.
+// Extendable reports whether a vote whose notice allows an extension may still get one. An extension is granted once, at the
+// close, if the quorum is not met. Participation never falls, so a quorum that is met stays met. Only where silent votes follow
+// the majority can it be lost again, and the current majority must not be disclosed.
 func (r ConsentRule) Extendable(t Totals) (bool, error) {
 	asks := false
 	for _, test := range r.Tests {

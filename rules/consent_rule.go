@@ -44,7 +44,7 @@ type ConsentTest struct {
 	Optional bool `json:"optional,omitempty"`
 }
 
-// Quorum tells whether t asks who takes part and not who agrees.
+// Quorum reports whether t tests participation rather than consent.
 func (t ConsentTest) Quorum() bool { return t.Part == Participants }
 
 // Title names the two numbers of t in Chinese: 同意的业主人数／参与表决的业主人数.
@@ -66,7 +66,7 @@ func (t ConsentTest) name(g Group, c Counting) string {
 	return who + map[Counting]string{ByOwner: "业主人数", ByHousehold: "户数", ByResident: "居民人数"}[c]
 }
 
-// Silent says how entries count that cast no ballot.
+// Silent selects how entries without a ballot are counted.
 type Silent string
 
 // The modes of silent votes.
@@ -81,7 +81,7 @@ const (
 	SilentFollows Silent = "followMajority"
 )
 
-// Label says in Chinese how silent entries count, empty for an unknown mode.
+// Label describes in Chinese how silent entries count. It is empty for an unknown mode.
 func (s Silent) Label() string {
 	return map[Silent]string{
 		SilentAbsent:   "未交表决票的，视为未参与表决",
@@ -108,14 +108,14 @@ type ConsentRule struct {
 	Sources  []Source      `json:"sources"`
 	Counting []Counting    `json:"counting"` // units of counting that it admits
 	Tests    []ConsentTest `json:"tests"`    // all must be met
-	// Conditions must hold beside the count; people confirm them.
+	// Conditions must hold in addition to the count; people confirm them.
 	Conditions []string `json:"conditions,omitempty"`
 	Silent     Silent   `json:"silent"`
-	// Art278 tells that the tests are those of art. 278 of the Civil Code.
+	// Art278 is true if the tests are those of art. 278 of the Civil Code.
 	Art278 bool `json:"art278"`
 }
 
-// Admits tells whether votes under r may be counted by c.
+// Admits reports whether votes under r may be counted by c.
 func (r ConsentRule) Admits(c Counting) bool { return slices.Contains(r.Counting, c) }
 
 // WithSilent returns r with that mode of silent votes.

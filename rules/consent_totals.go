@@ -32,7 +32,7 @@ func (t Totals) check() error {
 	return nil
 }
 
-// possible tells whether w can be a group of entries: by owner every head has at least
+// possible reports whether w can be a group of entries: by owner every head has at least
 // 0.01 m², otherwise nobody has any.
 func (w Weight) possible(c Counting) bool {
 	if w.Heads < 0 || w.Area < 0 {
@@ -58,7 +58,7 @@ func (t Totals) groups(s Silent) map[Group]Weight {
 	return map[Group]Weight{Everybody: t.All, Participants: participants, Agreeing: yes}
 }
 
-// leads tells whether one option is the majority that silent votes follow: more than
+// leads reports whether one option is the majority that silent votes follow: more than
 // each other option in heads, and in area where area is counted. No rule says what
 // holds when the two disagree; then the silent follow nobody.
 func (t Totals) leads(option Weight, others ...Weight) bool {

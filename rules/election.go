@@ -51,14 +51,14 @@ func (o Office) Label() string {
 	}[o]
 }
 
-// Contest is the election to one office: its seats (应选名额), and who stands on the ballot. Voters may name others (另选他人).
+// Contest is the election to one office: its seats (应选名额), and the candidates on the ballot. Voters may name others (另选他人).
 type Contest struct {
 	Office     Office   `json:"office"`
 	Seats      int64    `json:"seats"`
 	Candidates []string `json:"candidates,omitempty"`
 }
 
-// Seated is somebody who has a seat on the committee.
+// Seated is a person who holds a seat on the committee.
 type Seated struct {
 	Name   string `json:"name"`
 	Office Office `json:"office"`
@@ -98,7 +98,7 @@ func (e Election) contest(o Office) (Contest, bool) {
 	return e.Contests[i], true
 }
 
-// related tells whether two people are close relatives.
+// related reports whether two people are close relatives.
 func (e Election) related(a, b string) bool {
 	return slices.ContainsFunc(e.Relatives, func(p [2]string) bool { return p == [2]string{a, b} || p == [2]string{b, a} })
 }
@@ -128,7 +128,7 @@ func (e Election) validate() error {
 	return nil
 }
 
-// Faults finds what the law forbids in the offices and the candidates of an election, before its ballots are printed.
+// Faults returns the violations of the law in an election's offices and candidates. Call it before the ballots are printed.
 func (e Election) Faults() []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{faultOf(err)}

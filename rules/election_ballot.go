@@ -2,7 +2,7 @@ package rules
 
 import "slices"
 
-// Ballot is what one paper says: whom it is for, office by office.
+// Ballot is one paper ballot: the names marked for each office.
 type Ballot map[Office][]string
 
 // Tally counts ballots one by one and leaves out what is void. Issued and SignedIn are not on the papers: the caller adds them.
@@ -43,7 +43,7 @@ func (o *OfficeCount) read(names []string, seats int64, void bool) {
 	}
 }
 
-// voidsAll tells whether a mistake in one part voids the whole ballot.
+// voidsAll reports whether a mistake in one part voids the whole ballot.
 func (e Election) voidsAll(b Ballot) bool {
 	for i, c := range e.Contests {
 		if e.Rule.OvermarkVoidsAll && int64(len(distinct(b[c.Office]))) > c.Seats {

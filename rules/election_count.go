@@ -12,10 +12,10 @@ const (
 	ElectionVoid   ElectionState = "void"    // more ballots came back than were given out: vote again
 )
 
-// ElectionNext says what must follow a ballot.
+// ElectionNext is the step that must follow a ballot.
 type ElectionNext string
 
-// What follows.
+// The next steps.
 const (
 	NextAnew      ElectionNext = "anew"      // the whole vote again
 	NextRevote    ElectionNext = "revote"    // a re-vote among those in Revote
@@ -32,12 +32,12 @@ type Revote struct {
 	Names  []string `json:"names"`
 }
 
-// ElectionResult is what a ballot has decided.
+// ElectionResult is the result of counting one ballot.
 type ElectionResult struct {
 	State   ElectionState  `json:"state"`
 	Tests   []ElectionTest `json:"tests"` // of the vote as a whole
 	Offices []OfficeResult `json:"offices,omitempty"`
-	// Revote is due before anything else is settled; it is nil when nothing hangs on equal votes.
+	// Revote must be held before anything else is settled; it is nil when no tie affects the result.
 	Revote *Revote `json:"revote,omitempty"`
 	// Seated is the committee after this ballot, from the highest office down; nobody while a re-vote is due.
 	Seated []Seated `json:"seated,omitempty"`
@@ -46,7 +46,7 @@ type ElectionResult struct {
 	Next ElectionNext `json:"next"`
 }
 
-// OfficeResult is what a ballot has decided about one office.
+// OfficeResult is the result of one ballot for one office.
 type OfficeResult struct {
 	Office Office `json:"office"`
 	Seats  int64  `json:"seats"`
@@ -55,7 +55,7 @@ type OfficeResult struct {
 	Tests []ElectionTest `json:"tests"`
 	// Elected have a seat for certain. While a re-vote is due, some may be missing who will have one.
 	Elected []string `json:"elected"`
-	// GaveWay had the votes and cannot sit: a close relative does, or the election is void.
+	// GaveWay had enough votes but cannot take a seat: a close relative holds one, or their election is void.
 	GaveWay []string `json:"gave_way,omitempty"`
 	// Voided and Related divide GaveWay by the reason. Results of earlier releases have neither.
 	Voided  []string `json:"voided,omitempty"`
@@ -69,13 +69,13 @@ type OfficeResult struct {
 	Settled bool `json:"settled"`
 }
 
-// Count counts a ballot. Results of re-votes are given in the order in which they were held: as long as Revote is due in the result, hold
-// it and count again with its sheet as well. It refuses a sheet that no ballot can have, with the code of Check, and a re-vote that is not
-// due (CodeRevote).
+// Count computes the result of a ballot from its count sheet. Results of re-votes are given in the order in which they were held: as long
+// as Revote is due in the result, hold it and count again with its sheet as well. It refuses an impossible sheet, with the code of Check,
+// and a re-vote that is not due (CodeRevote).
 //
 // Offices are settled from the highest down, because a lower one depends on who has a higher one:
 //
-//   - Elected is who has more than half of those who take part (art. 19), void and blank ballots included; on a second ballot a third of
+//   - A person is elected with the votes of more than half of those who take part (art. 19), void and blank ballots included; on a second ballot a third of
 //     the ballots cast is enough. With more such people than seats, those with more votes go first.
 //   - A woman belongs on the committee (art. 8). With none in a higher office, the woman with the most votes comes first among the
 //     members; with none elected, one seat is kept for a second ballot among women (四川 art. 32).

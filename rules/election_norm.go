@@ -2,8 +2,8 @@ package rules
 
 import "fmt"
 
-// ElectionTest is one comparison of a count, with both sides: whoever reads a stored result can do it again. It passes when Part reaches
-// the ratio of Whole.
+// ElectionTest is one threshold comparison of a count. It keeps both operands, so that a stored result can be rechecked. It passes when Part
+// reaches the ratio of Whole.
 type ElectionTest struct {
 	Rule    string `json:"rule"`            // stable, such as rcl2025.elected
 	Article string `json:"article"`         // where it comes from, in Chinese
@@ -14,7 +14,7 @@ type ElectionTest struct {
 	Pass bool `json:"pass"`
 }
 
-// String says in Chinese what was compared: 750/1,500，须超过 1/2，未达到.
+// String describes the comparison in Chinese: 750/1,500，须超过 1/2，未达到.
 func (t ElectionTest) String() string {
 	verdict := "未达到"
 	if t.Pass {

@@ -118,7 +118,7 @@ func theOne(of people, fits func(people) bool) people {
 	return found
 }
 
-// wins tells whether the set s has the seats.
+// wins reports whether the set s has the seats.
 func (p poll) wins(s, passed people, seats int, woman bool, beats func(i, j int) bool) bool {
 	before := func(s, others people) bool {
 		for i := range 8 {

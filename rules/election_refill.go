@@ -6,10 +6,10 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Short tells whether a contest has too few candidates: there must be more than seats (art. 18).
+// Short reports whether a contest has too few candidates: there must be more than seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill brings a second or repeated ballot up to date with the list of candidates as it stands now. Those who have withdrawn leave it. A contest with
+// Refill updates a second or repeated ballot from the current list of candidates. Those who have withdrawn leave it. A contest with
 // too few candidates gets everybody on the list who stands for its office and can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
@@ -37,7 +37,7 @@ func (e Election) Refill(list Election) Election {
 	return e
 }
 
-// eligible tells whether somebody can still be elected to an office on a second ballot.
+// eligible reports whether somebody can still be elected to an office on a second ballot.
 func (e Election) eligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
 		// Of relatives the one in the higher office stays: who stands for a lower one cannot win.

@@ -1,7 +1,7 @@
 package rules
 
-// TurnoutBasis says who takes part in the voting (参加投票). The law does not: it asks for more than half of the voters to take part, and
-// elects with the votes of more than half of those who do, so that one number serves both.
+// TurnoutBasis selects which number counts as taking part in the voting (参加投票). The law does not define it. It requires more than
+// half of the voters to take part, and elects with the votes of more than half of those who do, so one number serves both.
 type TurnoutBasis string
 
 // The bases, in the order of the choices of the figure turnout_basis.
@@ -22,19 +22,19 @@ func (b TurnoutBasis) of(s CountSheet) int64 {
 	return s.Returned
 }
 
-// ElectionRule is what places may settle about the count of an election.
+// ElectionRule holds the local options for counting an election.
 type ElectionRule struct {
 	Basis TurnoutBasis `json:"basis"`
 	// OvermarkVoidsAll voids the whole ballot when it names too many people for one office; otherwise it is void for that office.
 	OvermarkVoidsAll bool `json:"overmark_voids_all,omitempty"`
 	// DualVoidsAll voids a ballot that names somebody for two offices; otherwise both votes count, each for its office.
 	DualVoidsAll bool `json:"dual_voids_all,omitempty"`
-	// SecondQuorum asks a second ballot for the turnout of the first.
+	// SecondQuorum requires the same turnout of a second ballot as of the first.
 	SecondQuorum bool `json:"second_quorum,omitempty"`
 	// MarginHead and MarginMembers are how many candidates more than seats there may be (差额).
 	MarginHead    int64 `json:"margin_head"`
 	MarginMembers int64 `json:"margin_members"`
-	// Least and Most are the bounds of a committee (art. 8).
+	// Least and Most are the minimum and maximum size of a committee (art. 8).
 	Least int64 `json:"least"`
 	Most  int64 `json:"most"`
 }
@@ -47,8 +47,8 @@ func (r ElectionRule) margin(o Office) int64 {
 	return r.MarginMembers
 }
 
-// NewElectionRule reads the rule from the figures of a pack of elections, as Pack.Values gives them or a case has kept them. It refuses
-// a figure that is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
+// NewElectionRule builds the rule from the figures of an election pack, as returned by Pack.Values or stored with a case. It refuses a
+// figure that is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
 func NewElectionRule(figures map[string]int64) (ElectionRule, error) {
 	f := figureReader{figures: figures}
 	r := ElectionRule{

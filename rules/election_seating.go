@@ -32,7 +32,7 @@ func (c *seating) sits(name string) bool {
 	return slices.ContainsFunc(c.seated, func(s Seated) bool { return s.Name == name })
 }
 
-// barred tells whether somebody cannot sit: his election is void, or a close relative sits already. Who sat before a by-election keeps
+// barred reports whether somebody cannot sit: his election is void, or a close relative sits already. Who sat before a by-election keeps
 // his seat, whatever office a relative would be elected to.
 func (c *seating) barred(name string) bool {
 	related := func(s Seated) bool { return c.e.related(name, s.Name) }
@@ -40,14 +40,14 @@ func (c *seating) barred(name string) bool {
 		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && related(s) })
 }
 
-// ineligible tells whether it was known before this ballot that somebody cannot sit, so that he takes no place in the order of votes.
+// ineligible reports whether it was known before this ballot that somebody cannot sit, so that he takes no place in the order of votes.
 func (c *seating) ineligible(name string) bool {
 	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
 		return c.e.related(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
 	})
 }
 
-// hasWoman tells whether a woman sits on the committee.
+// hasWoman reports whether a woman sits on the committee.
 func (c *seating) hasWoman() bool {
 	return slices.ContainsFunc(c.seated, c.e.woman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.woman(s) })
 }

@@ -3,10 +3,10 @@ package rules
 import "slices"
 
 // SecondBallot returns the second ballot (另行选举) for the seats that a result leaves open: those with the most votes of all who have no
-// seat stand again, by as many more than the seats as before (四川 art. 35). Of equal votes at the end of the list all stand. With no woman
-// on the committee one seat is a contest of its own. ok is false when no seat is open or the result is not settled.
+// seat stand again, by as many more than the seats as before (四川 art. 35). Of equal votes at the end of the list all stand. With no
+// woman on the committee one seat is a contest of its own. ok is false when no seat is open or the result is not settled.
 //
-// Faults tells where there are too few people left to stand, so that new nominations are needed.
+// Faults reports where there are too few people left to stand, so that new nominations are needed.
 func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	if r.State != ElectionValid || r.Revote != nil {
 		return Election{}, false

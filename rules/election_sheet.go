@@ -7,17 +7,17 @@ import (
 	"strings"
 )
 
-// CountSheet is what was counted of one ballot (计票单): at one polling station, or everywhere.
+// CountSheet holds the counts of one ballot (计票单), for one polling station or for all.
 type CountSheet struct {
-	// SignedIn is who signed for a ballot, agents for each of their principals; 0 where nobody counts signatures. At a Party meeting it is
-	// who came and may vote (实到会).
+	// SignedIn is the number who signed for a ballot, counting an agent once for each principal; 0 where signatures are not counted. At a Party
+	// meeting it is the number present who may vote (实到会).
 	SignedIn int64         `json:"signed_in,omitempty"`
 	Issued   int64         `json:"issued"`
 	Returned int64         `json:"returned"` // out of the boxes, void ones included
 	Offices  []OfficeCount `json:"offices"`
 }
 
-// OfficeCount is what the returned ballots say about one office. Void and blank ballots elect nobody and are cast all the same.
+// OfficeCount holds the counts for one office. Void and blank ballots elect nobody but count as cast.
 type OfficeCount struct {
 	Office Office  `json:"office"`
 	Void   int64   `json:"void,omitempty"`  // more names than seats, or not to be read
@@ -25,7 +25,7 @@ type OfficeCount struct {
 	Votes  []Votes `json:"votes"`
 }
 
-// Votes are what the valid ballots say about one person for one office. Only votes for him elect.
+// Votes are the valid votes on one person for one office. Only For counts towards election.
 type Votes struct {
 	Name    string `json:"name"`
 	For     int64  `json:"for"`
@@ -33,13 +33,13 @@ type Votes struct {
 	Abstain int64  `json:"abstain,omitempty"`
 }
 
-// Fault is what is wrong with a count sheet or with the candidates of an election.
+// Fault is a validation error in a count sheet or in the candidates of an election.
 type Fault struct {
 	Code   string `json:"code"`
 	Office Office `json:"office,omitempty"`
 	Name   string `json:"name,omitempty"`
 	Text   string `json:"text"` // in Chinese, with the article
-	// Voids marks numbers that can be right, and then void the vote. All others are mistakes of whoever wrote them down.
+	// Voids marks numbers that may be correct, and then void the vote. All other faults are recording errors.
 	Voids bool `json:"voids,omitempty"`
 }
 
@@ -70,7 +70,7 @@ func (f faults) refusal() error {
 // largestCount is more than any community has voters. Below it no sum or product of counts overflows.
 const largestCount = 1_000_000_000
 
-// Check finds what cannot be on a count sheet of this ballot, and what voids the vote.
+// Check validates a count sheet against this ballot. It returns impossible numbers and those that void the vote.
 func (e Election) Check(s CountSheet) []Fault {
 	if r, ok := e.recall(); ok {
 		return r.check(s)
@@ -159,7 +159,7 @@ func (k sheetCheck) office(f *faults, c Contest, o OfficeCount, returned int64) 
 	}
 }
 
-// plausible tells whether every number is one that a community can have.
+// plausible reports whether every number is one that a community can have.
 func (s CountSheet) plausible() bool {
 	ok := func(n ...int64) bool { return slices.Min(n) >= 0 && slices.Max(n) <= largestCount }
 	if !ok(s.SignedIn, s.Issued, s.Returned) {

@@ -8,12 +8,12 @@ import (
 
 func list(names []string) string { return strings.Join(names, "、") }
 
-// String says in Chinese who votes again.
+// String describes the re-vote in Chinese.
 func (r Revote) String() string {
 	return fmt.Sprintf("%s：%s得票相同，须重新投票，得票多的当选。", r.Office.Label(), list(r.Names))
 }
 
-// String says in Chinese what was decided about the office: 委员应选 3 人：甲、乙当选，缺 1 人。
+// String describes the office's result in Chinese: 委员应选 3 人：甲、乙当选，缺 1 人。
 func (r OfficeResult) String() string {
 	text := fmt.Sprintf("%s应选 %d 人：", r.Office.Label(), r.Seats)
 	if len(r.Elected) == 0 {
@@ -48,7 +48,7 @@ func (r OfficeResult) String() string {
 // voidText is what comes of more ballots than were given out.
 const voidText = "收回的选票多于发出的选票，投票无效，须重新投票（" + lawSichuan + "第三十条）。"
 
-// String says the result in Chinese, for the minutes and the notice.
+// String describes the result in Chinese, for the minutes and the notice.
 func (r ElectionResult) String() string {
 	if len(r.Offices) == 1 && r.Offices[0].Office == Recalled {
 		return r.recalled()

@@ -68,7 +68,7 @@ const (
 	CodeTerm            = "rules.term_too_long"
 )
 
-// Error is a refusal of this package: a stable code and a Chinese sentence.
+// Error is this package's validation error: a stable code and a Chinese message.
 type Error struct {
 	Code string `json:"code"`
 	Text string `json:"text"`
@@ -80,7 +80,7 @@ func (e *Error) Error() string { return e.Text }
 // ErrorCode returns the stable code, for callers that know only the interface.
 func (e *Error) ErrorCode() string { return e.Code }
 
-// Is tells whether target is an Error with the same code.
+// Is reports whether target is an Error with the same code.
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code

@@ -2,8 +2,8 @@ package rules
 
 import "math/big"
 
-// Spread gives a budget to ranked proposals (公益创投): each gets what it asks for, the best first, until one is not good enough or asks for
-// more than is left. Nobody behind that one gets anything: whoever scored better goes first. The sums stand at the places of the ranking.
+// Spread allocates a budget to ranked proposals (公益创投). In order of rank each gets what it asks for, until one scores below pass or
+// asks for more than is left. Those ranked after it get nothing, since a better score has priority. The amounts are indexed like ranked.
 func Spread(ranked []Scored, budget, pass int64) []int64 {
 	sums := make([]int64, len(ranked))
 	for i, r := range ranked {
@@ -16,7 +16,7 @@ func Spread(ranked []Scored, budget, pass int64) []int64 {
 	return sums
 }
 
-// Reaches tells whether a total is at least so many points, exactly.
+// Reaches reports whether the exact total is at least the given points.
 func (s Scored) Reaches(points int64) bool {
 	total, ok := new(big.Rat).SetString(s.Total)
 	return ok && total.Cmp(big.NewRat(points, 1)) >= 0

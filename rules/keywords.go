@@ -25,8 +25,8 @@ var common = []string{
 	"引导", "动员", "征收", "收费", "创建", "迎检", "值守", "报告", "公开", "公示", "会签", "签字",
 }
 
-// Keywords proposes the words by which a matter is found to be the one that the title of an item names: 下载率 for 「下载率指标」,
-// 城管执法 for 「不得要求社区参与城管执法」. It proposes nothing for a title made of words that ordinary work is made of.
+// Keywords derives from an item's title the keywords by which matters are matched to it: 下载率 for 「下载率指标」, 城管执法 for
+// 「不得要求社区参与城管执法」. It returns none for a title made only of common words.
 func Keywords(title string) []string {
 	var out []string
 	for _, piece := range pieces(title) {
@@ -117,13 +117,13 @@ func measures(word string) []string {
 	return out
 }
 
-// isMeasure tells whether a word ends as a measure does.
+// isMeasure reports whether a word ends as a measure does.
 func isMeasure(word string) bool {
 	last, _ := utf8.DecodeLastRuneInString(word)
 	return utf8.RuneCountInString(word) >= 3 && strings.ContainsRune(measureEnds, last)
 }
 
-// asked tells whether a text sets a target for a measure under another name: 下载量不低于 500, or 下载 APP 达到 80%, for 下载率.
+// asked reports whether a text sets a target for a measure under another name: 下载量不低于 500, or 下载 APP 达到 80%, for 下载率.
 func asked(parts []string, measure string) bool {
 	_, size := utf8.DecodeLastRuneInString(measure)
 	return found(parts, measure[:len(measure)-size], func(rest string) bool {
@@ -154,8 +154,8 @@ func startsWithNumber(text string) bool {
 	return len(rest) < len(text) && !strings.HasPrefix(rest, "岁") && !strings.HasPrefix(rest, "周岁")
 }
 
-// Likeness says how much two titles have in common, from 0 to 100: twice the shared two-character groups among all of both. Groups
-// that say nothing, and numbers such as a year, do not count.
+// Likeness returns the similarity of two titles from 0 to 100: the Dice coefficient of their character bigrams. Common bigrams and
+// numbers such as a year are ignored.
 func Likeness(a, b string) int {
 	own, other := telling(a), telling(b)
 	if len(own)+len(other) == 0 {

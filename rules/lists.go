@@ -29,7 +29,7 @@ type Item struct {
 	Part       string   `json:"part"`       // what the community does
 	Frequency  string   `json:"frequency"`
 	Basis      string   `json:"basis"`
-	// Keywords decide alone: a matter that contains one of them matches the item.
+	// Keywords are sufficient on their own: a matter that contains one of them matches the item.
 	Keywords []string `json:"keywords"`
 	// ValidUntil is the last day of an item admitted for a time, as 2006-01-02.
 	ValidUntil *string `json:"valid_until,omitempty"`

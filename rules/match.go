@@ -12,8 +12,7 @@ type Hit struct {
 	Item Item `json:"item"`
 	// Score orders hits: 100 for every keyword plus the Overlap.
 	Score int `json:"score"`
-	// Overlap is the part of the title's two-character groups that the matter
-	// contains, from 0 to 100.
+	// Overlap is the percentage of the title's character bigrams that the matter contains.
 	Overlap int `json:"overlap"`
 	// Words are the matched words, as the item writes them, to be shown to the
 	// person who is told "already on the list" or "on the negative list".
@@ -118,7 +117,7 @@ func forbidden(item Item) []string {
 	return words
 }
 
-// affirmed tells whether the runs, joined, contain key at least once without a
+// affirmed reports whether the runs, joined, contain key at least once without a
 // negation directly before it.
 func affirmed(parts []string, key string) bool {
 	last, _ := utf8.DecodeLastRuneInString(key)
@@ -128,7 +127,7 @@ func affirmed(parts []string, key string) bool {
 	})
 }
 
-// found tells whether the runs, joined, contain key at least once without a negation
+// found reports whether the runs, joined, contain key at least once without a negation
 // directly before it, and with what is wanted after it. A negation at the end of
 // another run does not count: otherwise "费用不含。" would hide the sentence after it.
 func found(parts []string, key string, wanted func(after string) bool) bool {

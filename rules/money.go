@@ -9,10 +9,10 @@ import (
 // typedYuan is a sum after its signs were made half-width: digits that are grouped in threes or not at all, decimals, and a unit.
 var typedYuan = regexp.MustCompile(`^¥? ?([1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?: \d{3})+|\d+)(?:\.(\d*))? ?(万|亿)? ?元?$`)
 
-// ReadYuan reads a sum in yuan as people type it, and returns fen: 960,000.50, ９６００元, 12万, 1.5万元. It refuses with CodeMoney
-// what can be read in two ways (1200,50), what is finer than a fen, and more than 1 billion yuan. Zero is a sum.
+// ReadYuan parses an amount in yuan as people type it and returns fen: 960,000.50, ９６００元, 12万, 1.5万元. It refuses with
+// CodeMoney an ambiguous amount (1200,50), fractions of a fen, and more than 1 billion yuan. Zero is valid.
 //
-// The console has the same reader; both are tested with testdata/money.json.
+// The console has the same parser; both are tested with testdata/money.json.
 func ReadYuan(typed string) (fen int64, err error) {
 	m := typedYuan.FindStringSubmatch(strings.Join(strings.Fields(strings.Map(halfWidth, typed)), " "))
 	if m == nil {

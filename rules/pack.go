@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// Confidence says how well a figure is known.
+// Confidence says how well a figure's source was verified.
 type Confidence string
 
 // The confidence tags.
@@ -27,7 +27,7 @@ const (
 	Default     Confidence = "D" // a product default, not a legal rule
 )
 
-// NeedsConfirmation tells whether an administrator must confirm the figure locally
+// NeedsConfirmation reports whether an administrator must confirm the figure locally
 // before it is relied on.
 func (c Confidence) NeedsConfirmation() bool { return c == FromMemory || c == Default }
 
@@ -50,7 +50,7 @@ const (
 	UnitYuan    = "yuan"
 	UnitFlag    = "flag"   // 1 for yes, 0 for no
 	UnitStated  = "stated" // no figure: what the application states is the limit
-	UnitChoice  = "choice" // the place of the choice in Choices, from 0
+	UnitChoice  = "choice" // index into Choices
 )
 
 // Figure is one legal figure of a pack.
@@ -59,13 +59,13 @@ type Figure struct {
 	Value  int64  `json:"value"`
 	Unit   string `json:"unit"`
 	Source Source `json:"source"`
-	Fixed  bool   `json:"fixed"` // set by law: no place may change it
+	Fixed  bool   `json:"fixed"` // set by law: no locality may change it
 	Title  string `json:"title"` // in Chinese, for screens
-	// Choices are what a figure of UnitChoice chooses from, in Chinese. Cases keep the place of a choice: new ones go to the end.
+	// Choices are the options of a UnitChoice figure, in Chinese. Cases store the index, so new options must be appended.
 	Choices []string `json:"choices,omitempty"`
 }
 
-// Override is the record of a figure changed by a place.
+// Override records a local change of a figure.
 type Override struct {
 	Pack   string    `json:"pack"`
 	Key    string    `json:"key"`
@@ -76,15 +76,14 @@ type Override struct {
 	At     time.Time `json:"at"`
 }
 
-// Pack is a rule pack (规则包): the figures of one procedure in one place. A pack
-// is a value; Override returns a changed copy.
+// Pack is a rule pack (规则包): the figures of one procedure in one locality. A pack is a value; Override returns a changed copy.
 type Pack struct {
 	ID      string            `json:"id"`
 	Base    string            `json:"base,omitempty"` // the pack whose figures are included
 	Version string            `json:"version"`
 	Name    string            `json:"name"`
 	Figures map[string]Figure `json:"figures"`
-	// Overrides lists the changes made by the place, in order.
+	// Overrides lists the local changes, in order.
 	Overrides []Override `json:"overrides,omitempty"`
 }
 
@@ -129,7 +128,7 @@ func parseEmbedded(id string) (Pack, error) {
 	return Parse(raw)
 }
 
-// Parse reads a pack from its file. Its base is an embedded one.
+// Parse parses a pack file. Its base must be an embedded pack.
 func Parse(raw []byte) (Pack, error) {
 	p, err := parsePack(raw)
 	if err != nil || p.Base == "" {
@@ -259,7 +258,7 @@ type Change struct {
 	At     time.Time
 }
 
-// Values returns the figures by their keys, as a case keeps them.
+// Values returns the figures by key, in the form stored with a case.
 func (p Pack) Values() map[string]int64 {
 	values := make(map[string]int64, len(p.Figures))
 	for key, f := range p.Figures {
@@ -268,7 +267,7 @@ func (p Pack) Values() map[string]int64 {
 	return values
 }
 
-// WithValues returns a copy of p with the values that a case has kept. Sources and titles are those of p; what p does not know is left out.
+// WithValues returns a copy of p with the values stored with a case. Sources and titles are those of p; unknown keys are ignored.
 func (p Pack) WithValues(values map[string]int64) Pack {
 	p.Figures = maps.Clone(p.Figures)
 	for key, f := range p.Figures {

@@ -11,7 +11,8 @@ const (
 // PartyMember is a seat on the committee of a Party organisation.
 const PartyMember Office = "party_member"
 
-// MajorityBase says of whom a winner needs more than half. Those who pass on the regulation disagree, so that a place settles it once.
+// MajorityBase selects the number of which a winner needs more than half. Secondary sources of the regulation disagree, so each locality chooses
+// once.
 type MajorityBase string
 
 // The bases, in the order of the choices of the figure majority_base.
@@ -23,14 +24,14 @@ const (
 	MajorityPresent MajorityBase = "present" // 实到会
 )
 
-// PartyRule is what places settle about a Party election.
+// PartyRule holds the local options for a Party election.
 type PartyRule struct {
 	Base MajorityBase `json:"base"`
 	// QuorumExceeds asks for more than four fifths, as the rules of 1990 did. Exactly four fifths are enough otherwise.
 	QuorumExceeds bool `json:"quorum_exceeds,omitempty"`
 }
 
-// NewPartyRule reads the rule from the figures of a pack of Party elections.
+// NewPartyRule builds the rule from the figures of a Party election pack.
 func NewPartyRule(figures map[string]int64) (PartyRule, error) {
 	f := figureReader{figures: figures}
 	r := PartyRule{
@@ -51,7 +52,7 @@ type PartyElection struct {
 	Leaders bool `json:"leaders,omitempty"`
 }
 
-// PartyResult is what the meeting has decided.
+// PartyResult is the result of a Party election.
 type PartyResult struct {
 	State ElectionState `json:"state"`
 	// Exact marks a quorum of exactly four fifths: say so in the minutes, as old rules asked for more.
@@ -97,7 +98,7 @@ func PartyCandidates(seats int64) int64 {
 	return seats + more
 }
 
-// Faults finds what the regulation forbids in the number of candidates, before the ballots are printed.
+// Faults returns the violations of the regulation in the number of candidates. Call it before the ballots are printed.
 func (e PartyElection) Faults() []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{faultOf(err)}
@@ -119,7 +120,7 @@ func (e PartyElection) sheetCheck() sheetCheck {
 	}
 }
 
-// Check finds what cannot be on the count sheet of this election, and what voids the vote.
+// Check validates a count sheet against this election. It returns impossible numbers and those that void the vote.
 func (e PartyElection) Check(s CountSheet) []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{faultOf(err)}
@@ -214,8 +215,7 @@ func (e PartyElection) passed(s CountSheet, r *PartyResult) (elected, confirm []
 	return elected, confirm
 }
 
-// FewerSeats tells whether those who vote agree to elect fewer people than planned when too few have passed: half of them are enough
-// (半数以上).
+// FewerSeats tests whether those who vote agree to elect fewer people than planned when too few have passed: half of them are enough (半数以上).
 func FewerSeats(agree, electors int64) ElectionTest { return normPartyFewer.test("", agree, electors) }
 
 // BranchDecision judges an ordinary decision of a Party branch, which is no election: half of the members come, and more than half of all

@@ -8,7 +8,7 @@ type Petition struct {
 	All    Weight `json:"all"`
 }
 
-// PetitionVerdict is whether a petition is carried by enough owners.
+// PetitionVerdict says whether enough owners support a petition.
 type PetitionVerdict struct {
 	Heads bool   // enough of the owners
 	Area  bool   // enough of the area
@@ -16,8 +16,8 @@ type PetitionVerdict struct {
 	Text  string // the figures in Chinese, with what is wanted
 }
 
-// Judge compares both shares with one fifth (业主大会和业主委员会指导规则: 占总人数和专有部分面积 20% 以上), exactly. either: one of the two is
-// enough, as 四川 has it. It refuses numbers that no petition can have with CodePetition.
+// Judge compares both shares with one fifth (业主大会和业主委员会指导规则: 占总人数和专有部分面积 20% 以上), exactly.
+// either: one of the two is enough, as 四川 has it. It refuses impossible numbers with CodePetition.
 func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	for _, m := range []struct {
 		name        string
@@ -51,7 +51,7 @@ func reached(met bool) string {
 	return "不足 20%"
 }
 
-// String says who signed, for a notice: 18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）.
+// String formats the signers for a notice: 18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）.
 func (p Petition) String() string {
 	return fmt.Sprintf("%s 人（全体 %s 人）、%s 平方米（全体 %s 平方米）",
 		grouped(p.Signed.Heads), grouped(p.All.Heads), squareMetres(p.Signed.Area), squareMetres(p.All.Area))

@@ -17,7 +17,7 @@ func (k PurchaseKind) Label() string {
 	return map[PurchaseKind]string{Services: "服务", Goods: "货物", Works: "工程"}[k]
 }
 
-// Channel is the way in which something is bought (采购方式).
+// Channel is a procurement method (采购方式).
 type Channel string
 
 // The channels.
@@ -51,7 +51,7 @@ const (
 // largestFen is 1 billion yuan, more than any community service costs. Below it no sum or product of amounts overflows.
 const largestFen = 1_000_000_000_00
 
-// CheckMoney refuses an amount of fen that nothing can cost: none at all, less than nothing, or more than 1 billion yuan. what names it in Chinese.
+// CheckMoney refuses an amount in fen that is zero, negative or above 1 billion yuan. what is its Chinese name in the message.
 func CheckMoney(what string, fen int64) error {
 	if fen <= 0 || fen > largestFen {
 		return refuse(CodeMoney, "%s须大于 0，且不超过 %s 元", what, Yuan(largestFen))
@@ -59,7 +59,7 @@ func CheckMoney(what string, fen int64) error {
 	return nil
 }
 
-// Yuan writes fen as yuan without any rounding: 960000 → 9,600.00.
+// Yuan formats fen as yuan without any rounding: 960000 → 9,600.00.
 func Yuan(fen int64) string {
 	if fen < 0 { // the lowest number has no opposite, its parts have
 		return fmt.Sprintf("-%s.%02d", grouped(-(fen / 100)), -(fen % 100))
@@ -70,12 +70,12 @@ func Yuan(fen int64) string {
 // percent is the share of p in a hundred, and whatever is more.
 func percent(p int64) Ratio { return Ratio{Num: p, Den: 100} }
 
-// over tells whether part is more than p percent of whole.
+// over reports whether part is more than p percent of whole.
 func over(p, part, whole int64) bool {
 	return Ratio{Num: p, Den: 100, Strict: true}.OK(part, whole)
 }
 
-// PurchaseRule is what law and the place have settled about purchases: percentages, people and amounts.
+// PurchaseRule holds the legal and local figures for purchases: percentages, numbers of people and amounts.
 type PurchaseRule struct {
 	TenderWeight, TalksWeight, TalksWeightMost int64 // of the price among 100 points
 	SmallLeast, SmallMost                      int64 // deduction from offers of small firms, in percent
@@ -95,7 +95,8 @@ type PurchaseRule struct {
 	ReserveShare, ReserveSmall int64 // percent
 }
 
-// NewPurchaseRule reads the rule from the figures of the pack purchase, as Pack.Values gives them or a case has kept them. It refuses a figure that is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
+// NewPurchaseRule builds the rule from the figures of the pack purchase, as returned by Pack.Values or stored with a case. It refuses a figure that
+// is missing (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue).
 func NewPurchaseRule(figures map[string]int64) (PurchaseRule, error) {
 	f := figureReader{figures: figures}
 	r := PurchaseRule{

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/identity"
 )
 
-// Purchase is something that is to be bought, with what was bought of the same item.
+// Purchase describes a planned purchase, as input to ChooseChannel.
 type Purchase struct {
 	Item   string       `json:"item"` // 品目
 	Kind   PurchaseKind `json:"kind"`
@@ -19,7 +19,7 @@ type Purchase struct {
 	BudgetYear int `json:"budget_year,omitempty"`
 	// InCatalogue: the item stands in the catalogue of what an agency buys for everybody (集中采购目录).
 	InCatalogue bool `json:"in_catalogue,omitempty"`
-	// Approved: the finance department of the city has admitted another way than a public tender.
+	// Approved: the finance department of the city has approved a method other than a public tender.
 	Approved bool `json:"approved,omitempty"`
 }
 
@@ -36,7 +36,7 @@ type Bought struct {
 	Approved bool `json:"approved,omitempty"`
 }
 
-// ChannelChoice is in which ways a purchase may be made, and why.
+// ChannelChoice lists the procurement methods allowed for a purchase, with the reason.
 type ChannelChoice struct {
 	Limits Limits `json:"limits"`
 	// Total is the budget with that of the same item in the same fiscal year.
@@ -48,8 +48,8 @@ type ChannelChoice struct {
 	Article string    `json:"article"`
 }
 
-// ChooseChannel tells in which ways p may be bought. Several purchases of one item in one fiscal year count as one, so that nobody stays below
-// a limit by splitting (化整为零): the law forbids it for what must be tendered, and a sum that just reaches the figure counts as reaching it.
+// ChooseChannel returns the procurement methods allowed for p. Several purchases of one item in one fiscal year count as one, so that nobody stays
+// below a limit by splitting (化整为零): the law forbids it for what must be tendered, and a sum that just reaches the figure counts as reaching it.
 func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error) {
 	if err := p.check(); err != nil {
 		return ChannelChoice{}, err
@@ -102,7 +102,7 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	return c, nil
 }
 
-// Check refuses a channel that is not open, and says whether it is the sum that closes it.
+// Check refuses a channel that is not allowed. The code is CodePurchaseSplit if earlier purchases were added to the budget.
 func (c ChannelChoice) Check(wanted Channel) error {
 	switch {
 	case wanted.Label() == "":
@@ -136,21 +136,21 @@ func (p Purchase) check() error {
 	return CheckMoney("采购预算", p.Budget)
 }
 
-// splits tells whether b and p count as one. What was tendered, or admitted by the finance department, evades nothing.
+// splits reports whether b and p count as one. What was tendered, or admitted by the finance department, evades nothing.
 func (b Bought) splits(p Purchase) bool {
 	year, err := yearOf(b.Day)
 	now, _ := yearOf(p.Day)
 	return err == nil && max(year, b.BudgetYear) == max(now, p.BudgetYear) && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
 }
 
-// Reserve is what of a purchase is kept for small and medium firms (预留份额), in fen.
+// Reserve is the part of a purchase set aside for small and medium firms (预留份额), in fen.
 type Reserve struct {
 	All   bool  `json:"all"`   // the whole purchase
 	Least int64 `json:"least"` // for small and medium firms together
 	Small int64 `json:"small"` // of it for small and micro firms
 }
 
-// Reserve tells what must be kept for small and medium firms when the service suits them. Below the purchase limit nothing must be.
+// Reserve returns what must be set aside for small and medium firms when the service suits them. Below the purchase limit that is nothing.
 func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	switch {
 	case budget < l.Limit*100:
@@ -162,7 +162,7 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	return Reserve{Least: least, Small: percent(r.ReserveSmall).Least(least)}
 }
 
-// CheckReserve refuses a purchase that keeps too little for small and medium firms. why names the reason for which one stays open to all, such
+// CheckReserve refuses a purchase that sets aside too little for small and medium firms. why names the reason for which one stays open to all, such
 // as a policy that gives it to social organisations first (政府采购促进中小企业发展管理办法 art. 6).
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
@@ -178,7 +178,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 	return refuse(CodeReserve, "至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）", Yuan(want.Least), Yuan(want.Small), lawSmall)
 }
 
-// CheckReserved refuses to go on with a purchase for small and medium firms alone (专门面向中小企业) when fewer than three of them fit.
+// CheckReserved refuses to go on with a purchase for small and medium firms alone (专门面向中小企业) when fewer than three of them qualify.
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
 		return refuse(CodeSuppliers, "专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）", n, r.Suppliers, lawSmall)
@@ -186,8 +186,8 @@ func (r PurchaseRule) CheckReserved(n int64) error {
 	return nil
 }
 
-// CheckSuppliers refuses to go on with too few suppliers who fit. Talks about a service for the public go on with two, and so do negotiations
-// that the finance department has admitted after a tender with two bidders (leftOver).
+// CheckSuppliers refuses to go on with too few qualified suppliers. Talks about a service for the public go on with two, and so do negotiations that
+// the finance department has approved after a tender with two bidders (leftOver).
 func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	least, article := r.Suppliers, lawProcurement+"第三十六条、"+lawTenders+"第四十三条"
 	switch c {

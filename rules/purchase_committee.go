@@ -17,7 +17,7 @@ type Assessor struct {
 	Ties []string `json:"ties,omitempty"`
 }
 
-// Committee is who judges the offers of a purchase.
+// Committee is the body that evaluates the offers of a purchase.
 type Committee struct {
 	Channel Channel `json:"channel"`
 	Budget  int64   `json:"budget"` // fen
@@ -28,7 +28,7 @@ type Committee struct {
 	Members []Assessor `json:"members"`
 }
 
-// CommitteeSize returns how many people must judge at least, with the article. It is 0 where nobody has to.
+// CommitteeSize returns the minimum number of evaluators and the article that requires it. It is 0 where no committee is required.
 func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	switch {
 	case c.Channel == Tender && (c.Weighty || c.Budget >= r.CommitteeLargeFrom):
@@ -43,8 +43,8 @@ func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	return r.Group, lawOtherways + "第七条"
 }
 
-// CheckCommittee finds what is wrong with the members: too few, an even number, fewer than two thirds experts, or somebody who must withdraw.
-// A tie to a name that resembles that of a supplier counts until it is stated more exactly.
+// CheckCommittee validates the members and returns the faults: too few, an even number, fewer than two thirds experts, or somebody who must be
+// recused. A tie to a name that resembles that of a supplier counts until it is stated more exactly.
 func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	var f faults
 	least, article := r.CommitteeSize(c)

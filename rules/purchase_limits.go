@@ -15,7 +15,7 @@ const (
 	CountyLevel   Level = "county"
 )
 
-// Limits are the amounts from which a purchase leaves the buyer's own hands, in one province from one day on.
+// Limits are the procurement thresholds of one province from one day on.
 type Limits struct {
 	Province  string       `json:"province"` // empty: the national guide, for provinces whose own figures are not here
 	Level     Level        `json:"level"`
@@ -39,8 +39,8 @@ func PurchaseLimits() ([]Limits, error) {
 	return all, nil
 }
 
-// FindLimits returns those of a province, a level and a kind that are in force on a day (2006-01-02): the province's own, else the national
-// guide. It refuses when there are none.
+// FindLimits returns the limits of a province, a level and a kind that are in force on a day (2006-01-02): the province's own, else the
+// national guide. It refuses when there are none.
 func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, day string) (Limits, error) {
 	if _, err := yearOf(day); err != nil {
 		return Limits{}, err

@@ -38,8 +38,8 @@ type LowOffer struct {
 	Text    string `json:"text"`            // what it asks of the bidder, in Chinese
 }
 
-// Review finds the offers that must be explained before anybody is scored. It takes them as made, without any deduction; 低于 leaves out the
-// share itself. ceiling is the highest price, or the budget, in fen. doubts are offers that the committee thinks too low for good work, with
+// Review returns the offers that must be explained before anybody is scored. It takes them as made, without any deduction; 低于 excludes the
+// threshold itself. ceiling is the highest price, or the budget, in fen. doubts are offers that the committee thinks too low for good work, with
 // its reason.
 func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string) ([]LowOffer, error) {
 	if err := checkOffers(offers); err != nil {
@@ -93,7 +93,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 	return found, nil
 }
 
-// LowAnswer is how the committee has judged the explanation of a low offer.
+// LowAnswer is the committee's decision on the explanation of a low offer.
 type LowAnswer struct {
 	Bidder string `json:"bidder"`
 	Proven bool   `json:"proven"` // the price is possible with good and honest work

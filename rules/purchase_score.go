@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Offer is the last price of a bidder whose papers are in order.
+// Offer is the final price of a bidder whose documents passed the review.
 type Offer struct {
 	Bidder string `json:"bidder"`
 	Fen    int64  `json:"fen"`
@@ -29,8 +29,8 @@ type Scored struct {
 }
 
 // Rank scores the offers and puts them in order: the highest total first, of equal totals the lower offer, and equal ranks where both are
-// equal (令87 art. 57). other are the points beside the price, as Average gives them. The lowest evaluated price has full marks; no offer is
-// left out to find it.
+// equal (令87 art. 57). other are the non-price points, as returned by Average. The lowest evaluated price has full marks; no offer is left
+// out to find it.
 func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err

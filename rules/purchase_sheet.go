@@ -9,15 +9,15 @@ import (
 // fullMarks are 100 points. Points are counted in hundredths.
 const fullMarks = 100_00
 
-// Criterion is one line of a score table beside the price.
+// Criterion is one non-price line of a score table.
 type Criterion struct {
 	Name string `json:"name"`
 	Most int64  `json:"most"` // hundredths of a point
-	// Objective marks follow from a paper: all experts must give the same.
+	// Objective marks follow from documents: all experts must give the same.
 	Objective bool `json:"objective,omitempty"`
 }
 
-// Scoring is what the purchase document says about the scores (评审办法).
+// Scoring is the scoring method set by the purchase document (评审办法).
 type Scoring struct {
 	Channel  Channel     `json:"channel"`
 	Price    int64       `json:"price"` // weight of the price, in hundredths of a point
@@ -29,7 +29,7 @@ type Scoring struct {
 	Rounded bool `json:"rounded,omitempty"`
 }
 
-// CheckScoring refuses a document whose weights do not make 100 points, or that the law does not admit.
+// CheckScoring refuses a document whose weights do not add up to 100 points, or that the law does not allow.
 func (r PurchaseRule) CheckScoring(s Scoring) error {
 	sum, err := s.sum("（" + lawTenders + "第五十五条）")
 	if err != nil {
@@ -52,7 +52,7 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	return r.CheckDeduction(s)
 }
 
-// CheckDeduction refuses a deduction from the price of small and micro firms that the law does not admit, also where nobody gives points.
+// CheckDeduction refuses a deduction from the price of small and micro firms that the law does not allow, also where nobody gives points.
 func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	switch {
 	case s.Reserved && s.Deduction != 0:
@@ -63,7 +63,7 @@ func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	return nil
 }
 
-// CheckTable refuses a score table that no law governs: that of a grant, whose lines make 100 points.
+// CheckTable validates a grant's score table, which no law governs: its lines must add up to 100 points.
 func (s Scoring) CheckTable() error {
 	sum, err := s.sum("")
 	if err == nil && sum != fullMarks {
@@ -95,8 +95,8 @@ type ScoreSheet struct {
 	Total  int64   `json:"total"` // as the expert has added them up
 }
 
-// CheckSheets finds what is wrong with the sheets of a committee: each expert scores each bidder once. These are the mistakes for which
-// scores are seen again (令87 art. 64, 财库〔2014〕214号 art. 32): sums, marks beyond the table, and objective marks that differ.
+// CheckSheets validates a committee's score sheets: each expert scores each bidder once. These are the mistakes for which scores are re-evaluated
+// (令87 art. 64, 财库〔2014〕214号 art. 32): sums, marks beyond the table, and objective marks that differ.
 func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []Fault {
 	var f faults
 	again := "（" + lawTenders + "第六十四条）"
@@ -164,8 +164,7 @@ func (s Scoring) checkObjective(f *faults, sheets []ScoreSheet, again string) {
 	}
 }
 
-// Average returns what the experts have given each bidder beside the price: the mean of their totals, as an exact fraction of points. It
-// refuses sheets with a fault.
+// Average returns each bidder's non-price score: the mean of the experts' totals, as an exact fraction of points. It refuses sheets with a fault.
 func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[string]*big.Rat, error) {
 	if len(experts) == 0 || len(bidders) == 0 {
 		return nil, refuse(CodeScoreSheet, "没有评委或者没有供应商，不能评分")

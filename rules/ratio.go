@@ -34,10 +34,10 @@ var (
 // Unreachable is what Ratio.Least returns when no count passes.
 const Unreachable = math.MaxInt64
 
-// Valid tells whether r is a share: a denominator above 0, a numerator not below 0.
+// Valid reports whether r is a share: a denominator above 0, a numerator not below 0.
 func (r Ratio) Valid() bool { return r.Den > 0 && r.Num >= 0 }
 
-// OK tells whether part of whole reaches the ratio, exactly, by comparing
+// OK reports whether part of whole reaches the ratio, exactly, by comparing
 // part×Den with whole×Num in 128 bits. It is false for an empty whole (nothing can
 // be decided by nobody), for negative numbers and for an invalid ratio.
 func (r Ratio) OK(part, whole int64) bool {
@@ -81,7 +81,7 @@ func (r Ratio) String() string {
 }
 
 // PercentFloor returns part of whole as a percentage with two digits, rounded down:
-// 66.66%. It is for display beside the exact fraction only; no decision may rest on
+// 66.66%. It is for display beside the exact fraction only; no decision may depend on
 // it. It returns a dash when there is no share to show.
 func PercentFloor(part, whole int64) string {
 	if part < 0 || whole <= 0 {

@@ -2,7 +2,7 @@ package rules
 
 import "slices"
 
-// Recalled stands on the count sheet of a recall (罢免) in the place of an office: a vote for somebody is one for his recall.
+// Recalled takes the place of an office on the count sheet of a recall (罢免): a vote for a person is a vote to recall them.
 const Recalled Office = "recalled"
 
 // Recall is the vote on the recall of members of a residents' committee. It is held in the mode in which they were elected (art. 20).
@@ -13,7 +13,7 @@ type Recall struct {
 	Members []string     `json:"members"`
 }
 
-// RecallResult is what the vote has decided.
+// RecallResult is the result of a recall vote.
 type RecallResult struct {
 	State ElectionState  `json:"state"`
 	Tests []ElectionTest `json:"tests"` // of the vote as a whole, then one for each member
@@ -21,8 +21,8 @@ type RecallResult struct {
 	Recalled []string `json:"recalled"`
 }
 
-// Ballot is the vote as the count on paper takes it: those to be recalled stand where the candidates of an election do. Check and Count of
-// an Election know such a ballot.
+// Ballot returns the recall as an Election, for counting on paper: those to be recalled take the place of candidates. Election.Check and
+// Election.Count recognise such a ballot.
 func (r Recall) Ballot() Election {
 	return Election{Mode: r.Mode, Voters: r.Voters, Rule: r.Rule, Contests: []Contest{{Office: Recalled, Seats: int64(len(r.Members)), Candidates: r.Members}}}
 }
@@ -53,7 +53,7 @@ func (r Recall) check(s CountSheet) faults {
 	return f
 }
 
-// Count counts the vote, and refuses a sheet that no vote can have.
+// Count computes the result of the vote. It refuses an impossible sheet.
 func (r Recall) Count(s CountSheet) (RecallResult, error) {
 	if err := r.check(s).refusal(); err != nil {
 		return RecallResult{}, err
@@ -114,8 +114,8 @@ func (r ElectionResult) recalled() string {
 	return text
 }
 
-// RecallPetition tells whether enough people ask for a recall: a tenth of the voters or of the representatives of households, or a third
-// of the residents' representatives (art. 20). It refuses numbers that no petition can have with CodePetition.
+// RecallPetition tests whether enough people ask for a recall: a tenth of the voters or of the representatives of households, or a third of the
+// residents' representatives (art. 20). It refuses impossible numbers with CodePetition.
 func RecallPetition(by ElectionMode, signed, all int64) (ElectionTest, error) {
 	if by.Label() == "" || all < 1 || signed < 0 || signed > all {
 		return ElectionTest{}, refuse(CodePetition, "联名人数 %d 或者全体人数 %d 无效", signed, all)

@@ -88,7 +88,7 @@ func (c admissionCase) expired(change string) bool {
 	return !c.matter.End.IsZero() && c.day().After(c.matter.End) && c.since(change)
 }
 
-// accept is the formal review: the office accepts, refuses, or has the application completed while the clock stands still.
+// accept is the formal review: the office accepts, refuses, or has the application completed while the clock is paused.
 // With the acceptance the 15 working days of the decision begin.
 func accept(c Case, again []Option) *round {
 	if len(again) > 0 { // the acceptance was taken back: its period has not begun
@@ -107,7 +107,7 @@ func accept(c Case, again []Option) *round {
 	return r
 }
 
-// complete has an application completed while the clock stands still, and reviews it again. The office can take back that it asked
+// complete has an application completed while the clock is paused, and reviews it again. The office can take back that it asked
 // for more until the applicant has acted, and he what he has sent until the office has.
 func complete(c Case, review *round) *round {
 	for again := []Option(nil); ; {

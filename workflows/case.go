@@ -103,7 +103,7 @@ func (c Case) Together(work ...func(Case)) {
 		workflow.Go(c.ctx, func(ctx workflow.Context) {
 			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 			piece(k)
-			k.flush(ctx) // what the piece did last is in safe hands before the case may stand still
+			k.flush(ctx) // what the piece did last is durable before the case becomes idle
 			if left--; left == 0 {
 				c.move(c.lane)
 			}

@@ -127,7 +127,7 @@ func (c remedyCase) refuse(result string) (procedure.Outcome, error) {
 	return c.Close(procedure.Refused, result)
 }
 
-// suspendPurchase makes the purchase stand still until the decision, and thirty days at most.
+// suspendPurchase puts the purchase on hold until the decision, and thirty days at most.
 func (c remedyCase) suspendPurchase() {
 	c.Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}

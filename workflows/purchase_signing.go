@@ -90,7 +90,7 @@ func (c purchaseCase) segment() string {
 
 func (c purchaseCase) troubled() bool { return c.held() != nil || c.asked() != nil }
 
-// held is the remedy for which the purchase stands still. A 质疑 holds the signing and what follows, a 投诉 everything.
+// held is the remedy for which the purchase is on hold. A 质疑 holds the signing and what follows, a 投诉 everything.
 func (c purchaseCase) held() *procedure.Child {
 	for _, child := range c.children {
 		if child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint) {

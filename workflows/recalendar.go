@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// receiveCalendar computes provisional deadlines anew whenever a year's days off have been loaded. Deadlines that rest on loaded
+// receiveCalendar computes provisional deadlines anew whenever a year's days off have been loaded. Deadlines that depend on loaded
 // years never move by themselves: that is for an administrator to decide (procedure.ActRedate).
 func (c Case) receiveCalendar(ctx workflow.Context) {
 	loaded := workflow.GetSignalChannel(ctx, procedure.CalendarSignal)

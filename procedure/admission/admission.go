@@ -50,7 +50,7 @@ var (
 
 var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true}
 
-// The stages. What follows what is in workflows/admission.go.
+// The stages. Their order is defined in workflows/admission.go.
 var (
 	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", Recall: true, Many: true,
 		Basis: procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"}, Seat: office,
@@ -136,19 +136,19 @@ func span(figure string) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: calendar.Workday}
 }
 
-// Execution is why a matter ends by itself.
+// Execution is the basis on which a matter ends by itself.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
-// Supervisor is to whom complaints and refusals are copied.
+// Supervisor returns the seat to which complaints and refusals are copied.
 func Supervisor() procedure.Seat { return supervisor }
 
-// Office is the 准入办.
+// Office returns the seat of the 准入办.
 func Office() procedure.Seat { return office }
 
-// Target is one community concerned.
+// Target returns the seat of one community concerned.
 func Target() procedure.Seat { return community }
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区工作准入",

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Context is what a form is checked against.
+// Context is what a form is validated against.
 type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
@@ -26,13 +26,13 @@ type Context struct {
 	Filed calendar.Date
 }
 
-// Earlier is a case that an application stands on.
+// Earlier is a case that an application refers to.
 type Earlier struct {
 	State     procedure.CaseState
 	Reapplied int // how often it has been applied for again
 }
 
-// Check says everything that stands against a form, and what was found on the lists. Findings at level "block" refuse it.
+// Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
 func Check(f Form, c Context) []procedure.Finding {
 	var k checker
 	k.texts(f)
@@ -210,10 +210,10 @@ func (k *checker) earlier(f Form, c Context) {
 	}
 }
 
-// RefusalText is what a department reads when its matter is on the negative list.
+// RefusalText is the message for a department whose matter is on the negative list.
 const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。"
 
-// NoList is what is said where the lists are asked and there are none.
+// NoList is the message for a district that has no lists yet.
 const NoList = "本区还没有清单"
 
 func (k *checker) lists(f Form, c Context) {

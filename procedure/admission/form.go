@@ -51,7 +51,7 @@ type Demands struct {
 	System    bool `json:"system"`    // 系统注册
 }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title       string        `json:"title"`
 	Department  string        `json:"department"`
@@ -63,16 +63,16 @@ type Facts struct {
 	Legal       string        `json:"legal"`
 }
 
-// Facts picks what the workflow needs; texts stay in the database.
+// Facts returns what the workflow needs; texts stay in the database.
 func (f Form) Facts(department string) Facts {
 	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
 		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal}
 }
 
-// Text is what the lists are searched with.
+// Text returns the text that is matched against the lists.
 func (f Form) Text() string { return strings.Join([]string{f.Title, f.Content}, "\n") }
 
-// Money sums what all communities get, in fen.
+// Money returns the total for all communities, in fen.
 func (f Form) Money() int64 { return f.Fen * int64(len(f.Communities)) }
 
 // Limits of a form. They keep arithmetic far from overflow and a page readable; they are product defaults [D].
@@ -84,5 +84,5 @@ const (
 	maxPersonDays  = 100_000
 )
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is what an application is judged by.
+// reads is the read access needed to validate an application.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -19,7 +19,8 @@ type reads interface {
 	procedure.Cases
 }
 
-// intake judges applications for admission. It also says how the list will change, and which other department asks for the same work.
+// intake validates applications for admission. It also previews the change of the list, and finds other departments that ask for the
+// same work.
 type intake struct{ reads }
 
 var (
@@ -29,7 +30,7 @@ var (
 	_ procedure.Publisher   = intake{}
 )
 
-// Intake makes the judge of applications.
+// Intake returns the validator of applications.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -103,7 +104,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context
 	return t.Plan, nil
 }
 
-// earlier looks up the cases that an application stands on; only the applicant's own unit counts.
+// earlier looks up the cases that an application refers to; only the applicant's own unit counts.
 func (i intake) earlier(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
@@ -188,8 +189,8 @@ func (i intake) filed(ctx context.Context, number string) (procedure.Filed, Form
 	return *kase, form, err
 }
 
-// Publishes implements procedure.Publisher: the entry as it will stand on the list, with the conditions that have been set so far. A
-// matter that is carried out stands there already.
+// Publishes implements procedure.Publisher: the entry as it will appear on the list, with the conditions that have been set so far. A
+// matter that is in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, form, err := i.filed(ctx, number)
 	if err != nil || kase.State != procedure.Running {

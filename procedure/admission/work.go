@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Work is what the form asks for, on the conditions of the decision.
+// Work returns what the form asks for, with the conditions of the decision.
 func (f Form) Work(communities []string, conditions string) procedure.Work {
 	w := procedure.Work{Content: f.Content, Conditions: conditions, Communities: communities, From: f.Start.String()}
 	if !f.End.IsZero() {
@@ -17,7 +17,7 @@ func (f Form) Work(communities []string, conditions string) procedure.Work {
 	return w
 }
 
-// Item is the entry of the district's list, as far as the workflow knows it.
+// Item returns the entry of the district's list, as far as the workflow knows it.
 func (f Facts) Item(number string) procedure.ListItem {
 	item := procedure.ListItem{Title: f.Title, Kind: "assist", Department: f.Department,
 		Part: "按准入决定协助", Frequency: "按次", Basis: f.Legal, Case: number}
@@ -61,8 +61,8 @@ func long(day string) string {
 	return d.Long()
 }
 
-// Conditions are the terms on which the joint meeting admitted the matter, from the events of the case in order. What was decided
-// before a return, or taken back, does not count.
+// Conditions returns the terms on which the joint meeting admitted the matter, from the events of the case in order. What was
+// decided before a return, or taken back, does not count.
 func Conditions(events []procedure.Event) string {
 	type said struct {
 		answer procedure.Answer

@@ -28,7 +28,7 @@ const (
 	Purchases = "purchases"
 )
 
-// entry is a procedure with the judge of its applications.
+// entry is a procedure with the validator of its applications.
 type entry struct {
 	procedure func() procedure.Procedure
 	intake    func(procedure.Reads) procedure.Intake
@@ -65,7 +65,8 @@ func All() []procedure.Procedure {
 	return all
 }
 
-// Intakes makes the judges of applications, by kind. Without reads they know no more than the texts of their own cases.
+// Intakes returns the validators of applications, by kind. Without reads they can only produce the texts of their own
+// cases.
 func Intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
 	for _, e := range entries {

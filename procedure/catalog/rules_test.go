@@ -27,7 +27,7 @@ func (s *subject) fault(format string, args ...any) {
 	s.faults = append(s.faults, fmt.Sprintf(format, args...))
 }
 
-// excepted tells whether an exception lets something of this procedure pass.
+// excepted reports whether an exception lets something of this procedure pass.
 func (s *subject) excepted(exceptions []exception, what string) bool {
 	for _, e := range exceptions {
 		if slices.Contains(strings.Fields(e.kinds), string(s.Kind)) && slices.Contains(strings.Fields(e.what), what) {

@@ -1,8 +1,8 @@
-// Package consent describes 居民与业主表决: the consent that a renovation needs, from the proposal to the gate that lets the project
-// start. Three legal animals share the way and are never mixed: 业主共同决定（民法典第二百七十八条）, 居民（户）表决 and 加装电梯.
+// Package consent describes 居民与业主表决: the consent that a renovation needs, from the proposal to the start of the project. Three legal kinds of
+// vote share the workflow and are never mixed: 业主共同决定（民法典第二百七十八条）, 居民（户）表决 and 加装电梯.
 //
-// A day that was published stays: neither a pause nor an operator moves it. What courts and authorities decide about a vote is not judged
-// here: the notice names the right to sue within a year, and 终止 carries out what was decided.
+// A day that was published stays: neither a pause nor an operator moves it. What courts and authorities decide about a vote is not judged here: the
+// notice names the right to sue within a year, and 终止 implements what was decided.
 package consent
 
 import (
@@ -58,7 +58,7 @@ const (
 	Disclose procedure.Answer = "disclose" // 公开施工进展
 )
 
-// The stages. What follows what is in workflows/consent.go.
+// The stages. Their order is defined in workflows/consent.go.
 var (
 	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
@@ -166,7 +166,7 @@ var (
 
 func days(figure string) *procedure.Span { return &procedure.Span{Figure: figure, Unit: calendar.Day} }
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "改造事项表决",

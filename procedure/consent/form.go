@@ -52,7 +52,7 @@ type Form struct {
 	PetitionAllArea  string `json:"petition_all_area,omitempty"`
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	if f.BuyerKey == "" {
@@ -71,10 +71,10 @@ type Earlier struct {
 	Again  calendar.Date // the first day on which the same scheme may be voted on again
 }
 
-// Scheme names what is voted on: the same estate and the same matter are the same scheme.
+// Scheme returns the name of what is voted on: the same estate and the same matter are the same scheme.
 func (f Form) Scheme() string { return f.Estate + "：" + f.Title }
 
-// Judged is the rule as the form chooses it.
+// Judged returns the consent rule that the form selects.
 func (f Form) Judged() (rules.ConsentRule, error) {
 	r, err := rules.FindConsentRule(f.Rule)
 	if err != nil {
@@ -83,14 +83,14 @@ func (f Form) Judged() (rules.ConsentRule, error) {
 	return r.WithSilent(f.Silent)
 }
 
-// Context is what a form is judged against.
+// Context is what a form is validated against.
 type Context struct {
 	Today  calendar.Date
 	Failed []Earlier
 	Either bool // of a joint proposal one of the two shares is enough (PetitionEither)
 }
 
-// Check says what stands against a vote.
+// Check validates the form of a vote.
 func Check(f Form, c Context) []procedure.Finding {
 	var out []procedure.Finding
 	say := func(level procedure.Weight, code, field, message string) {
@@ -143,7 +143,7 @@ func Check(f Form, c Context) []procedure.Finding {
 	return out
 }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title     string            `json:"title"`
 	Estate    string            `json:"estate"`
@@ -168,7 +168,7 @@ type Facts struct {
 	Meeting   bool            `json:"affects_all,omitempty"` // the meeting of residents decides after the poll
 }
 
-// Facts pins what was chosen.
+// Facts returns the workflow's facts, with the chosen rule pinned.
 func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 	rule, err := f.Judged()
 	if err != nil {

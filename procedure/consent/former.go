@@ -22,7 +22,8 @@ var formerPapers = []struct {
 	{"：决算公告", PaperAccounts, Facts.ResultDisplay},
 }
 
-// Recall says of a notice what it is and how long it must hang. The law of a case is in its filing.
+// Recall implements procedure.Recaller: it fills in a notice's kind and minimum display period, from the figures pinned in
+// the filing.
 func (intake) Recall(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
 	for _, p := range formerPapers {
 		if !strings.HasSuffix(n.Title, p.title) {
@@ -34,7 +35,7 @@ func (intake) Recall(f procedure.Filing, n procedure.Posted) (procedure.Posted, 
 		}
 		span, basis := p.shown(facts)
 		n.What, n.Basis = p.what, basis
-		if least, err := span.Period(f.Figures); err == nil { // without the figure nobody can say that it hangs too briefly
+		if least, err := span.Period(f.Figures); err == nil { // without the figure nobody can say that its display is too short
 			n.Least = &least
 		}
 		break

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a vote is judged by before it begins.
+// reads is the read access needed to validate a vote before it begins.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -25,7 +25,7 @@ var (
 	_ polling.PollNotices = intake{}
 )
 
-// Intake makes the judge of votes that are proposed.
+// Intake returns the validator of votes that are proposed.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -50,7 +50,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable of a vote that is filed now, should everybody take all of his time.
+// plan is the timetable of a vote that is filed now, if everybody uses their full period.
 func plan(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
 	matter := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 	at, err := now, error(nil)

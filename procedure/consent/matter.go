@@ -6,10 +6,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// OfResidents tells whether the residents' committee law is what the matter stands on, not the law of owners.
+// OfResidents reports whether the vote is governed by the residents' committee law rather than the law of owners.
 func (f Facts) OfResidents() bool { return f.LegalKind == Resident }
 
-// HostName is the organiser as its notices are signed.
+// HostName returns the organiser's name as it signs notices.
 func HostName(unit string, r procedure.Role) string {
 	if r == procedure.OwnersCommittee {
 		return unit + "业主委员会"
@@ -17,7 +17,7 @@ func HostName(unit string, r procedure.Role) string {
 	return unit + "居民委员会"
 }
 
-// Stage is a stage as this matter has it: with its organiser's post, and on the basis of its legal kind.
+// Stage returns a stage adapted to this matter: with its organiser's post and the basis for its legal kind.
 func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 	if s.Seat == organiser {
 		s.Seat.Role = f.Organiser
@@ -32,7 +32,7 @@ func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 
 var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
 
-// ofResidents is what the stages and periods of a vote of residents stand on where those of owners stand on the law of owners.
+// ofResidents are the legal bases of a vote of residents, where those of owners come from the law of owners.
 var ofResidents = map[string]procedure.Basis{
 	Advice.Name:         {Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日", Tag: "D"},
 	Roll.Name:           {Text: "本平台设定：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},
@@ -53,12 +53,12 @@ func (f Facts) basis(name string, ofOwners procedure.Basis) procedure.Basis {
 	return ofOwners
 }
 
-// RollDisplay is how long the roll is shown before the vote, and why.
+// RollDisplay returns how long the roll is shown before the vote, and why.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
 	return *days(RollPublication), f.basis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
 }
 
-// Display is how long the matter must be known before the vote, and why: it differs by legal kind.
+// Display returns how long the matter must be known before the vote, and why: it differs by legal kind.
 func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	switch f.LegalKind {
 	case Resident:
@@ -69,12 +69,13 @@ func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	return *days(AgendaNotice), procedure.Basis{Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会", Tag: "T"}
 }
 
-// Opinions is how long the provisional result is open to objections (询异), and why.
+// Opinions returns how long the provisional result is open to objections (询异), and why.
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
 	return *days(ResultOpinions), f.basis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
 }
 
-// ResultDisplay is how long the final result is shown at least, and why. What the law fixes for residents no place can shorten.
+// ResultDisplay returns the minimum display period of the final result, and its basis. No locality can shorten what the law fixes for
+// residents.
 func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	if f.OfResidents() {
 		return *days(Disclosure), disclosure
@@ -82,8 +83,8 @@ func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	return *days(ResultDisplay), procedure.Basis{Text: "本平台设定：结果公示不少于 30 日", Tag: "D"}
 }
 
-// Informed are the bodies that are told of the agenda beside the owners: the residents' committee (物业管理条例第十四条) unless it
-// organises the vote itself, and the street. A vote of residents has no such duty.
+// Informed returns the bodies that are notified of the agenda in addition to the owners: the residents' committee (物业管理条例第十四条)
+// unless it organises the vote itself, and the street. A vote of residents has no such duty.
 func (f Facts) Informed() []procedure.Seat {
 	switch {
 	case f.OfResidents():
@@ -94,7 +95,7 @@ func (f Facts) Informed() []procedure.Seat {
 	return []procedure.Seat{committee, street}
 }
 
-// Schedule is for how long the notice of this matter stands and the vote is open, by the figures that were pinned at its start.
+// Schedule returns the length of the notice period and of the voting, from the figures pinned at the start.
 func (f Facts) Schedule(figures map[string]int64) (procedure.Schedule, error) {
 	var s procedure.Schedule
 	span, _ := f.Display()

@@ -8,9 +8,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// The papers of a vote. Whoever publishes one is shown the same text before: both come from here.
+// The notices of a vote. The preview and the published text both come from here.
 
-// What a notice of a vote is, as its record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperRoll        = "roll"        // 清册公示
 	PaperVote        = "vote"        // 表决公告
@@ -42,7 +42,7 @@ func chapters(parts ...chapter) string {
 	return b.String()
 }
 
-// RollPaper is the notice of a roll that is on display until a day (清册公示).
+// RollPaper returns the notice of a roll that is on display until a day (清册公示).
 func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.OfResidents() {
@@ -59,7 +59,7 @@ func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Po
 	}
 }
 
-// NoticePaper is the notice of a vote (表决公告).
+// NoticePaper returns the notice of a vote (表决公告).
 func (f Facts) NoticePaper(d procedure.Dates) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
@@ -136,7 +136,7 @@ func (f Facts) readBy() string {
 	return before + "截止以后，组织者和审计可以查看每户的选择，用来核对。对外公布的名单和票表，看不出谁选了什么。\n"
 }
 
-// ProvisionalPaper is the notice of what was counted, while one may object to it (初步统计结果).
+// ProvisionalPaper returns the notice of the count, while one may object to it (初步统计结果).
 func (f Facts) ProvisionalPaper(tally, until string) procedure.Posted {
 	return procedure.Posted{
 		What: PaperProvisional, Title: f.Title + "：初步统计结果", Signed: f.Host, Until: until, Objections: until,
@@ -144,7 +144,7 @@ func (f Facts) ProvisionalPaper(tally, until string) procedure.Posted {
 	}
 }
 
-// ResultPaper is the notice of the final result.
+// ResultPaper returns the notice of the final result.
 func (f Facts) ResultPaper(tally, until string) procedure.Posted {
 	remedy := "业主认为决定侵害其合法权益的，可以自知道之日起一年内请求人民法院撤销（民法典第二百八十条）。"
 	if f.OfResidents() {

@@ -6,10 +6,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// The papers of votes that had come past the stage when their notices got dates and the figures of the roll. A case is replayed on
-// today's code, and its record is compared with what it gives: these texts must stay as they are while such a case may run.
+// The notices of votes that were already past the stage when notices got dates and the figures of the roll. A case replays on
+// today's code and its events are compared with the recorded ones, so these texts must not change while such a case may run.
 
-// BareRollPaper is the notice of a roll without its figures.
+// BareRollPaper returns the notice of a roll without its figures.
 func (f Facts) BareRollPaper(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.OfResidents() {
@@ -19,7 +19,7 @@ func (f Facts) BareRollPaper(until, objections string) procedure.Posted {
 		Text: "清册已核定，现予公示。对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"}
 }
 
-// UndatedPaper is the notice of a vote that does not say when people vote.
+// UndatedPaper returns the notice of a vote that does not say when people vote.
 func (f Facts) UndatedPaper(until string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {

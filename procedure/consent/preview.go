@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper implements procedure.Papers.
+// Paper implements procedure.PollNotices.
 func (intake) Paper(filed procedure.Filing, stage string, on procedure.Hanging) (*procedure.Posted, procedure.Answer, error) {
 	f, err := pinned(filed)
 	if err != nil {
@@ -65,7 +65,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.Hanging) 
 	return &posted, answer, nil
 }
 
-// Schedule implements procedure.Papers.
+// Schedule implements procedure.PollNotices.
 func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
 	f, err := pinned(filed)
 	if err != nil {

@@ -71,7 +71,7 @@ func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 	return p, faults
 }
 
-// proposed says what stands against who proposes. either: of a joint proposal one of the two shares is enough.
+// proposed reports the findings on who proposes. either: of a joint proposal one of the two shares is enough.
 func (f Form) proposed(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
@@ -108,7 +108,7 @@ func (f Form) proposed(either bool) []procedure.Finding {
 	return say(procedure.Fine, "consent.petition", "petition_heads", v.Text+source)
 }
 
-// ProposedBy says who proposes, for a notice.
+// ProposedBy returns the proposer as a notice names them.
 func (f Facts) ProposedBy() string {
 	if f.Petition != nil {
 		return proposers[f.Proposer] + "，" + f.Petition.String()

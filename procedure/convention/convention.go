@@ -23,7 +23,7 @@ const (
 	DisplayPeriod = "display"        // 公布后的居务公开
 )
 
-// What its notices are, as the record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperOpinions = "opinions" // 草案征求意见
 	PaperMeeting  = "notice"   // 会议通知
@@ -46,7 +46,7 @@ var (
 	district  = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 )
 
-// The stages. What follows what is in workflows/convention.go.
+// The stages. Their order is defined in workflows/convention.go.
 var (
 	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
@@ -90,14 +90,14 @@ var (
 
 func days(figure string) *procedure.Span { return &procedure.Span{Figure: figure, Unit: calendar.Day} }
 
-// What passes while something hangs, and why.
+// The legal bases of the display periods.
 var (
 	Opinions = procedure.Basis{Text: "本平台设定：草案公示 7 日征求意见", Tag: "D"}
 	Notice   = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；居民代表会议照此办理", Tag: "T"}
 	Display  = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民公约修订",

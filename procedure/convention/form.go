@@ -39,13 +39,13 @@ var calls = map[Body]string{
 	Representatives: "受居民会议授权，由居民代表会议的组成人员参加，三分之二以上到会，会议有效",
 }
 
-// Call is the text of the notice that calls the body together.
+// Call returns the text of the notice that calls the body together.
 func (f Facts) Call() string {
 	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + calls[f.Body] +
 		"；到会的过半数同意，公约通过。通知期满后开会，时间和地点另行张贴。"
 }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`
@@ -53,10 +53,10 @@ type Facts struct {
 	Meeting
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Check says what stands against a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	var out []procedure.Finding
 	block := func(code, field, format string, args ...any) {

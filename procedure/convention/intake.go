@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is what a revision is judged by.
+// reads is the read access needed to validate a revision.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -24,7 +24,7 @@ var (
 	_ procedure.Supposer  = intake{}
 )
 
-// Intake makes the judge of revisions.
+// Intake returns the validator of revisions.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -56,7 +56,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable of a revision that is filed now, should everybody take all of his time.
+// plan is the timetable of a revision that is filed now, if everybody uses their full period.
 func (i intake) plan(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	pack, cal, err := procedure.Law(ctx, i, PackID)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper is a notice of the revision, and what it is called while it hangs.
+// Paper returns a notice of the revision, and the title of its display period.
 func (f Facts) Paper(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {

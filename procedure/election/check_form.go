@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// checker collects what stands against a form at a stage.
+// checker collects the findings on a form at a stage.
 type checker struct {
 	form    Form
 	figures map[string]int64
@@ -22,7 +22,7 @@ type checker struct {
 	vetted []Person
 }
 
-// Check says what stands against a form at a stage; the empty stage is the filing. The plan of its days is judged apart.
+// Check validates a form at a stage; the empty stage is the filing. The plan of its days is validated separately.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
 	k := checker{form: f, figures: figures, today: today}
 	k.stage(stage)

@@ -22,7 +22,7 @@ var ui []byte
 
 var (
 	street = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
-	// Outgoing is the committee whose term ends, and then the new one; organisers are the election committee (选举委员会).
+	// Outgoing is the seat of the committee whose term ends, and then of the new one; organisers is the election committee (选举委员会).
 	Outgoing   = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 	organisers = procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities}
 	witness    = procedure.Seat{Role: procedure.Witness, Where: procedure.AtCommunities}
@@ -153,7 +153,7 @@ var (
 		Basis: Like("第三十八条"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"}, Options: submit("公布名单")}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会换届选举",

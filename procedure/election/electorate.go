@@ -163,7 +163,7 @@ func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchis
 	return f.Franchise(figures)
 }
 
-// Franchise is what the roll of an election or a by-election is judged by.
+// Franchise returns the eligibility rules for the roll of an election or a by-election.
 func (f Form) Franchise(figures map[string]int64) (electing.Franchise, error) {
 	pack, err := rules.Load(PackID)
 	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Months: pack.WithValues(figures).Values()["worker_months"], Partial: f.Partial}

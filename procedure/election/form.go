@@ -22,7 +22,7 @@ type Form struct {
 	Organisers []string `json:"organisers,omitempty"` // 选举委员会, in the order of their votes
 	Reserves   []string `json:"reserves,omitempty"`   // who had the next most: they step in for members who are nominated
 
-	Meetings []Met `json:"meetings,omitempty"` // on which election committee and method stand
+	Meetings []Met `json:"meetings,omitempty"` // that chose the election committee and the method
 
 	Mode    rules.ElectionMode `json:"mode,omitempty"`
 	Chairs  int64              `json:"chairs,omitempty"`
@@ -69,7 +69,7 @@ const (
 	Representatives Chooser = "representatives"
 )
 
-// Name is what the chooser is called.
+// Name returns the chooser's Chinese name.
 func (c Chooser) Name() string {
 	if c == Assembly {
 		return "居民会议"
@@ -77,7 +77,7 @@ func (c Chooser) Name() string {
 	return "居民代表会议"
 }
 
-// Person is somebody who stands for an office.
+// Person is a nominee or candidate for an office.
 type Person struct {
 	Name string `json:"name"`
 	No   string `json:"no,omitempty"` // on the voters' roll: it tells namesakes apart
@@ -133,7 +133,7 @@ type Proxy struct {
 	AgentNo string `json:"agent_no,omitempty"`
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Drop()
@@ -150,7 +150,7 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []ele
 	return e, Stations(f.Stations), err
 }
 
-// Stations are the places where people vote as the count knows them.
+// Stations converts the form's polling stations for the count.
 func Stations(of []Station) []electing.Station {
 	stations := make([]electing.Station, len(of))
 	for i, s := range of {
@@ -165,7 +165,7 @@ func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
 	return f.Profiles(), err
 }
 
-// Profiles are those of the people who stand, by name.
+// Profiles returns the candidates' profiles by name.
 func (f Form) Profiles() map[string]electing.Profile {
 	all := map[string]electing.Profile{}
 	for _, p := range f.People {
@@ -197,7 +197,7 @@ func VoteDay(p procedure.DayPlan) calendar.Date {
 	return s.Day
 }
 
-// Election is what is on the ballot.
+// Election returns the contests and candidates on the ballot.
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
 	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred, Withdrawn: f.Withdrawn}
@@ -233,7 +233,7 @@ func (f Form) contests() []rules.Contest {
 	return all
 }
 
-// crowded tells whether there are more nominees for an office than may stand: a pre-selection is needed.
+// crowded reports whether there are more nominees for an office than may stand: a pre-selection is needed.
 func (f Form) crowded(figures map[string]int64) bool {
 	return slices.ContainsFunc(f.contests(), func(c rules.Contest) bool {
 		margin := figures["margin_members"]
@@ -244,7 +244,7 @@ func (f Form) crowded(figures map[string]int64) bool {
 	})
 }
 
-// Facts is what the workflow decides on: days and numbers, nobody's name.
+// Facts holds what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`

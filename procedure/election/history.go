@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// history is what the record of a running election says. Later stages are compared with it.
+// history is the state of a running election, derived from its events. Later stages are validated against it.
 type history struct {
 	figures  map[string]int64 // with which the case was filed
 	progress progress
@@ -84,7 +84,7 @@ func (c *counted) next(list rules.Election) []rules.Contest {
 	return rules.Election{Contests: c.Open, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
 }
 
-// Records is what the history of a case is read from.
+// Records is the read access needed to derive a case's history.
 type Records interface {
 	procedure.Calendars
 	procedure.Cases

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what an election is judged by.
+// reads is the read access needed to validate an election.
 type reads interface {
 	Records
 	procedure.Seats
@@ -39,7 +39,7 @@ var (
 	_ electing.WriteInResolver = intake{}
 )
 
-// Intake makes the judge of elections.
+// Intake returns the validator of elections.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -77,7 +77,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// has tells whether an election has a step, as far as it is known: only an assembly is called together, only too many nominees are chosen
+// has reports whether an election has a step, as far as it is known: only an assembly is called together, only too many nominees are chosen
 // from, and representatives vote themselves.
 func (f Form) has(step string, figures map[string]int64) bool {
 	switch step {
@@ -93,7 +93,7 @@ func (f Form) has(step string, figures map[string]int64) bool {
 	return true
 }
 
-// Meets tells whether an election has the meeting of candidates and residents, by the figures with which it was filed.
+// Meets reports whether an election has the meeting of candidates and residents, by the figures with which it was filed.
 func Meets(figures map[string]int64) bool {
 	_, planned := figures[meetingFigure]
 	return planned
@@ -127,7 +127,7 @@ func stageOf(step string) string {
 	return ""
 }
 
-// Ahead are the findings of a plan about what is still to be done at a stage.
+// Ahead returns the findings of a plan about the steps that remain at a stage.
 func (f Form) Ahead(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
 	step := stepOf[stage]
 	if step == "" {
@@ -202,7 +202,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {

@@ -118,7 +118,7 @@ func (k *checker) refuseDay(h history, stage string, why []string) error {
 	return nil
 }
 
-// Due is the day of the plan on which the task of a stage is due; zero: the plan has none.
+// Due returns the day of the plan on which a stage's task is due, or zero if the plan has none.
 func (f Facts) Due(stage string) calendar.Date {
 	if again, renewed := f.Days[RollAgain]; renewed && stage == Roll.Name {
 		return again

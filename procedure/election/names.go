@@ -30,8 +30,8 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// Names implements procedure.Writer: who is on a list, and who was elected. Lines of the form 项目：内容 hang as a table, names between 、 as
-// columns (package paper).
+// Names implements procedure.Writer: who is on a list, and who was elected. Lines of the form 项目：内容 are printed as a table, names
+// between 、 as columns (package noticedoc).
 func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -40,7 +40,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	return f.Names(n, before)
 }
 
-// Names is what a notice of an election or a by-election says about people: see procedure.Writer.
+// Names returns the part of an election's or by-election's notice that names people: see procedure.Writer.
 func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error) {
 	switch n.What {
 	case PaperAudit:
@@ -209,7 +209,7 @@ func said(before []procedure.Event, stage string) (text string) {
 	return text
 }
 
-// Places says when and where people vote.
+// Places formats the polling hours and stations for a notice.
 func Places(hours string, stations []Station) string {
 	lines := []string{electing.PollingHours + "：" + hours}
 	for _, s := range stations {
@@ -218,7 +218,7 @@ func Places(hours string, stations []Station) string {
 	return strings.Join(lines, "\n")
 }
 
-// Result is the last result with its names, an office a line, and below it how many votes everybody was given.
+// Result formats the last result with its names, one office per line, followed by everybody's votes.
 func Result(before []procedure.Event) (string, error) {
 	r, err := lastCount(before)
 	if r == nil {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Paper is a notice as it would be published now. result says what a ballot came to, in numbers.
+// Paper returns a notice as it would be published now. result is a ballot's result in numbers.
 func (f Facts) Paper(what, result string) procedure.Posted {
 	set := f.set()
 	p := set[slices.IndexFunc(set, func(p paper) bool { return p.What == what })]

@@ -20,7 +20,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return f.Parties(), err
 }
 
-// Parties are the nominees.
+// Parties returns the nominees.
 func (f Form) Parties() []procedure.Party {
 	parties := make([]procedure.Party, len(f.People))
 	for i, p := range f.People {
@@ -29,7 +29,7 @@ func (f Form) Parties() []procedure.Party {
 	return parties
 }
 
-// Drop prepares a form that was decoded: namesakes get the names under which they stand, and those who have withdrawn leave the ballot.
+// Drop normalises a decoded form: namesakes get their roll number added to their name, and those who have withdrawn are removed.
 func (f *Form) Drop() {
 	typed := slices.Clone(f.People)
 	for i, p := range typed {
@@ -51,12 +51,12 @@ func (p Person) written() string {
 	return p.Name
 }
 
-// among tells whether a list of names has the person: by the name on the ballot, or with the number on the roll.
+// among reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
 func (p Person) among(names []string) bool {
 	return hasName(names, p.Name) || hasName(names, procedure.WithRollNumber(p.written(), p.No))
 }
 
-// is tells whether a name, with or without a number on the roll, means the person.
+// is reports whether a name, with or without a number on the roll, means the person.
 func (p Person) is(name, no string) bool {
 	if p.No != "" && no != "" {
 		return procedure.RollNumber(p.No) == procedure.RollNumber(no) && identity.BareName(p.written()) == identity.BareName(name)
@@ -69,7 +69,7 @@ func indexOf(people []Person, p Person) int {
 	return slices.IndexFunc(people, func(o Person) bool { return o.is(p.written(), p.No) })
 }
 
-// stands tells whether a name, with or without a number on the roll, is that of a nominee.
+// stands reports whether a name, with or without a number on the roll, is that of a nominee.
 func (f Form) stands(name, no string) bool {
 	return slices.ContainsFunc(f.People, func(p Person) bool { return p.is(name, no) })
 }

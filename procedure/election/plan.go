@@ -9,7 +9,7 @@ import (
 // PackID is the rule pack whose figures the plan is made from.
 const PackID = "local.xw.election"
 
-// Draft is what a plan is made from.
+// Draft is the input of Make.
 type Draft struct {
 	// Day is the election day (选举日): all others are counted from it.
 	Day calendar.Date `json:"day"`
@@ -36,8 +36,9 @@ type (
 	Plan = procedure.DayPlan
 )
 
-// Make plans an election backward from its day. The figures are those of a rule pack of elections; a running case passes its own with
-// Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the figures.
+// Make computes an election's schedule backward from its day. The figures are those of a rule pack of elections; a running case passes its
+// own with Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the
+// figures.
 func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !possible(d.Day) || !d.RollFor.IsZero() && !possible(d.RollFor) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
@@ -82,5 +83,5 @@ func (d Draft) rows(again bool) []row {
 	return rows(again)
 }
 
-// possible tells whether a plan can have the day: the calendar counts the years around it.
+// possible reports whether a plan can have the day: the calendar counts the years around it.
 func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2200 }

@@ -142,7 +142,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 	return plan, err
 }
 
-// repeated tells whether a step that another election day makes people take again is done; nil for every other step. heard tells that the
+// repeated reports whether a step that another election day makes people take again is done; nil for every other step. heard tells that the
 // objections to the roll that was published last are answered.
 func (p progress) repeated(s Step, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]

@@ -11,12 +11,12 @@ import (
 
 // Met is a meeting of residents or their representatives that an election needs, and how it went.
 type Met struct {
-	About string        `json:"about"` // the stage that stands on it: Committee or Method
+	About string        `json:"about"` // the stage that depends on it: Committee or Method
 	Held  calendar.Date `json:"held"`
 	rules.Meeting
 }
 
-// meeting refuses what stands on a meeting to which too few people came, or which said no. Nobody has to say how it went.
+// meeting refuses a stage that depends on a meeting to which too few people came, or which said no. Nobody has to say how it went.
 func (k *checker) meeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range k.form.Meetings {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Review checks the form of a running election or by-election at a stage: by itself, against the voters' roll, against the record, and
-// against the plan.
+// Review validates the form of a running election or by-election at a stage: by itself, and against the voters' roll, the event log and
+// the plan.
 func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	h, err := f.history(ctx, r, who.Case)
 	if err != nil {
@@ -49,7 +49,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	return procedure.Check{Findings: k.Findings, Proposed: proposed}, err
 }
 
-// ahead adds what the plan says against the steps that are still to be taken.
+// ahead reports the findings on the steps that are still to be taken.
 func (k *checker) ahead(h history, stage string) error {
 	p, err := h.progress.after(stage, k.today, k.form.Day)
 	if err != nil {
@@ -79,7 +79,7 @@ func (k *checker) windowOpen(h history) {
 	}
 }
 
-// Replan brings the facts of a running case up to date with its record, as they are once the stage is answered now.
+// Replan updates the facts of a running case from its events, as they will be once the stage is answered now.
 func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
 	if who.Case == "" || f.Day.IsZero() {
 		return facts, nil

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// resized tells whether a form gives the roll another size than was published.
+// resized reports whether a form gives the roll another size than was published.
 func (h history) resized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
 // rollSize checks a change of the number from which the quorum is counted. imported is the size of the imported roll; 0: it is on paper.

@@ -13,8 +13,8 @@ import (
 	"gongzhi/rules"
 )
 
-// The set of notices (公告第1号至第17号): what each is, who issues it, after which answer it hangs and on which day of the plan. Their
-// numbers and texts are data, because places number them differently. What names people is added when a notice is recorded: see Names.
+// The set of notices (公告第1号至第17号): what each is, who issues it, after which answer it is posted and on which day of the plan. Their numbers
+// and texts are data, because places number them differently. What names people is added when a notice is recorded: see Names.
 
 //go:embed notices.json
 var notices []byte
@@ -70,7 +70,7 @@ var conditions = map[string]condition{
 	"barred":         {label: "有人当选无效时"},
 }
 
-// What a notice is, as its record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperDay         = "day"
 	PaperAudit       = "audit"
@@ -96,7 +96,7 @@ const (
 	PaperLeaders     = "leaders"
 )
 
-// Registered is after which the notice of nomination hangs: once the roll is published for the first time.
+// Registered is the pseudo-stage that triggers the notice of nomination: the first publication of the roll.
 const Registered = "registered"
 
 var (
@@ -141,7 +141,7 @@ type Hung struct {
 	Added bool // elections that began before there was this notice have none
 }
 
-// Unlocked are the notices that an answer to a stage publishes, in their order.
+// Unlocked returns the notices that an answer to a stage publishes, in their order.
 func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
@@ -198,8 +198,8 @@ func (intake) Series(facts []byte) ([]electing.Issue, error) {
 	return all, nil
 }
 
-// ReadNumbers reads how a place numbers its notices: result=17,leaders=17-1,void= is a notice 17, a notice 17-1 and one without a number.
-// It refuses a notice that there is not.
+// ReadNumbers parses the local numbering of notices: result=17,leaders=17-1,void= is a notice 17, a notice 17-1 and one without a number. It refuses
+// an unknown notice.
 func ReadNumbers(text string) (map[string]string, error) {
 	numbers := map[string]string{}
 	for part := range strings.SplitSeq(text, ",") {

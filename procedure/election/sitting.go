@@ -6,12 +6,12 @@ import (
 	"gongzhi/rules"
 )
 
-// needsWoman tells whether a by-election must elect a woman, because none of those who stay is one (art. 8).
+// needsWoman reports whether a by-election must elect a woman, because none of those who stay is one (art. 8).
 func (f Form) needsWoman() bool {
 	return f.Partial && f.Members > 0 && !slices.ContainsFunc(f.Sitting, func(m Member) bool { return m.Sex == female })
 }
 
-// onlyWomen tells whether the one seat of a by-election is that woman's.
+// onlyWomen reports whether the one seat of a by-election is that woman's.
 func (f Form) onlyWomen() bool { return f.needsWoman() && f.Chairs+f.Vices+f.Members == 1 }
 
 // quota says so in a notice; empty: there is nothing to say.

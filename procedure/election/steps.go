@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// The keys of steps that others name.
+// The keys of steps that other code refers to.
 const (
 	rollStep  = "roll"
 	RollAgain = "roll_again"
@@ -43,17 +43,17 @@ type row struct {
 	basis string
 }
 
-// free tells whether people choose the day: nobody chooses when a right ends.
+// free reports whether people choose the day: nobody chooses when a right ends.
 func (r row) free() bool { return r.key != Vote && r.key != "objection" && r.key != "decision" }
 
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
 	lawSichuan   = "四川省城市居民委员会选举条例"
-	// LikeSichuan is what is said of it: it binds in its own province only, and is followed here where the law of the state says nothing.
+	// LikeSichuan cites Sichuan's regulation as a model: it binds only in that province, and is followed here where national law is silent.
 	LikeSichuan = "本平台设定，参照" + lawSichuan
 )
 
-// Like is the basis of what follows an article of another province.
+// Like returns the basis of a rule modelled on an article of that regulation.
 func Like(article string) procedure.Basis {
 	return procedure.Basis{Text: LikeSichuan + article, Tag: string(rules.Default)}
 }

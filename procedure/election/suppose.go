@@ -9,7 +9,7 @@ import (
 // Suppose implements procedure.Supposer.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) { return Suppose(s) }
 
-// Suppose is how the stages that an election shares with a by-election go when all goes well: the nominees are entered once.
+// Suppose returns the happy-path results of the stages that an election shares with a by-election: the nominees are entered once.
 func Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
 		return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name || s.Stage == Renomination.Name}, nil

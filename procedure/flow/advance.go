@@ -11,7 +11,7 @@ import (
 // A condition holds only for the values it was evaluated with. A walk records the path that led to its current line and what each line
 // on it read, and goes back to the first line whose inputs have changed since.
 
-// Visit is a line on the path of a walk.
+// Visit is a line on the path of a Walk, with the inputs it was evaluated with.
 type Visit struct {
 	At     int
 	Inputs Values // see dependsOn
@@ -21,11 +21,11 @@ type Visit struct {
 type Change struct {
 	Form   Values
 	Filled bool // the line's answer brought a form, which drops the fields of later stages
-	// Allowed is asked before the walk leaves the route of Next. A history recorded without that detour says no. Nil allows it.
+	// Allowed is the version gate for leaving the route of Next: it returns false on replay of a history recorded without that detour. Nil allows it.
 	Allowed func() bool
 }
 
-// Communities is the value by which a walk notices that the communities concerned have changed.
+// Communities returns the value by which a walk detects a change of the communities concerned.
 func Communities(codes []string) Value {
 	return Value{Name: string(procedure.AtCommunities), Is: strings.Join(slices.Sorted(slices.Values(codes)), " ")}
 }
@@ -80,12 +80,12 @@ func onPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// refusal tells whether a line always ends the case without completing it. No approval is needed for that.
+// refusal reports whether a line always ends the case without completing it. No approval is needed for that.
 func refusal(list []Line, at int) bool {
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// maySkip tells whether the lines between a returned stage and the stage that returned it still stand. onward is the line to which the
+// maySkip reports whether the lines between a returned stage and the stage that returned it still stand. onward is the line to which the
 // returned stage's answer leads.
 func (d *Definition) maySkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
@@ -93,7 +93,7 @@ func (d *Definition) maySkip(list []Line, skipped []Visit, onward int, values Va
 	})
 }
 
-// outdated tells whether an input of a visit has changed. A field that a stage fills in may have been dropped since; that changes nothing.
+// outdated reports whether an input of a visit has changed. A field that a stage fills in may have been dropped since; that changes nothing.
 func (d *Definition) outdated(v Visit, values Values) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
@@ -104,7 +104,7 @@ func (d *Definition) outdated(v Visit, values Values) bool {
 	})
 }
 
-// outgrown tells whether an answer came with a correction under which it is not offered, while another answer is.
+// outgrown reports whether an answer came with a correction under which it is not offered, while another answer is.
 func (d *Definition) outgrown(l Line, answer procedure.Answer, before, after Values) bool {
 	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.Offered(after)) == 0 {
 		return false
@@ -218,13 +218,13 @@ func (d *Definition) askedAt(stage string) (names []string) {
 	return names
 }
 
-// filed tells whether a name is a field of the filing.
+// filed reports whether a name is a field of the filing.
 func (d *Definition) filed(name string) bool {
 	f := d.Field(name)
 	return f != nil && f.At == ""
 }
 
-// correctable tells whether some stage can change the fields of the filing.
+// correctable reports whether some stage can change the fields of the filing.
 func (d *Definition) correctable() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.Corrects })
 }

@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Flaw is one thing that keeps a definition from being published, or a warning that does not, and where: in a line, a field, a clock, or in none of them.
+// Flaw is an error that blocks a definition's publication, or a warning that does not, with its location: a line, a field, a clock, or none.
 type Flaw struct {
 	Code    string `json:"code"`
 	Message string `json:"message"` // for a clerk
@@ -21,14 +21,14 @@ type Flaw struct {
 	Clock   string `json:"clock,omitempty"`
 }
 
-// Proof is what the checker has found.
+// Proof is the result of Check.
 type Proof struct {
 	Flaws  []Flaw
-	Ways   []Way // few that together pass every answer; none while there are flaws
-	States int   // how many it has been through
+	Ways   []Way // a few that together cover every answer; none while there are flaws
+	States int   // number of states explored
 }
 
-// Check proves a definition: first that it says all it must, then every way through it.
+// Check validates a definition: first its completeness, then every path through it.
 func Check(d *Definition) Proof {
 	c := &checker{d: d}
 	if c.whole(); len(c.flaws) > 0 {
@@ -76,7 +76,7 @@ var (
 	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
 )
 
-// reserved tells whether a name means something already, here or to the kit. A browser finds «constructor» in every form.
+// reserved reports whether a name means something already, here or to the kit. A browser finds «constructor» in every form.
 func reserved(name string) bool {
 	return placed(name) || procedure.ReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
@@ -294,7 +294,7 @@ func (c *checker) who(w Who, in place) {
 	}
 }
 
-// Unheld finds the stages whose post no unit of a district has, and a definition that nobody there could start.
+// Unheld returns a flaw for each stage whose post nobody in the district holds, and one if nobody there could start the definition.
 func (d *Definition) Unheld(held func(procedure.Role) bool) []Flaw {
 	c := &checker{d: d}
 	if !slices.ContainsFunc(d.Starts, held) {

@@ -39,13 +39,13 @@ func (c *checker) form() {
 	}
 }
 
-// always tells whether every filing has a field.
+// always reports whether every filing has a field.
 func (c *checker) always(name string) bool {
 	f := c.d.Field(name)
 	return f != nil && f.At == "" && !f.Optional && len(f.When) == 0 && f.Type != procedure.FieldYes
 }
 
-// earlier tells whether a field of some types is filled in before another.
+// earlier reports whether a field of some types is filled in before another.
 func (c *checker) earlier(name string, than Field, types ...procedure.FieldType) bool {
 	at := func(name string) int { return slices.IndexFunc(c.d.Form, func(f Field) bool { return f.Name == name }) }
 	f := c.d.Field(name)
@@ -132,10 +132,10 @@ func (c *checker) private(f Field) {
 	}
 }
 
-// fills tells whether a line is a stage that answers with the form.
+// fills reports whether a line is a stage that answers with the form.
 func (d *Definition) fills(l Line) bool {
 	return l.Ask != nil && (l.Ask.Corrects || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
 }
 
-// ofResident tells whether residents fill a field in.
+// ofResident reports whether residents fill a field in.
 func (d *Definition) ofResident(f Field) bool { return d.Public && f.At == "" }

@@ -56,7 +56,7 @@ func (f childField) choice(value any) *childChoice {
 	return cmp.Or(first(f.OneOf, func(c childChoice) bool { return c.Const == value }), first(f.OneOf, func(c childChoice) bool { return c.Title == value }))
 }
 
-// Coded is a value as a field of a procedure takes it: the title of a choice becomes its code.
+// Coded converts a value to the form that a procedure's field takes: the title of a choice becomes its code.
 func Coded(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
 	var title string
 	if json.Unmarshal(value, &title) != nil || title == "" {
@@ -68,8 +68,8 @@ func Coded(p procedure.Procedure, field string, value json.RawMessage) json.RawM
 	return value
 }
 
-// CheckOpen judges a line that opens a case of a procedure. Flaws keep some form from ever being filed; warnings concern values that
-// only some applicants will enter.
+// CheckOpen validates a line that opens a case of the procedure child. Flaws would prevent some form from ever being filed; warnings concern values
+// that only some applicants will enter.
 func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
 	c, o, fields := &checker{d: d}, l.Open, childFields(child)
 	c.inLine(l)
@@ -152,7 +152,7 @@ func (c *checker) constant(value any, theirs childField) {
 	}
 }
 
-// admits tells whether a field can hold a value of JSON.
+// admits reports whether a field can hold a value of JSON.
 func (f childField) admits(value any) bool {
 	within := func(n float64, least, most *int64) bool {
 		return (least == nil || n >= float64(*least)) && (most == nil || n <= float64(*most))
@@ -180,7 +180,7 @@ func constantWords(value any) string {
 	return string(text)
 }
 
-// mayLack tells whether some way comes to a line while a field is empty. A tick that is not set is a value.
+// mayLack reports whether some way comes to a line while a field is empty. A tick that is not set is a value.
 func (d *Definition) mayLack(line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false
@@ -195,8 +195,8 @@ func (d *Definition) mayLack(line, field string) (lacks bool) {
 // maxSamples bounds the forms that ChildSamples makes.
 const maxSamples = 64
 
-// ChildSamples are the parts of a linked case's form that the definition itself determines: the constants with each combination of
-// choices and ticks. The procedure's own check can judge them, with the rules that no schema states.
+// ChildSamples returns the parts of a linked case's form that the definition itself determines: the constants with each combination of choices and
+// checkboxes. The child procedure's own Check can then validate them against rules that no schema states.
 func (d *Definition) ChildSamples(o Open) []map[string]any {
 	samples := []map[string]any{{}}
 	maps.Copy(samples[0], o.Set)

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Cleanup is what is left to do if a case ends after it has made these entries: a row whose last entry names a state for that gets it.
+// Cleanup returns the compensations for a case that ends after these entries: each row whose last entry has an Otherwise state gets that
+// state.
 func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	for i, e := range entered {
 		overwritten := slices.ContainsFunc(entered[i+1:], func(later Entry) bool {
@@ -20,7 +21,7 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	return u
 }
 
-// Entries finds the entries by which a case has written the rows of its record.
+// Entries returns the entries of the definition that wrote the rows in a case's event log.
 func (d *Definition) Entries(rows []procedure.Registered) (entered []Entry) {
 	lines := d.Lines()
 	for _, row := range rows {

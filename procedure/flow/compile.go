@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Procedure is the definition as the kit and the pages know every procedure. It has no form: see Published.
+// Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no form: see Published.
 func (d *Definition) Procedure() procedure.Procedure {
 	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
 		Pauses: d.Pauses, Figures: map[string]int64{}}
@@ -134,7 +134,7 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	return o, next
 }
 
-// Seat is a post as the kit looks for it. Of somebody whom an answer names it has the post of the first such answer.
+// Seat converts a Who into a procedure.Seat. For a holder named by an answer it uses the post of the first such answer.
 func (d *Definition) Seat(w Who) procedure.Seat {
 	if placed(w.At) {
 		return procedure.Seat{Role: w.Role, Where: procedure.Where(w.At)}
@@ -145,7 +145,7 @@ func (d *Definition) Seat(w Who) procedure.Seat {
 	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
 }
 
-// placed tells whether the kit finds a place by itself.
+// placed reports whether at is one of the built-in places (procedure.Where).
 func placed(at string) bool {
 	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
 }
@@ -163,7 +163,7 @@ func (d *Definition) naming(as string) *Naming {
 	return nil
 }
 
-// several tells whether more than one unit may hold a seat.
+// several reports whether more than one unit may hold a seat.
 func (d *Definition) several(w Who) bool {
 	switch procedure.Where(w.At) {
 	case procedure.AtDistrict:
@@ -175,14 +175,14 @@ func (d *Definition) several(w Who) bool {
 	return false
 }
 
-// later tells whether one stage stands after another in the order; the empty one is the filing.
+// later reports whether one stage stands after another in the order; the empty one is the filing.
 func (d *Definition) later(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }
 	return at(stage) > at(than)
 }
 
-// Row is what an entry writes into its register.
+// Row returns what an entry writes into its register.
 func (d *Definition) Row(e Entry) procedure.Registered {
 	row := procedure.Registered{Register: e.Register, State: e.State}
 	for _, name := range e.Fields {
@@ -192,7 +192,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	return row
 }
 
-// Holding is a post that the units of a field must have: that of a stage which asks them, or else the usual one of their level.
+// Holding returns the post that the units in a field must have: that of a stage which asks them, or else the usual one of their level.
 func (d *Definition) Holding(f Field) procedure.Role {
 	for _, l := range d.Lines() {
 		at, within := f.Name, []*Line{l}
@@ -212,10 +212,10 @@ func (d *Definition) Holding(f Field) procedure.Role {
 	return procedure.DepartmentClerk
 }
 
-// ChildKey names the case that a line opens when it is come to for the nth time.
+// ChildKey returns the key of the case that a line opens when it is reached for the nth time.
 func ChildKey(line string, n int) string { return line + "-" + strconv.Itoa(n) }
 
-// LineOf is the line that has opened a case.
+// LineOf returns the line that opened the case with this key.
 func LineOf(key string) string {
 	line, _, _ := strings.Cut(key, "-")
 	return line

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Difference is one thing that another version says otherwise.
+// Difference is one change between two versions of a definition.
 type Difference struct {
 	What   string `json:"what"`
 	Before string `json:"before" doc:"empty: it is new"`
@@ -21,7 +21,7 @@ type Difference struct {
 // statement is one thing that a definition says, under a key that stays from version to version.
 type statement struct{ key, what, says string }
 
-// Differences are all between two versions, in words. What is new or has gone as a whole is named once.
+// Differences returns the changes between two versions, in Chinese. An element added or removed as a whole is listed once.
 func Differences(old, next *Definition) []Difference {
 	was, is := old.statements(), next.statements()
 	find := func(all []statement, key string) *statement {
@@ -152,7 +152,7 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 	}
 }
 
-// Weakened finds what the law has fixed in a template, and a copy of it has changed, left out or goes around.
+// Weakened returns a flaw for everything fixed by law in a template that the copy d changes, omits or bypasses.
 func Weakened(template, d *Definition) []Flaw {
 	c := &checker{d: d}
 	for _, l := range template.Lines() {
@@ -187,7 +187,7 @@ func (d *Definition) fixed(l Line) (all []string) {
 	return all
 }
 
-// completesWithout tells whether some way completes a case and does not come to a line.
+// completesWithout reports whether some way completes a case and does not come to a line.
 func (d *Definition) completesWithout(line string) bool {
 	e := newExplorer(&checker{d: d})
 	e.barred = line

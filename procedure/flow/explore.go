@@ -9,19 +9,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// The checker goes through every state of every list with Walk.Next. Lanes neither move clocks nor read each other's answers, so it takes
-// them one after the other, and nothing multiplies.
+// The checker is a model checker: it explores every state of every list with Walk.Next. Lanes neither change clocks nor read each other's
+// answers, so it explores them one after the other and avoids a state explosion.
 
 // maxStates keeps a check below a second or two.
 const maxStates = 40_000
 
-// Way is one through a definition, from the filing to an end.
+// Way is one path through a definition, from the filing to an end.
 type Way struct {
 	Form    Values // as filed
 	Steps   []Step
 	End     string // the line
 	Overdue string // a clock that everybody lets run out on it
-	Raced   bool   // time decides whether it comes out so: a clock runs out, or it leaves lanes of which another may be quicker
+	Raced   bool   // its result depends on timing: a clock runs out, or it leaves lanes of which another may be quicker
 }
 
 // Step is what people do at a stage, or how a linked case ends. One without an answer says that the lanes of its line are left here.
@@ -31,12 +31,12 @@ type Step struct {
 	Form Values // as it is after a stage that fills it in; nil: it does not
 }
 
-// dial is how a clock stands; the zero value: it has not begun.
-type dial byte
+// clockState is the state of a clock; the zero value means not started.
+type clockState byte
 
 const (
-	runs dial = iota + 1
-	stands
+	runs clockState = iota + 1
+	paused
 	stopped
 )
 
@@ -44,9 +44,9 @@ const (
 type state struct {
 	Walk
 	form   Values
-	clocks map[string]dial // never changed in place
-	end    string          // the line that has closed the case
-	timed  bool            // somebody has acted or time has passed since the list began
+	clocks map[string]clockState // never changed in place
+	end    string                // the line that has closed the case
+	timed  bool                  // somebody has acted or time has passed since the list began
 }
 
 func (s state) values() Values { return s.form.With(s.Known...) }
@@ -74,19 +74,19 @@ func (t trail) way() Way {
 
 type explorer struct {
 	*checker
-	kit        procedure.Procedure
-	conditions []Test
-	tested     []string           // names whose value matters
-	needed     []string           // names of which it matters whether they have one
-	barred     string             // a line at which every way stops
-	visit      func(Line, Values) // is told of every line that is carried out; nil: nobody is
-	states     int
-	reached    map[string]bool             // marks
-	dials      map[[2]string]map[dial]bool // how a clock has stood at a stage
+	kit         procedure.Procedure
+	conditions  []Test
+	tested      []string           // names whose value matters
+	needed      []string           // names of which it matters whether they have one
+	barred      string             // a line at which every way stops
+	visit       func(Line, Values) // is told of every line that is carried out; nil: nobody is
+	states      int
+	reached     map[string]bool                   // marks
+	clockStates map[[2]string]map[clockState]bool // how a clock has stood at a stage
 }
 
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, dials: map[[2]string]map[dial]bool{}}
+	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, clockStates: map[[2]string]map[clockState]bool{}}
 	for _, l := range c.d.Lines() {
 		e.needed, e.conditions = append(e.needed, l.needs()...), append(e.conditions, c.d.tests(*l)...)
 	}

@@ -7,11 +7,11 @@ func (e *explorer) lostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {
 			e.inLine(*l)
-			switch seen := e.dials[[2]string{l.Name, k.Name}]; {
+			switch seen := e.clockStates[[2]string{l.Name, k.Name}]; {
 			case seen[runs] && seen[stopped]:
 				e.at.Clock = k.Name
 				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case seen[runs] && seen[stands]:
+			case seen[runs] && seen[paused]:
 				e.at.Clock = k.Name
 				e.flaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
 			}
@@ -28,14 +28,14 @@ func (e *explorer) move(s state, acts ...Act) state {
 			continue
 		case a.Do == Stop:
 			is = stopped
-		case was == stands && (a.Do == Start || a.Do == Extend):
+		case was == paused && (a.Do == Start || a.Do == Extend):
 			e.flaw("clock.held", "%s还停着，须先恢复", e.d.clockWord(a.Clock))
-		case a.Do != Start && was != runs && was != stands:
+		case a.Do != Start && was != runs && was != paused:
 			e.flaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockWord(a.Clock))
 		case a.Do == Pause:
-			is = stands
+			is = paused
 		}
-		clocks := map[string]dial{}
+		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)
 		if clocks[a.Clock] = is; is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
 			delete(clocks, a.Clock)

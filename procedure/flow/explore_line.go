@@ -90,10 +90,10 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	for _, k := range e.d.Clocks {
 		at := [2]string{l.Name, k.Name}
-		if e.dials[at] == nil {
-			e.dials[at] = map[dial]bool{}
+		if e.clockStates[at] == nil {
+			e.clockStates[at] = map[clockState]bool{}
 		}
-		e.dials[at][t.clocks[k.Name]] = true
+		e.clockStates[at][t.clocks[k.Name]] = true
 	}
 	switch {
 	case s.On != "":
@@ -188,7 +188,7 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 	return append(all, going...)
 }
 
-// covers tells whether one trail passes all that another does.
+// covers reports whether one trail passes all that another does.
 func covers(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }

@@ -16,14 +16,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// MaxBytes is how long a definition may be, as a file and as the text that every case takes along.
+// MaxBytes is the size limit of a definition, as a file and as the text in every case's workflow input.
 const MaxBytes = 96 << 10
 
 func unreadable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "definition.unreadable", format, args...)
 }
 
-// Read reads the file of a definition, YAML or JSON. It refuses words that the format does not have; all else is for Check.
+// Read parses a definition file, YAML or JSON. It refuses unknown keys; Check validates everything else.
 func Read(file []byte) (*Definition, error) {
 	if len(file) > MaxBytes {
 		return nil, unreadable("事项定义最多 %d KB。", MaxBytes>>10)
@@ -69,7 +69,7 @@ func rowOf(err error) string {
 	return ""
 }
 
-// NameLines gives a name to every line that has none: findings and differences point at it.
+// NameLines gives a name to every line that has none, so that findings and differences can refer to it.
 func (d *Definition) NameLines() {
 	lines, n := d.Lines(), 0
 	for _, l := range lines {
@@ -82,7 +82,7 @@ func (d *Definition) NameLines() {
 	}
 }
 
-// Text is the definition as it is stored, and pinned into a case.
+// Text returns the definition's JSON as it is stored and pinned in a case.
 func (d *Definition) Text() []byte {
 	text, err := json.Marshal(d)
 	if err != nil {
@@ -91,13 +91,13 @@ func (d *Definition) Text() []byte {
 	return text
 }
 
-// Digest names a text.
+// Digest returns the SHA-256 of a definition's text, in hex.
 func Digest(text []byte) string {
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])
 }
 
-// File is the definition for people, in YAML.
+// File returns the definition as YAML for people to read and edit.
 func (d *Definition) File() ([]byte, error) {
 	tree, err := yamlOf(json.NewDecoder(bytes.NewReader(d.Text())))
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package flow is a procedure written as data (事项定义): its form, its stages and their order, in the verbs of the kit. One workflow
-// interprets it. That workflow and the checker go through it with the same Walk, so what the checker has proven is what happens.
+// Package flow implements procedures defined as data (事项定义): the format of their form, stages and order, a validator and a compiler. One workflow
+// interprets all of them. The workflow and the validator use the same Walk, so what was checked is what runs.
 package flow
 
 import (
@@ -8,13 +8,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Format says what the words of a definition mean. A meaning never changes: running cases replay on it.
+// Format is the version of the definition format. The meaning of a version never changes, because running cases replay on it.
 const Format = 1
 
-// Definition is one procedure. Fields, lines, clocks and whom answers name share one set of names; a text uses one as {name}.
+// Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
 	Format int `json:"format"`
-	// Template is the one of the library from which it comes: what the law has fixed there stays.
+	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
 	Template string           `json:"template,omitempty"`
 	Name     string           `json:"name"`
 	Summary  string           `json:"summary"`
@@ -23,8 +23,8 @@ type Definition struct {
 	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
 	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it"`
 	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
-	// Discreet says when a case is kept from the community concerned, which may be what it complains of:
-	// nobody there sees it unless it is given to him.
+	// Discreet says when a case is hidden from the community concerned, which may be the subject of the complaint: nobody there sees it unless it is
+	// assigned to them.
 	Discreet []Test `json:"discreet,omitempty"`
 	Title    string `json:"title" doc:"of a case: a text"`
 	// Concerned is the field that names the communities concerned; empty: the unit that files.
@@ -36,7 +36,7 @@ type Definition struct {
 	Order     []Line         `json:"order"`
 }
 
-// Field is one of the form.
+// Field is one field of the form.
 type Field struct {
 	Name     string              `json:"name"`
 	Title    string              `json:"title"`
@@ -48,24 +48,24 @@ type Field struct {
 	Most     int64               `json:"most,omitempty" doc:"characters, units, or the largest number; money in fen"`
 	// Within names an earlier field that bounds this one: a number is no larger, a day no earlier.
 	Within string `json:"within,omitempty"`
-	// Ahead is how long after today a day must lie at least.
+	// Ahead is the minimum distance of a day from today.
 	Ahead *Period `json:"ahead,omitempty"`
 	At    string  `json:"at,omitempty" doc:"the stage that asks for it; absent: the filing"`
 	When  []Test  `json:"when,omitempty" doc:"it is asked only then; tests of earlier choices and ticks"`
 	// Only are the stages whose holders may read it, beside whoever filed it, 督查 and 审计; empty: all who see the case.
 	Only []string `json:"only,omitempty"`
-	// Shared names a tick with which the applicant opens such a field to all who handle the case.
+	// Shared names a checkbox with which the applicant shares such a field with all who handle the case.
 	Shared string `json:"shared,omitempty"`
 }
 
-// Choice is one value of a field. A test may name its group instead: the class to which a kind of trouble belongs.
+// Choice is one option of a field. A test may name its Group instead, such as the category of a kind of problem.
 type Choice struct {
 	Title string `json:"title"`
 	Group string `json:"group,omitempty"`
 }
 
-// Test is a condition on a field, or on the last answer of a stage. It has one of Is, AtLeast and Share. What is not there is nothing,
-// and no test but a negated one holds for it. A tick is "yes".
+// Test is a condition on a field, or on the last answer of a stage. It has one of Is, AtLeast and Share. For a missing value only a negated test
+// holds. A ticked checkbox has the value "yes".
 type Test struct {
 	Of      string   `json:"of"`
 	Is      []string `json:"is,omitempty"`
@@ -81,7 +81,7 @@ type Share struct {
 	Of string `json:"of"`
 }
 
-// Period is a length of time. Of several the first holds whose tests do; the last has none.
+// Period is a length of time. In a list of periods the first whose tests hold applies; the last has no tests.
 type Period struct {
 	N     int           `json:"n"`
 	Unit  calendar.Unit `json:"unit" enum:"hour,day,workday,month,year"`
@@ -105,8 +105,8 @@ type Clock struct {
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`
 }
 
-// Line is one of the order: it has exactly one verb. It leads to the next line unless it names another, which is looked for in its own
-// list and then in those around it. Nothing leads into a list, and leaving one ends what runs beside it.
+// Line is one statement of the order, with exactly one verb. Control passes to the next line unless it names another, which is looked up in its own
+// list and then in the enclosing ones. Nothing jumps into a list, and leaving one ends the lists that run in parallel to it.
 type Line struct {
 	Name string `json:"name,omitempty"`
 	When []Test `json:"when,omitempty" doc:"all must hold, or the line is passed over"`
@@ -134,7 +134,7 @@ type Stage struct {
 	Who     Who             `json:"who"`
 	Sign    procedure.Sign  `json:"sign,omitempty" enum:"all,any,in_turn,collect" doc:"absent: the first answer decides"`
 	Basis   procedure.Basis `json:"basis"`
-	// Its time is said by one of these four.
+	// Exactly one of these four sets its deadline.
 	Within  []Period `json:"within,omitempty"`
 	On      string   `json:"on,omitempty" doc:"a clock on which it runs"`
 	Due     string   `json:"due,omitempty" doc:"a field that names its last day"`
@@ -148,7 +148,7 @@ type Stage struct {
 	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
 }
 
-// Answer is one that a stage can give.
+// Answer is one possible answer of a stage.
 type Answer struct {
 	Answer     procedure.Answer `json:"answer" doc:"a code; object is the refusal that ends a 会签"`
 	Label      string           `json:"label" doc:"the button"`
@@ -167,25 +167,25 @@ type Answer struct {
 	Resident string `json:"resident,omitempty"`
 }
 
-// Naming lets an answer give the matter to somebody (派单), whom later stages call by a name.
+// Naming lets an answer assign the case to somebody (派单), whom later stages refer to by a name.
 type Naming struct {
 	As     string            `json:"as"`
 	Role   procedure.Role    `json:"role"`
 	Levels []procedure.Level `json:"levels,omitempty" enum:"city,district,department,street,community"`
 }
 
-// Lane is one of several lists that run side by side.
+// Lane is one of several lists that run in parallel.
 type Lane struct {
 	Do []Line `json:"do"`
 }
 
-// Each does the same for all units of a field, side by side. Its lines call theirs unit.
+// Each runs its lines in parallel for all units of a field. They refer to the current one as "unit".
 type Each struct {
 	Of string `json:"of"`
 	Do []Line `json:"do"`
 }
 
-// Every does the same whenever a period has passed. Its lines call the number of that period period.
+// Every runs its lines after each period. They refer to the period's number as "period".
 type Every struct {
 	Period Period          `json:"period"`
 	Times  int             `json:"times"`
@@ -216,7 +216,7 @@ type Wait struct {
 	Basis procedure.Basis `json:"basis"`
 }
 
-// Act is what is done to a clock. To start one that runs does nothing: after a return the law's period goes on.
+// Act is an operation on a clock. Starting a running clock does nothing: after a return the legal period keeps running.
 type Act struct {
 	Do    Verb    `json:"do" enum:"start,stop,pause,resume,extend"`
 	Clock string  `json:"clock" doc:"or stage: the period of the stage that has gone aside"`
@@ -236,7 +236,7 @@ const (
 	Extend Verb = "extend"
 )
 
-// Entry writes fields of the form into a register (台账); the first names the row.
+// Entry writes fields of the form into a register (台账); the first is the row's key.
 type Entry struct {
 	Register string   `json:"register"`
 	Fields   []string `json:"fields"`
@@ -259,14 +259,14 @@ type End struct {
 	Text  string              `json:"text"`
 }
 
-// Names that mean something of themselves.
+// Reserved names.
 const (
 	Onward   = "next"   // the next line, for silence
 	Back     = "back"   // the stage that has gone aside
 	OwnClock = "stage"  // its period
 	Unit     = "unit"   // within Each
 	Round    = "period" // within Every
-	Yes      = "yes"    // a tick that is set
+	Yes      = "yes"    // a ticked checkbox
 )
 
 // lists are those within a line.
@@ -284,10 +284,10 @@ func (l Line) lists() [][]Line {
 	return lists
 }
 
-// Length is the period as the calendar has it.
+// Length returns the period as a calendar.Period.
 func (p Period) Length() calendar.Period { return calendar.Period{N: p.N, Unit: p.Unit} }
 
-// Lines are all of the order, each before those within it.
+// Lines returns all lines of the order, each before those nested in it.
 func (d *Definition) Lines() []*Line { return flatten(d.Order) }
 
 func flatten(list []Line) (all []*Line) {
@@ -300,7 +300,7 @@ func flatten(list []Line) (all []*Line) {
 	return all
 }
 
-// Line finds one by its name; nil: there is none.
+// Line returns the line with the given name, or nil.
 func (d *Definition) Line(name string) *Line {
 	for _, l := range d.Lines() {
 		if l.Name == name {
@@ -310,7 +310,7 @@ func (d *Definition) Line(name string) *Line {
 	return nil
 }
 
-// Stage finds one by the name of its line; nil: there is none.
+// Stage returns the stage of the line with the given name, or nil.
 func (d *Definition) Stage(name string) *Stage {
 	if l := d.Line(name); l != nil {
 		return l.Ask
@@ -318,17 +318,17 @@ func (d *Definition) Stage(name string) *Stage {
 	return nil
 }
 
-// Field finds one by its name; nil: there is none.
+// Field returns the field with the given name, or nil.
 func (d *Definition) Field(name string) *Field {
 	return first(d.Form, func(f Field) bool { return f.Name == name })
 }
 
-// Clock finds one by its name; nil: there is none.
+// Clock returns the clock with the given name, or nil.
 func (d *Definition) Clock(name string) *Clock {
 	return first(d.Clocks, func(k Clock) bool { return k.Name == name })
 }
 
-// Answer finds one by its code; nil: there is none.
+// Answer returns the answer with the given code, or nil.
 func (s *Stage) Answer(code procedure.Answer) *Answer {
 	return first(s.Answers, func(a Answer) bool { return a.Answer == code })
 }

@@ -20,14 +20,14 @@ import (
 	"gongzhi/rules"
 )
 
-// Reads is what the form of a definition is judged by.
+// Reads is the read access needed to validate a definition's form.
 type Reads interface {
 	procedure.Calendars
 	procedure.Units
 	procedure.Registers
 }
 
-// intake is the one judge of all forms that are written as data.
+// intake validates the forms of all procedures defined as data.
 type intake struct {
 	Reads
 	*Published
@@ -35,7 +35,7 @@ type intake struct {
 
 var _ procedure.PartyNamer = intake{}
 
-// Intake makes the judge of a version's applications.
+// Intake returns the validator of this version's applications.
 func (p *Published) Intake(r Reads) procedure.Intake { return intake{r, p} }
 
 // limits are how much a field of each type holds: unless it says less, and at most.
@@ -159,13 +159,13 @@ func (r *reading) text(f Field, text string) {
 		r.block("form.long", f, "「%s」最多 %d 字", f.Title, f.most())
 	case f.Type != procedure.FieldLong && strings.ContainsFunc(text, unicode.IsControl):
 		r.block("form.one_line", f, "「%s」只能写一行", f.Title)
-	case f.Type == procedure.FieldPhone && !dials(text):
+	case f.Type == procedure.FieldPhone && !isPhoneNumber(text):
 		r.block("form.phone", f, "「%s」不像电话号码：请写 11 位手机号，或者座机号", f.Title)
 	}
 }
 
-// dials tells whether somebody could be called under a text: digits of either width, with what people put between them.
-func dials(text string) bool {
+// isPhoneNumber reports whether somebody could be called under a text: digits of either width, with what people put between them.
+func isPhoneNumber(text string) bool {
 	digits := strings.Map(func(c rune) rune {
 		if strings.ContainsRune(" -—–()+转", c) {
 			return -1
@@ -303,7 +303,7 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 	return proposed, nil
 }
 
-// FiledIn is the unit in which the form of a resident is filed. What is wrong with the form is for Check to say.
+// FiledIn returns the unit in which a resident's form is filed. It does not validate the form; Check does.
 func (p *Published) FiledIn(raw []byte) string {
 	community, discreet := p.Definition.community(raw)
 	if discreet {
@@ -352,13 +352,13 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, facts.Title, err
 }
 
-// Suppose implements procedure.Supposer: nobody knows what a stage will fill in.
+// Suppose implements procedure.Supposer: the result is unknown if the stage fills in a field that the order uses.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	used := d.used()
 	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil
 }
 
-// Facts picks from the values of a form what the workflow must know.
+// Facts selects from a form's values those that the workflow needs.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	title := []rune(strings.Join(strings.Fields(form.Fill(d.Title)), " "))
 	if len(title) > maxTitle {

@@ -9,7 +9,7 @@ import (
 //go:embed library/*.yaml
 var library embed.FS
 
-// Templates names those of the library: procedures that a district copies, changes and publishes.
+// Templates returns the names of the library's templates: procedures that a district copies, changes and publishes.
 var Templates = sync.OnceValue(func() (names []string) {
 	files, err := library.ReadDir("library")
 	if err != nil {
@@ -21,7 +21,7 @@ var Templates = sync.OnceValue(func() (names []string) {
 	return names
 })
 
-// Template is a fresh copy of one; nil: there is none of that name.
+// Template returns a fresh copy of the named template, or nil.
 func Template(name string) *Definition {
 	file, err := library.ReadFile("library/" + name + ".yaml")
 	if err != nil {

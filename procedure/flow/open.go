@@ -17,8 +17,8 @@ const (
 	GiveUp procedure.Answer = "give_up"
 )
 
-// FailureStage is asked when the linked case of a line could not be filed, or ended without a decision. Neither answer is a decision on
-// the matter: the line is tried again, or the case ends as terminated.
+// FailureStage returns the stage that opens when the linked case of a line could not be filed, or ended without a decision. Neither
+// answer is a decision on the matter: the line is tried again, or the case ends as terminated.
 func (d *Definition) FailureStage(line string) procedure.Stage {
 	s := procedure.Stage{Name: line + procedure.ChildFailedSuffix, Title: "子办件没有办成", Does: "处理没有办成的子办件",
 		Basis:      procedure.Basis{Text: "产品默认：子办件没有发起或者中途结束，不算通过，也不算没有通过", Tag: "D"},
@@ -41,7 +41,8 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 	return s
 }
 
-// Decision is how an order reads the end of a linked case; decided is false when it ended without anybody deciding the matter.
+// Decision maps a linked case's final state to the answer that the order sees. decided is false if it ended without a decision on the
+// matter.
 func Decision(end procedure.CaseState) (answer procedure.CaseState, decided bool) {
 	if end == procedure.Completed {
 		return end, true
@@ -59,8 +60,8 @@ func (d *Definition) opened() (kinds []procedure.Kind) {
 	return kinds
 }
 
-// Nesting finds the lines of a definition that would close a cycle of linked cases, or make a chain longer than MaxNesting. all are the
-// district's definitions, with this one under its kind.
+// Nesting returns a flaw for each line of a definition that would close a cycle of linked cases, or make a chain longer than
+// MaxNesting. all are the district's definitions, with this one under its kind.
 func Nesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
 	opens, openedBy := map[procedure.Kind][]procedure.Kind{}, map[procedure.Kind][]procedure.Kind{}
 	for parent, d := range all {

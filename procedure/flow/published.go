@@ -9,14 +9,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Published is one version of a definition in a district. It never changes; a case keeps the one with which it began.
+// Published is one version of a definition in a district. It is immutable; a case keeps the version it started with.
 type Published struct {
 	Definition *Definition
 	Text       []byte
 	Procedure  procedure.Procedure
 }
 
-// Publish makes a version of a definition in which Check has found nothing.
+// Publish builds a Published version from the text of a definition that has passed Check.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var d Definition
 	if err := json.Unmarshal(text, &d); err != nil || d.Format != Format {

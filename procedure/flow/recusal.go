@@ -47,7 +47,7 @@ func markCallBacks(stages []procedure.Stage) {
 	}
 }
 
-// resubmits tells whether a stage corrects the application and sends it back to an earlier stage (补正). To give the application up there is
+// resubmits reports whether a stage corrects the application and sends it back to an earlier stage (补正). To give the application up there is
 // no decision on it.
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
@@ -56,7 +56,7 @@ func (d *Definition) resubmits(stage *Line) bool {
 	})
 }
 
-// rejects tells whether an answer of a stage ends the case with the application turned down.
+// rejects reports whether an answer of a stage ends the case with the application turned down.
 func (d *Definition) rejects(stage *Line) bool {
 	return slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
@@ -64,7 +64,7 @@ func (d *Definition) rejects(stage *Line) bool {
 	})
 }
 
-// choosesEnd tells whether a stage decides how the case ends, whatever state the ends have: an answer ends it otherwise than consent does,
+// choosesEnd reports whether a stage decides how the case ends, whatever state the ends have: an answer ends it otherwise than consent does,
 // or all answers end it, and not in the same way.
 func (d *Definition) choosesEnd(stage *Line) bool {
 	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers

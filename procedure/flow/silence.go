@@ -7,10 +7,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// SilenceConsents finds the answer that silence at a stage would amount to, for a case with these values; nil: it amounts to none.
+// SilenceConsents returns the consenting answer that silence at a stage would amount to for a case with these values, or nil.
 //
-// Silence is followed through every line in which nobody decides. It is consent when it reaches an approval that way, or a deciding
-// stage to which consent would have led. It is not when it reaches a refusal, the stage itself, or somebody who decides instead.
+// Silence is followed through every line in which nobody decides. It is consent when it reaches an approval that way, or a deciding stage to
+// which consent would have led. It is not when it reaches a refusal, the stage itself, or somebody who decides instead.
 func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	own := d.Line(stage)
 	if own.Ask.Silence == "" || own.Ask.Sign == procedure.Collect { // a consultation decides nothing
@@ -40,13 +40,13 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	return nil
 }
 
-// saysYes tells whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
+// saysYes reports whether the button of an answer reads as consent. Its code says nothing: the editor keeps it when the label changes.
 func (a Answer) saysYes() bool {
 	return !strings.ContainsAny(a.Label, "不未没") &&
 		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
 }
 
-// decides tells whether a line is a stage whose holder has a choice to make.
+// decides reports whether a line is a stage whose holder has a choice to make.
 func decides(l *Line) bool {
 	return l.Ask != nil && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].saysYes())
 }
@@ -136,7 +136,7 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 	return reached
 }
 
-// completes tells whether the case can be completed after an answer, without the stage itself again and without another line.
+// completes reports whether the case can be completed after an answer, without the stage itself again and without another line.
 func (g *routes) completes(a Answer, without *Line) bool {
 	return slices.ContainsFunc(g.reach(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && approves(l) })
 }

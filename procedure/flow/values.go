@@ -16,7 +16,7 @@ type Facts struct {
 	Values      Values   `json:"values,omitempty"`
 }
 
-// Value is what a name stands for: a field, the last answer of a stage, somebody who was named.
+// Value is the value of a name: a field, the last answer of a stage, or a named assignee.
 type Value struct {
 	Name    string             `json:"name"`
 	Is      string             `json:"is"`              // as a test reads it; numbers stay as they are written
@@ -25,10 +25,10 @@ type Value struct {
 	Holders []procedure.Holder `json:"holders,omitempty"`
 }
 
-// Values are a list, since a replay cannot rely on the order of a map. They are never changed in place.
+// Values is a list rather than a map, since replay must be deterministic. It is never modified in place.
 type Values []Value
 
-// Get is the value of a name; the zero value: there is none.
+// Get returns the value of a name, or the zero Value.
 func (vs Values) Get(name string) Value {
 	if v := first(vs, func(v Value) bool { return v.Name == name }); v != nil {
 		return *v
@@ -36,13 +36,13 @@ func (vs Values) Get(name string) Value {
 	return Value{}
 }
 
-// With has some more values, in the place of those of the same names.
+// With returns a copy with more values, which replace those of the same names.
 func (vs Values) With(more ...Value) Values {
 	out := slices.DeleteFunc(slices.Clone(vs), func(v Value) bool { return Values(more).Get(v.Name).Name != "" })
 	return append(out, more...)
 }
 
-// Hold tells whether all tests do.
+// Hold reports whether all tests hold.
 func (vs Values) Hold(tests []Test) bool {
 	return !slices.ContainsFunc(tests, func(t Test) bool { return vs.meets(t) == t.Not })
 }
@@ -60,12 +60,12 @@ func (vs Values) meets(t Test) bool {
 	return v.Is != "" && (slices.Contains(t.Is, v.Is) || v.Group != "" && slices.Contains(t.Is, v.Group))
 }
 
-// Period is the first of some whose tests hold.
+// Period returns the first period whose tests hold.
 func (vs Values) Period(of []Period) Period {
 	return of[slices.IndexFunc(of, func(p Period) bool { return vs.Hold(p.When) })] // the last has none
 }
 
-// Fill puts values into a text. What a value says is not read for names again.
+// Fill substitutes the variables in a text. Values are not scanned for further variables.
 func (vs Values) Fill(text string) string {
 	return fill(text, func(name string) string {
 		v := vs.Get(name)

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Walk is where one list of lines stands. It is plain data: whoever keeps an earlier one can go back to it (撤回).
+// Walk is the interpreter's position and state in one list of lines. It is plain data, so a saved Walk can be restored (撤回).
 type Walk struct {
 	At       int    // the line; the length of the list: it has come to its end
 	Out      string // a line of a list around it, for which it was left
@@ -19,7 +19,7 @@ type Walk struct {
 	Returned []Visit // the path of the stage that wants the matter straight back
 }
 
-// Result is what came of a line. The zero value: it was done, or passed over.
+// Result is the outcome of a line. The zero value means done or skipped.
 type Result struct {
 	Answer   procedure.Answer // of a stage, or how a linked case has ended
 	Named    procedure.Holder
@@ -29,11 +29,11 @@ type Result struct {
 	Learnt   Values // in the lists within it
 }
 
-// Over tells whether a list has ended or was left.
+// Over reports whether a list has ended or was left.
 func (w Walk) Over(list []Line) bool { return w.Out != "" || w.At >= len(list) }
 
-// Next says where a list goes when the line at which it stands has ended, and what happens to clocks on the way, as long as no
-// value has changed. Checker and workflow call it through Advance.
+// Next returns the walk after its current line has ended, and the clock operations on the way, provided that no value has changed.
+// Checker and workflow call it through Advance.
 func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	line, to := list[w.At], r.Go
 	w.Known = w.Known.With(r.Learnt...)
@@ -103,7 +103,7 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	return to, acts
 }
 
-// goesAside tells whether the period of a stage may outlast a round: it is a clock of the stage's name then.
+// goesAside reports whether the period of a stage may outlast a round: it is a clock of the stage's name then.
 func (s *Stage) goesAside() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }
@@ -120,12 +120,12 @@ func (a Answer) word() string {
 	return procedure.Option{Answer: a.Answer, Said: a.Said}.Word()
 }
 
-// Offered are the answers of a stage that can be given now.
+// Offered returns the answers of a stage whose conditions hold.
 func (s *Stage) Offered(vs Values) []Answer {
 	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
 }
 
-// Since are the values that a lane has learnt beyond those with which it began.
+// Since returns the values that are new or changed compared with began.
 func (vs Values) Since(began Values) Values {
 	return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool {
 		old := began.Get(v.Name)

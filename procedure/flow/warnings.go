@@ -6,10 +6,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// Staffing is which posts are held in each unit of a district that is in use, by the unit's level.
+// Staffing lists, by level, the posts held in each active unit of a district.
 type Staffing map[procedure.Level][][]procedure.Role
 
-// Warnings finds what does not keep a proven definition from being published, and is probably not what its author means.
+// Warnings returns likely mistakes in a valid definition. They do not block its publication.
 func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c := &checker{d: d}
 	lines, p := d.Lines(), d.Procedure()

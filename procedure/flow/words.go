@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// A definition in the words of an office. They are asked for while it is being written, so they take whatever is missing.
+// A definition described in plain Chinese. These functions run while it is being edited, so they tolerate missing parts.
 
 // Wording is one line of the order in words.
 type Wording struct {
@@ -21,7 +21,7 @@ type Wording struct {
 	Answers []string `json:"answers" doc:"of a stage, with where each leads"`
 }
 
-// Words are the order, line by line.
+// Words describes the order in Chinese, line by line.
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.numbered(d.Order, "", 0, func(l Line, no string, depth int) {
@@ -276,7 +276,7 @@ func (d *Definition) answers(s *Stage) []string {
 	return all
 }
 
-// Told tells a way by what is unusual on it, and by its end.
+// Told summarises a path in Chinese by what is unusual on it and by its end.
 func (d *Definition) Told(w Way) string {
 	if k := d.Clock(w.Overdue); k != nil {
 		return "拖到「" + k.Title + "」过了还没有办"

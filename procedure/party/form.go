@@ -46,13 +46,13 @@ type RunoffMeeting struct {
 	RunoffReturned int64         `json:"runoff_returned,omitempty"`
 }
 
-// Vote is what somebody was given.
+// Vote is one person's number of votes.
 type Vote struct {
 	Name string `json:"name"`
 	For  *int64 `json:"for,omitempty"` // nil until it is filled in: that is not the same as nobody
 }
 
-// Facts is what the workflow decides on: numbers, nobody's name.
+// Facts holds what the workflow decides on: numbers, nobody's name.
 type Facts struct {
 	Title       string   `json:"title"`
 	Community   string   `json:"community"`
@@ -67,7 +67,7 @@ type Facts struct {
 	Present     int64    `json:"present,omitempty"`
 }
 
-// Ruling is the stage Base as it follows a meeting, and what the street is asked there.
+// Ruling returns the stage Base adapted to the meeting's result, and what the street is asked there.
 func (f Facts) Ruling() (stage procedure.Stage, subject string) {
 	stage = Base
 	if f.Due == 0 { // facts of an earlier release
@@ -85,10 +85,10 @@ func (f Facts) Ruling() (stage procedure.Stage, subject string) {
 	return stage, fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// checker collects what stands against a form at a stage.
+// checker collects the findings on a form at a stage.
 type checker struct {
 	form    Form
 	figures map[string]int64
@@ -96,7 +96,7 @@ type checker struct {
 	procedure.Findings
 }
 
-// Check says what stands against a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date, h History) []procedure.Finding {
 	k := checker{form: f, figures: figures, history: h}
 	switch stage {

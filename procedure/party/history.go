@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// History is what the record of a case says that its form does not.
+// History holds what a case's events say and its form does not.
 type History struct {
 	DisplayEnd  calendar.Date    // the last day on which the candidates were on display (公示)
 	LastMeeting calendar.Date    // the day of the last meeting that was registered

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what an election is judged by.
+// reads is the read access needed to validate an election.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -30,7 +30,7 @@ var (
 	_ procedure.Writer     = intake{}
 )
 
-// Intake makes the judge of elections of a Party organisation.
+// Intake returns the validator of elections of a Party organisation.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -122,7 +122,7 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 	return nil, nil
 }
 
-// plan is the timetable, should everybody take all of his time.
+// plan is the timetable, if everybody uses their full period.
 func (i intake) plan(ctx context.Context, pack rules.Pack, who procedure.Filer, home string, now time.Time) ([]procedure.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
@@ -170,7 +170,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	return filing, facts.Title, err
 }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(community, code string) (Facts, error) {
 	pack, err := rules.Load(PackID)
 	if err != nil {

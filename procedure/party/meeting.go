@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// counted tells whether everybody's votes are filled in.
+// counted reports whether everybody's votes are filled in.
 func (k *checker) counted() bool {
 	for _, list := range []struct {
 		field string
@@ -112,7 +112,7 @@ func (k *checker) runoff(today calendar.Date) {
 	}
 }
 
-// runoffMeeting tells whether the later meeting could elect: it needs the same quorum as the first.
+// runoffMeeting reports whether the later meeting could elect: it needs the same quorum as the first.
 func (k *checker) runoffMeeting(today calendar.Date) bool {
 	f := k.form
 	sheet := f.sheet(nil)

@@ -18,7 +18,7 @@ const Kind procedure.Kind = "party"
 // PackID is the rule pack.
 const PackID = "local.xw.party"
 
-// What its notices are, as the record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperCandidates = "candidates" // 候选人预备人选公示
 	PaperResult     = "result"
@@ -39,8 +39,8 @@ var (
 	members   = procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtTarget}
 )
 
-// Candidate is the stake of somebody who stands or was elected. The outgoing secretary still convenes the meeting, but no candidate vets,
-// rules or approves.
+// Candidate is the party kind of somebody who stands or was elected. The outgoing secretary still convenes the meeting, but no candidate vets, rules
+// or approves.
 const Candidate procedure.PartyKind = "candidate"
 
 var candidates = []procedure.PartyKind{Candidate}
@@ -55,7 +55,7 @@ func submit(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
-// The stages. What follows what is in workflows/party.go.
+// The stages. Their order is defined in workflows/party.go.
 var (
 	// Request is there only when the street has opened the case: nobody but the organisation itself asks to elect.
 	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Does: "核对街道填写的届次、名额和大会日期，请示换届", Seat: secretary,
@@ -113,10 +113,10 @@ var (
 		Basis: basis("本平台设定：批准后 10 日内交接", "D"), Within: within("handover", calendar.Day), RemindDays: 3, Options: submit("已交接，清单随附")}
 )
 
-// Display is why the names hang before the meeting.
+// Display is the basis for displaying the names before the meeting.
 var Display = basis("本平台设定：候选人预备人选公示 5 个工作日", "D")
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区党组织换届选举",

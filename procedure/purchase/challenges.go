@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// ChallengeDeadline is the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
+// ChallengeDeadline returns the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
 func (f Form) ChallengeDeadline(about procedure.LetterAbout, h History, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
 	from, begun := h.Days[Start]
 	if !begun {

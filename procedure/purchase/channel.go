@@ -21,5 +21,5 @@ var channels = map[rules.Channel]words{
 	rules.BelowLimit:  {"询价通知", "向供应商询价", "报价截止，比选"},
 }
 
-// Lawful tells whether the law on government procurement holds for a channel, with its notices and remedies.
+// Lawful reports whether the law on government procurement applies to a channel, with its notices and remedies.
 func Lawful(c rules.Channel) bool { return c != rules.BelowLimit }

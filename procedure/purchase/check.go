@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Context is what a form is judged by.
+// Context is what a form is validated against.
 type Context struct {
 	Today    calendar.Date
 	Calendar *calendar.Calendar
@@ -24,7 +24,7 @@ type Context struct {
 	// History and Stored are the record and the form in force of a purchase under way.
 	History
 	Stored Form
-	// Accepted are the items of the part that is accepted now, as the book of the contract has them.
+	// Accepted are the items of the part that is accepted now, as the contract ledger has them.
 	Accepted []Checked
 	// TerminatedOn is the day on which the book has the contract ended early; zero: it has not.
 	TerminatedOn calendar.Date
@@ -32,7 +32,7 @@ type Context struct {
 	Offered []procedure.OpenedOffer
 }
 
-// checker collects what stands against a form at a stage.
+// checker collects the findings on a form at a stage.
 type checker struct {
 	Context
 	form Form
@@ -55,7 +55,7 @@ func (k *checker) ruled(field string, err error) {
 func (k *checker) source(key string) string { return k.Pack.Figures[key].Source.Article }
 func (k *checker) figure(key string) int64  { return k.Pack.Figures[key].Value }
 
-// Check says what stands against a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	var err error

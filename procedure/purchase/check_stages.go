@@ -134,7 +134,7 @@ func (k *checker) acceptance() {
 	}
 }
 
-// termination holds the day to the book of the contract, where it was entered.
+// termination holds the day to the contract ledger, where it was entered.
 func (k *checker) termination() {
 	if day := k.form.TerminatedOn; !day.IsZero() && !k.TerminatedOn.IsZero() && day != k.TerminatedOn {
 		k.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", k.TerminatedOn.Long())

@@ -75,7 +75,7 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 	return p, err
 }
 
-// History is what the record of a purchase says of its days.
+// History is the state of a purchase, derived from its events.
 type History struct {
 	Days  map[string]calendar.Date // on which its stages ended, by name
 	Award int                      // which of the ranked suppliers was told that it has won, from 1
@@ -103,7 +103,7 @@ type Pause struct{ From, Until calendar.Date }
 // CandidateSubject is the subject of the task that decides on a candidate. HistoryOf reads the place from it.
 const CandidateSubject = "第 %d 名候选供应商"
 
-// HistoryOf reads it from the events of the case.
+// HistoryOf derives a History from a case's events.
 func HistoryOf(events []procedure.Event) (h History, err error) {
 	h.Days = map[string]calendar.Date{}
 	var heldSince calendar.Date

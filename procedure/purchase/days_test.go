@@ -157,7 +157,7 @@ func TestIntake(t *testing.T) {
 	}
 }
 
-// TestSettles: acceptance, payment and archive stand on the book of the contract, which says what is still to be done there.
+// TestSettles: acceptance, payment and archive stand on the contract ledger, which says what is still to be done there.
 func TestSettles(t *testing.T) {
 	t.Parallel()
 	left := func(stage string, n int) procedure.Event { // the n-th hour of a day

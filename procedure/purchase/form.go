@@ -67,7 +67,7 @@ type Checked struct {
 	Note   string `json:"note,omitempty"`
 }
 
-// Facts is what the workflow decides on: no names.
+// Facts holds what the workflow decides on: no names.
 type Facts struct {
 	Title       string          `json:"title"`
 	Host        string          `json:"host"` // the street, as its notices are signed
@@ -87,10 +87,10 @@ type Facts struct {
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: f.refused()}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a purchase is judged by.
+// reads is the read access needed to validate a purchase.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -40,7 +40,7 @@ var (
 	_ purchasing.Tenderer      = intake{}
 )
 
-// Intake makes the judge of purchases.
+// Intake returns the validator of purchases.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -162,7 +162,7 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.B
 	return all, err
 }
 
-// timetable lays out the reviews, should everybody take all of his time, and then the days of the purchase, which cannot begin earlier.
+// timetable lays out the reviews, if everybody uses their full period, and then the days of the purchase, which cannot begin earlier.
 func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Communities: f.Communities}
 	at, start := now, f.Start

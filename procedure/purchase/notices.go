@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// What its notices are, as the record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperNeed       = "need"       // 需求征求意见
 	PaperIntent     = "intent"     // 采购意向
@@ -24,7 +24,7 @@ const (
 	PaperTerminated = "terminated" // 合同解除公告
 )
 
-// Paper is a notice of the purchase. Names and sums are added when it is recorded: see Names.
+// Paper returns a notice of the purchase. Names and sums are added when it is recorded: see Names.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -138,7 +138,7 @@ func (h History) voidedResult() string {
 // said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
 func said(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
 
-// Verdicts are the items of an acceptance in words. One that was taken for less money is not called good.
+// Verdicts formats the items of an acceptance. One accepted at a reduced price is not labelled as passed.
 func Verdicts(checked []Checked) (items []string) {
 	for _, c := range checked {
 		verdict := "合格"

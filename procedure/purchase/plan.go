@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Draft is what a plan is made from.
+// Draft is the input of Make.
 type Draft struct {
 	Channel rules.Channel
 	// Start is the day on which the notice is published and documents go out: all others are counted from it.
@@ -19,8 +19,8 @@ type Draft struct {
 	Chosen map[string]calendar.Date
 }
 
-// Make plans a purchase from its first day. The figures are those of the rule pack; a running case passes its own with Pack.WithValues. It
-// refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the figures.
+// Make computes a purchase's schedule from its first day. The figures are those of the rule pack; a running case passes its own with
+// Pack.WithValues. It refuses a day that does not exist, a chosen day of a step that has none to choose, and a pack without the figures.
 func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
 	if d.Channel.Label() == "" {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。", string(d.Channel))
@@ -45,7 +45,7 @@ func Make(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, 
 	return p, k.err
 }
 
-// possible tells whether a plan can have the day: the calendar counts the years around it.
+// possible reports whether a plan can have the day: the calendar counts the years around it.
 func possible(d calendar.Date) bool { return d.Valid() && d.Year > 1900 && d.Year < 2100 }
 
 // planner finds the days of one plan. It keeps the first error.
@@ -100,7 +100,7 @@ func (k *planner) settle() {
 func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
 	if r.by.figure != "" {
-		d, ok := k.reckon(r.by)
+		d, ok := k.compute(r.by)
 		if !ok {
 			return s, false
 		}
@@ -116,7 +116,7 @@ func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 		}
 	}
 	for _, l := range r.after {
-		if d, ok := k.reckon(l); ok {
+		if d, ok := k.compute(l); ok {
 			first := d.Day
 			if l.counting == within {
 				first, _ = k.cal.AddWorkdays(first, 1)
@@ -149,15 +149,15 @@ func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 	return s, true
 }
 
-// reckoned is a deadline with what else a step says of it.
-type reckoned struct {
+// computed is a deadline with the other details of its step.
+type computed struct {
 	calendar.Deadline
 	raw   calendar.Date // before it moved over days off
 	basis procedure.Basis
 }
 
-// reckon counts a limit, if what it is counted from has happened.
-func (k *planner) reckon(l limit) (r reckoned, ok bool) {
+// compute computes a limit, if the step that it counts from has happened.
+func (k *planner) compute(l limit) (r computed, ok bool) {
 	from, known := k.days[l.from]
 	if _, happened := k.days[l.when]; !known || l.when != "" && !happened {
 		return r, false

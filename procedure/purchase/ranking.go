@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Offer is what a supplier asks for, and what the committee has made of it.
+// Offer is a supplier's price and the committee's evaluation of it.
 type Offer struct {
 	Name  string `json:"name"`
 	Code  string `json:"code,omitempty"`  // 统一社会信用代码; needed only to tell namesakes apart
@@ -40,7 +40,7 @@ const fullMarks = 100_00
 // priceIsFinal reports whether the submitted price is the last one: nobody negotiates it.
 func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules.BelowLimit }
 
-// scored tells whether the offers of a channel are scored. Otherwise the lowest price wins.
+// scored reports whether the offers of a channel are scored. Otherwise the lowest price wins.
 func scored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
 
 // scoring is what the documents have said about the scores. Where small firms have had their share nothing is deducted from their price.
@@ -91,7 +91,7 @@ func (f Form) score(rule rules.PurchaseRule) ([]rules.Scored, error) {
 	return s.Rank(valid, other)
 }
 
-// Ranked puts the valid offers in order, the best first, with ties broken as the report says.
+// Ranked returns the valid offers, the best first, with ties broken as the report says.
 func (f Form) Ranked(rule rules.PurchaseRule) ([]rules.Scored, error) {
 	ranked, err := f.score(rule)
 	if err != nil {

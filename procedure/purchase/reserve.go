@@ -7,7 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Reserve is what the documents keep for small and medium firms (预留份额). It is asked where suppliers compete and the law holds.
+// Reserve is what the documents set aside for small and medium firms (预留份额). It is asked where suppliers compete and procurement law
+// applies.
 type Reserve string
 
 // What a purchase keeps for them. One that was filed before anybody was asked has none of these.
@@ -17,7 +18,7 @@ const (
 	KeptOpen  Reserve = "open"  // nothing: for a reason
 )
 
-// reserved tells whether small firms have been served already, so that nothing is taken off their price in the scoring.
+// reserved reports whether small firms have been served already, so that nothing is taken off their price in the scoring.
 func (f Form) reserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0
@@ -25,7 +26,7 @@ func (f Form) reserved() bool {
 	return f.Reserve != KeptOpen
 }
 
-// competes tells whether suppliers compete under the law on government procurement.
+// competes reports whether suppliers compete under the law on government procurement.
 func (f Form) competes() bool { return slices.Contains(competing, f.Channel) }
 
 // passed is how many suppliers have passed the examination.
@@ -38,7 +39,7 @@ func (f Form) passed() (n int64) {
 	return n
 }
 
-// deserted tells whether the round before had too few suppliers for one that is reserved.
+// deserted reports whether the round before had too few suppliers for one that is reserved.
 func (f Form) deserted(rule rules.PurchaseRule) bool {
 	return len(f.Bidders) > 0 && rule.CheckReserved(f.passed()) != nil
 }

@@ -62,7 +62,7 @@ func (i intake) Heard(ctx context.Context, number string) (said []string, err er
 	return said, err
 }
 
-// booked are the milestones in the book of the contract that belong to a part of it, from 1: those that were to be done by its last day.
+// booked are the milestones in the contract ledger that belong to a part of the contract, from 1: those that were to be done by its last day.
 func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.BookedMilestone) {
 	if b == nil || part < 1 || part > len(f.Parts) {
 		return nil
@@ -77,7 +77,7 @@ func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.Booked
 	return in
 }
 
-// Judged is what the book says of the items of a part. Items of several milestones may have one name.
+// Judged returns the ledger's verdicts on the items of a part. Items of different milestones may share a name.
 func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
 	for _, m := range milestones {
 		for _, item := range m.Items {
@@ -112,7 +112,7 @@ func lacks(first, code, format string, args ...any) (*purchasing.Settlement, err
 	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
 }
 
-// Settles implements purchasing.Settler: acceptance, payment, termination and archive stand on the book of the contract.
+// Settles implements purchasing.Settler: acceptance, payment, termination and archive depend on the contract ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
 	if !ending && !slices.Contains([]string{Acceptance.Name, Payment.Name, Archive.Name}, stage) {

@@ -16,7 +16,7 @@ func (purchased) WithContracts(_ context.Context, _ string, cases []rules.Bought
 	return cases, nil
 }
 
-// booked is a signed purchase with the book of its contract.
+// booked is a signed purchase with the contract ledger.
 type booked struct {
 	procedure.Reads
 	form Form

@@ -35,7 +35,7 @@ func (f Form) criteria(rest int64) []rules.Criterion {
 	return all
 }
 
-// ReadCriteria reads the lines of a score table.
+// ReadCriteria converts the lines of a score table for package rules.
 func ReadCriteria(lines []Criterion) (all []rules.Criterion) {
 	for _, c := range lines {
 		all = append(all, rules.Criterion{Name: c.Name, Most: c.Most * 100, Objective: c.Objective})
@@ -43,7 +43,7 @@ func ReadCriteria(lines []Criterion) (all []rules.Criterion) {
 	return all
 }
 
-// ReadSheets reads the marks. It refuses what is no number (rules.CodeScoreSheet).
+// ReadSheets parses the marks. It refuses text that is not a number (rules.CodeScoreSheet).
 func ReadSheets(sheets []Sheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {
@@ -133,7 +133,7 @@ func names(offers []rules.Offer) (all []string) {
 	return all
 }
 
-// BlankSheets are one for each member and supplier, to be filled in.
+// BlankSheets returns an empty sheet for each member and supplier.
 func BlankSheets(experts, bidders []string) []map[string]string {
 	all := []map[string]string{}
 	for _, expert := range experts {

@@ -65,10 +65,10 @@ var (
 		Basis: by(lawBuy+"第四十七条", "T"), Within: span("contract_filing", calendar.Workday), RemindDays: 2, Options: done("已报财政部门备案", "已备案")}
 )
 
-// SigningClock is the period in which the contract is signed. It stands still while a 质疑 or a 投诉 holds the purchase.
+// SigningClock is the period in which the contract is signed. It is paused while a 质疑 or a 投诉 holds the purchase.
 const SigningClock = "signing"
 
-// Why the need hangs before it is settled, and why nobody signs at once.
+// The legal bases of displaying the need, and of the waits before the signing.
 var (
 	Hearing  = by("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条", "D")
 	Protests = by("政府采购质疑和投诉办法（财政部令第94号）第十条；本平台设定：质疑期满后签订合同", "D")

@@ -6,7 +6,7 @@ import (
 	"gongzhi/rules"
 )
 
-// The keys of steps that others name.
+// The keys of steps that other code refers to.
 const (
 	Intent    = "intent"    // 采购意向公开
 	Start     = "start"     // the day from which the purchase is counted

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // negative is the item of the negative list that the matter is, or nil.
@@ -22,8 +22,8 @@ func negative(items []rules.Item, matter string) *rules.Item {
 	return nil
 }
 
-// Found is the reason that the lists give for refusing a matter. It is empty when the matter resembles work that communities do: then
-// a person must say why.
+// Found returns the reason that the lists give for refusing a matter. It is empty when the matter resembles work that communities do: then a
+// person must say why.
 func Found(items []rules.Item, matter string) Reason {
 	switch {
 	case strings.TrimSpace(matter) == "":
@@ -47,8 +47,9 @@ func listed(items []rules.Item, matter string) *rules.Item {
 	return nil
 }
 
-// Settled fills in what the community left open, the reason that was found and today, and puts right what the list contradicts: 「属于负面
-// 清单」 is said of nothing else, and 「不在清单」 of nothing that stands on it. Where no reason is left, a person must choose another one.
+// Settled returns the form with defaults for what the community left open (the reason that was found, and today), and corrects what the list
+// contradicts: 「属于负面 清单」 is said of nothing else, and 「不在清单」 of nothing that is on it. Where no reason is left, a person must
+// choose another one.
 func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 	found := Found(items, f.Matter)
 	switch {
@@ -63,7 +64,7 @@ func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 	return f
 }
 
-// Check says what stands against a refusal. Departments are the unit codes that may be named; items are nil in a district without a list.
+// Check validates the form of a refusal. Departments are the unit codes that may be named; items are nil in a district without a list.
 func Check(f Form, today calendar.Date, departments []string, items []rules.Item) []procedure.Finding {
 	var out []procedure.Finding
 	add := func(level procedure.Weight, code, field, message string) {
@@ -112,7 +113,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	return out
 }
 
-// Receipt writes the 拒绝回执 of a settled form. It points to the admission only where one is possible.
+// Receipt returns the text of the 拒绝回执 of a settled form. It points to the admission only where one is possible.
 func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date) string {
 	reason, item := f.Reason.Text(), negative(items, f.Matter)
 	switch {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a refusal is judged by.
+// reads is the read access needed to validate a refusal.
 type reads interface {
 	procedure.Units
 	procedure.Lists
@@ -17,7 +17,7 @@ type reads interface {
 
 type intake struct{ reads }
 
-// Intake makes the judge of refusals.
+// Intake returns the validator of refusals.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.

@@ -38,7 +38,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Known, Label: "已知悉，停止布置", Effect: procedure.Forward}}}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "拒绝未准入的工作",
@@ -73,12 +73,12 @@ const (
 	Ranking  Reason = "ranking"  // 指标、排名、重复报表
 )
 
-// Text is the reason as the receipt states it.
+// Text returns the reason as the receipt states it.
 func (r Reason) Text() string {
 	return map[Reason]string{OffList: "不在社区工作清单，也未经准入", Negative: "属于负面清单", Unfunded: "未随事转费", Ranking: "下达指标、排名或重复报表"}[r]
 }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title      string `json:"title"`
 	Community  string `json:"community"`

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 const (
@@ -22,7 +22,7 @@ func badWord(w string) bool {
 	return strings.TrimSpace(w) == "" || strings.ContainsAny(w, "\r\n") || utf8.RuneCountInString(w) > 40
 }
 
-// Words are the keywords for a change that names none: those the item has on the list in force, or what its title says.
+// Words returns the keywords for a change that names none: those the item has on the list in force, or what its title says.
 func Words(c procedure.ListChange, list []procedure.ListItem) []string {
 	i := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 	if c.Op != "add" && i >= 0 && list[i].Title == c.Item.Title && len(list[i].Keywords) > 0 {
@@ -31,7 +31,7 @@ func Words(c procedure.ListChange, list []procedure.ListItem) []string {
 	return rules.Keywords(c.Item.Title)
 }
 
-// Worded gives every change its keywords. Without them an item is found by its exact title alone.
+// Worded returns the form with keywords for every change. Without them an item is found by its exact title alone.
 func (f Form) Worded(list []procedure.ListItem) Form {
 	f.Changes = slices.Clone(f.Changes)
 	for i, c := range f.Changes {
@@ -42,7 +42,7 @@ func (f Form) Worded(list []procedure.ListItem) Form {
 	return f
 }
 
-// Check says what stands against a revision of the list in force.
+// Check validates a revision against the current list.
 func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 	var out []procedure.Finding
 	block := func(code, field, format string, args ...any) {

@@ -9,18 +9,18 @@ import (
 	"gongzhi/procedure"
 )
 
-// reads is what a revision is judged by.
+// reads is the read access needed to validate a revision.
 type reads interface {
 	procedure.Lists
 	procedure.Cases
 }
 
-// intake judges revisions, and says how each will change the list.
+// intake validates revisions and previews how each will change the list.
 type intake struct{ reads }
 
 var _ procedure.Publisher = intake{}
 
-// Intake makes the judge of revisions.
+// Intake returns the validator of revisions.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.

@@ -48,7 +48,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布新版清单", Effect: procedure.Forward}}}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "年度清单调整",

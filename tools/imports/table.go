@@ -14,7 +14,7 @@ const (
 	server   = "go.temporal.io/server"
 	gin      = "github.com/gin-gonic/gin"
 	gorm     = "gorm.io"
-	database = "gongzhi/store/db" // hands GORM out
+	database = "gongzhi/store/db" // exposes GORM
 )
 
 var (
@@ -36,8 +36,8 @@ var (
 	frameworks = []string{temporal, gin, gorm}
 )
 
-// Table is the direction of the house. A package that no row covers fails the check, so that nobody adds a folder
-// without deciding where it stands.
+// Table lists the allowed imports of every folder. A package that no row covers fails the check, so that nobody adds a folder without deciding what
+// it may import.
 //
 //	write   console -> server -> Temporal client -> workflow -> activity -> store
 //	read    console -> server -> store.Reader
@@ -49,59 +49,59 @@ var Table = []Rule{
 
 	{Folder: "internal/record", Ours: pure, Never: join(frameworks, effects)},
 
-	// The table of a list is read alike by page and by command.
+	// The API and the command line parse a list's table with the same code.
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/notify"}), Never: []string{gin, gorm, server}},
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
-	// A forecast plays a workflow that it is handed, and knows what activities are asked; it can reach none of them.
+	// A forecast runs a workflow that it is given. It knows the activities' types, but can call none of them.
 	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
 	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
 
-	// What a program says about itself is handed to it: it reads neither cases nor the database.
+	// Telemetry is given its data: it reads neither cases nor the database.
 	{Folder: "internal/telemetry", Never: frameworks},
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
 	{Folder: "store", Ours: join(pure, []string{"internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
-	// How a database is opened and asked has nothing to do with what it keeps; refusals are made of procedure.Error everywhere.
+	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
 	{Folder: "store/dump", Never: frameworks},
-	// What is kept about whom is one list, which the store is held against; what people are told of it stands beside.
+	// The inventory of personal data, which the store is checked against, and the privacy notices.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
-	// Who is on a roll is sealed and found in one way, whatever the roll is for.
+	// Rolls are encrypted and searched in one way, whatever they are for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
 	{Folder: "store/storetest", Ours: join(pure, []string{"internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
-	// What people bring as a table is read in one place, which knows nothing of what the table is for.
+	// Uploaded tables are parsed in one place, which does not know what they are for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
-	// How a notice stands on paper: it is handed the text, and knows no case.
+	// The print layout of a notice: it is given the text and knows no case.
 	{Folder: "internal/noticedoc", Never: join(frameworks, effects)},
 	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
-	// A check of stored results reads records alone, and none of the code that has made them.
+	// The check of stored results reads only records, and uses none of the code that produced them.
 	{Folder: "internal/resultcheck", Ours: pure, Never: join(frameworks, effects)},
-	// What a contract has come to is reckoned from its entries alone.
+	// A contract's state is computed from its entries alone.
 	{Folder: "internal/features/purchases/contracts", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
-	// What is measured and how it is scored knows nothing of where it is counted.
+	// The definition and scoring of indicators are independent of the queries that count them.
 	{Folder: "internal/indicators", Ours: pure, Never: join(frameworks, effects)},
-	// An archive is checked by whoever gets it: it knows files, and no case.
+	// The recipient of an archive can verify it: the package knows files, and no case.
 	{Folder: "internal/archive", Never: join(frameworks, effects)},
-	// There is one way of sealing, whatever is sealed.
+	// One implementation of encryption at rest, whatever is encrypted.
 	{Folder: "internal/seal", Never: join(frameworks, effects)},
-	// What suppliers offer is sealed and opened in one place, which is handed where it is kept.
+	// Offers are encrypted and opened in one place; its storage is injected.
 	{Folder: "internal/features/purchases/bidding", Ours: join(pure, []string{"internal/seal"}), Never: join(frameworks, effects)},
 	// Who may vote, and how many voted for whom, are kept apart.
 	{Folder: "internal/features/elections/electorate", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
-	// Who is who, and which home is which, is compared in one place, whatever the list is for.
+	// People and addresses are compared in one place, whatever the list is for.
 	{Folder: "internal/identity", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// A recount is worth something only if it shares no code with the count.
 	{Folder: "verify", Never: join(frameworks, effects)},
-	// What is said to whom, and when, is pure; only the channels below reach outside.
+	// Choosing messages, recipients and times is pure; only the channels below do I/O.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/notify"}), Never: frameworks},
-	// The city says who somebody is, and learns nothing of accounts and posts.
+	// Single sign-on establishes identity, and knows nothing of accounts and posts.
 	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
@@ -144,7 +144,7 @@ var Table = []Rule{
 	{Folder: "web", Never: frameworks},
 	{Folder: "internal/demo", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
 
-	// The places where packages are joined. GORM stays in store, and Temporal's server in embedded, which only cmd/gongzhi imports.
+	// The composition roots. GORM stays in store, and Temporal's server in embedded, which only cmd/gongzhi imports.
 	{Folder: "app", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},
 	{Folder: "cmd", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},
 	{Folder: "cmd/gongzhi", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/test"}},
@@ -153,8 +153,8 @@ var Table = []Rule{
 	{Folder: "docs", Never: frameworks},
 }
 
-// knowers are the folders that may know every kind of procedure: what joins them, what shows them, and tests. A programme of renewal opens
-// the elections of both committees of a community.
+// knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
+// both committees of a community.
 var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
 
 // ports are the packages of optional interfaces below a kind, each with the one feature that may import it. They hold no law, so every

@@ -4,10 +4,10 @@ package polling
 
 import "gongzhi/procedure"
 
-// PollNotices is an Intake that writes the notices of its votes before they are published, in the words of the case that will publish them.
+// PollNotices is an Intake that previews the notices of its votes, in the same words as the workflow will publish them.
 type PollNotices interface {
-	// Paper is what the next answer to a stage publishes, with that answer; nil where it publishes nothing, or nothing yet.
+	// Paper returns the notice that the next answer to a stage publishes, and that answer; nil if it publishes nothing, or nothing yet.
 	Paper(f procedure.Filing, stage string, on procedure.Hanging) (*procedure.Posted, procedure.Answer, error)
-	// Schedule is for how long the notice of the vote stands, and then the vote is open.
+	// Schedule returns the length of the vote's notice period and of the voting.
 	Schedule(f procedure.Filing) (procedure.Schedule, error)
 }

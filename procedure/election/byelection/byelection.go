@@ -35,7 +35,7 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
-// Enrols tells whether a by-election has a voters' roll of its own, by the figures with which it was filed.
+// Enrols reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
 func Enrols(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }
 
 // stages are those of an election from the voters' roll on. What the scheme says stays.
@@ -57,7 +57,7 @@ func stages() []procedure.Stage {
 	return all
 }
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会补选",

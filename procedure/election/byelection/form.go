@@ -21,7 +21,7 @@ type Form struct {
 	Stay  []election.Member `json:"sitting,omitempty"`
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Partial, f.Sitting = true, f.Stay
@@ -51,10 +51,10 @@ func (intake) Electorate(facts []byte) string { return election.CommunityOf(fact
 // ElectionDay implements electing.Elector.
 func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts = election.Facts
 
-// Facts are what the workflow decides on. There are no days while none is chosen.
+// Facts returns what the workflow decides on. There are no days while none is chosen.
 func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
 		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true}, nil
@@ -62,7 +62,7 @@ func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, er
 	return f.Form.Facts(cal, community, street)
 }
 
-// Context is what a by-election is judged by beside its form.
+// Context is what the form of a by-election is validated against.
 type Context = committee.Context
 
 type checker struct {
@@ -71,7 +71,7 @@ type checker struct {
 	procedure.Findings
 }
 
-// Examine says what stands against a form at a stage; the empty stage is the filing. The plan of its days is judged apart.
+// Examine validates a form at a stage; the empty stage is the filing. The plan of its days is validated separately.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
 	switch stage {

@@ -14,13 +14,13 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a by-election is judged by.
+// reads is the read access needed to validate a by-election.
 type reads interface {
 	committee.Reads
 	procedure.Electorates
 }
 
-// announces is what tells of the notices before they hang: those of a by-election are in the facts of an election.
+// announces previews notices; those of a by-election use the facts of an election.
 type announces interface {
 	procedure.Announcer
 	electing.Numbered
@@ -46,7 +46,7 @@ var (
 	_ electing.WriteInResolver = intake{}
 )
 
-// Intake makes the judge of by-elections.
+// Intake returns the validator of by-elections.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r, election.Intake(r).(announces)} }
 
 // Check implements procedure.Intake.
@@ -88,7 +88,7 @@ func (f Form) putOff(stage string, figures map[string]int64) (found procedure.Fi
 	return found
 }
 
-// enrols tells whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
+// enrols reports whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
 func (i intake) enrols(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
 		return Enrols(figures), nil
@@ -128,7 +128,7 @@ func (f Form) proposed(c committee.Committee, rolls committee.Rolls) map[string]
 	return all
 }
 
-// filing says what stands against a new one, and who will act.
+// filing reports the findings on a new one, and who will act.
 func (i intake) filing(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if err := against.Place(ctx, i, &check, f.Community, who); err != nil {
 		return check, err

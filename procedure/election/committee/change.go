@@ -12,16 +12,16 @@ import (
 // PaperChange is the notice that a member has left the committee: from then on the seat is vacant.
 const PaperChange = "change"
 
-// Concerned is the stake of a member whose office a case would end.
+// Concerned is the party kind of a member whose office a case would end.
 const Concerned procedure.PartyKind = "member"
 
-// Recused is the stage with the members concerned excluded from it (回避).
+// Recused returns the stage with the members concerned excluded from it (回避).
 func Recused(s procedure.Stage) procedure.Stage {
 	s.Excludes = append(slices.Clone(s.Excludes), Concerned)
 	return s
 }
 
-// Change is the stage with which the end of an office is published and put on file. segment is its part of the stage bar.
+// Change returns the stage in which the end of an office is published and filed. segment is its part of the stage bar.
 func Change(segment string) procedure.Stage {
 	return procedure.Stage{Name: "change", Title: "公布和备案", Segment: segment, Does: "公布居民委员会成员变动，办理备案",
 		Basis:      election.Like("第四十四条：成员变动，5 日内公布并备案"),
@@ -31,10 +31,10 @@ func Change(segment string) procedure.Stage {
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
 }
 
-// Short tells whether so few members are left that the vacant seats must be filled (四川 art. 43).
+// Short reports whether so few members are left that the vacant seats must be filled (四川 art. 43).
 func Short(left int64, figures map[string]int64) bool { return left < figures["committee_least"] }
 
-// Vacancy says in a notice what follows when so many members are left.
+// Vacancy returns the sentence of a notice on what follows when so many members are left.
 func Vacancy(left int64, figures map[string]int64) string {
 	if Short(left, figures) {
 		return fmt.Sprintf("居民委员会现有成员 %d 人，不足 %d 人，须在 %d 个月内补选。", left, figures["committee_least"], figures["vacancy"])

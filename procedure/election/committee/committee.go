@@ -1,5 +1,5 @@
-// Package committee knows who sits on a residents' committee (居民委员会) between two elections, as the cases that concern it have left it:
-// what a recall, the end of an office and a by-election have in common.
+// Package committee derives the current members of a residents' committee (居民委员会) from the cases that concern it. Recalls,
+// departures and by-elections share it.
 package committee
 
 import (
@@ -25,7 +25,7 @@ const (
 	ByElection procedure.Kind = "by-election"
 )
 
-// Committee is a residents' committee as it stands.
+// Committee is the current state of a residents' committee.
 type Committee struct {
 	Election string // number of the case in which it was elected; empty: elsewhere, so that nobody here knows who sits
 	Mode     rules.ElectionMode
@@ -39,10 +39,10 @@ type Committee struct {
 	Elected map[string]calendar.Date
 }
 
-// Known tells whether the committee was elected here.
+// Known reports whether the committee was elected here.
 func (c Committee) Known() bool { return c.Election != "" }
 
-// Size is how many seats it has.
+// Size returns the number of seats.
 func (c Committee) Size() (n int64) {
 	for _, seats := range c.Seats {
 		n += seats
@@ -59,7 +59,7 @@ func (c Committee) Find(name string) (election.Member, bool) {
 	return c.Members[i], true
 }
 
-// Without is how many members there are beside some people.
+// Without returns the number of members other than the named ones.
 func (c Committee) Without(names ...string) (n int64) {
 	for _, m := range c.Members {
 		if !Named(names, m.Name) {
@@ -69,12 +69,12 @@ func (c Committee) Without(names ...string) (n int64) {
 	return n
 }
 
-// Named tells whether a list has a name, however it is spaced.
+// Named reports whether a list has a name, however it is spaced.
 func Named(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(n string) bool { return identity.SameName(n, name) })
 }
 
-// Names are those of the members: 甲、乙.
+// Names returns the members' names: 甲、乙.
 func (c Committee) Names() string {
 	names := make([]string, len(c.Members))
 	for i, m := range c.Members {
@@ -83,7 +83,7 @@ func (c Committee) Names() string {
 	return strings.Join(names, "、")
 }
 
-// Open is how many seats of an office nobody has.
+// Open returns the number of vacant seats of an office.
 func (c Committee) Open(o rules.Office) int64 {
 	n := c.Seats[o]
 	for _, m := range c.Members {
@@ -100,7 +100,8 @@ type change struct {
 	to func(*Committee)
 }
 
-// CasesOf are the cases of some kinds about a community, the oldest first. The street may have carried one through without the community.
+// CasesOf returns the cases of some kinds about a community, the oldest first, including those that the street handled without the
+// community.
 func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	filed, err := cases.Mentioning(ctx, community, kinds...)
 	return slices.DeleteFunc(slices.Clone(filed), func(f procedure.Filed) bool {
@@ -109,7 +110,7 @@ func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds
 	}), err
 }
 
-// Of reads how a community's committee stands now.
+// Of returns the current state of a community's committee.
 func Of(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
 	filed, err := CasesOf(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
@@ -188,13 +189,13 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 	return []change{last}, nil
 }
 
-// Counted is a ballot as the record keeps it.
+// Counted is a ballot's result as the event log stores it.
 type Counted struct {
 	Result rules.ElectionResult `json:"result"`
 	Women  []string             `json:"women"`
 }
 
-// Ballot reads what a ballot came to.
+// Ballot decodes a ballot's result from its event.
 func Ballot(e procedure.Event) (b Counted, err error) {
 	if err = json.Unmarshal(e.Fields, &b); err != nil {
 		err = fmt.Errorf("the result of a ballot of %s: %w", e.Case, err)

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Reads is what a case between two elections is judged by.
+// Reads is the read access needed to validate a case between two elections.
 type Reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -20,7 +20,7 @@ type Reads interface {
 	procedure.Electorates
 }
 
-// Context is what its form is compared with.
+// Context is what its form is validated against.
 type Context struct {
 	Today     calendar.Date
 	Figures   map[string]int64
@@ -28,7 +28,7 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// Judge reads the context of a form, as far as its community is chosen.
+// Judge loads the Context for validating a form, as far as its community is chosen.
 func Judge(ctx context.Context, r Reads, community string, now time.Time) (c Context, err error) {
 	c.Today = calendar.DateOf(now)
 	if c.Figures, err = figures(); err != nil || community == "" {
@@ -79,7 +79,7 @@ type Hosts struct {
 	Figures   map[string]int64
 }
 
-// HostsOf names a community and the office of its street.
+// HostsOf returns the names of a community and of its street's office, and the current figures.
 func HostsOf(ctx context.Context, r Reads, community, district string, now time.Time) (h Hosts, err error) {
 	names, err := r.UnitNames(ctx, community)
 	if err != nil {

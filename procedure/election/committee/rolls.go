@@ -58,8 +58,8 @@ func publishesRoll(e procedure.Event) bool {
 	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Roll.Name && left.Answer == procedure.Submit
 }
 
-// Least is the roll of a mode or, for want of one, the largest roll of a narrower mode: there are no fewer voters than households, and no
-// fewer households than representatives.
+// Least returns the roll of a mode or, for want of one, the largest roll of a narrower mode: there are no fewer voters than households, and no fewer
+// households than representatives.
 func (r Rolls) Least(mode rules.ElectionMode) Roll {
 	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 	if from := slices.Index(widest, mode); from >= 0 {

@@ -62,7 +62,7 @@ func refusable(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民委员会成员职务终止",

@@ -40,10 +40,10 @@ const (
 
 var causes = map[Cause]string{Resignation: "辞职", Incapacity: "丧失行为能力", Sentence: "被判处刑罚", Appraisal: "连续两次被评议为不称职", Death: "去世"}
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts is what the workflow decides on: nobody's name.
+// Facts holds what the workflow decides on: nobody's name.
 type Facts struct {
 	Title     string        `json:"title"`
 	Community string        `json:"community"`
@@ -55,7 +55,7 @@ type Facts struct {
 	rules.Meeting
 }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	facts := Facts{Title: community + "居民委员会成员职务终止", Community: f.Community, Street: street, Cause: f.Cause, Serving: f.Serving, Meeting: f.Meeting}
 	if f.Cause == Resignation && !f.Day.IsZero() {
@@ -64,19 +64,19 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// Paper is the notice of the departure. follows says what follows from the vacancy; whom it names is added by Names.
+// Paper returns the notice of the departure. follows says what follows from the vacancy; whom it names is added by Names.
 func (f Facts) Paper(follows string) procedure.Posted {
 	return procedure.Posted{What: committee.PaperChange, Title: f.Title + "公告", Signed: f.Street,
 		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
 }
 
-// Context is what a departure is judged by beside its form.
+// Context is what the form of a departure is validated against.
 type Context struct {
 	committee.Context
 	Running map[string]string // the case in which somebody's office is ending already, by his folded name
 }
 
-// Examine says what stands against a form at a stage; the empty stage is the filing.
+// Examine validates a form at a stage; the empty stage is the filing.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
 	switch stage {

@@ -22,7 +22,7 @@ var (
 	_ electing.Vacater     = intake{}
 )
 
-// Intake makes the judge of departures.
+// Intake returns the validator of departures.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -58,7 +58,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// plan is the timetable, should everybody take all of his time.
+// plan is the timetable, if everybody uses their full period.
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures map[string]int64, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil

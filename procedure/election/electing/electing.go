@@ -11,17 +11,18 @@ import (
 	"gongzhi/rules"
 )
 
-// OnSheets is what the end of a count stands on: the count sheet (计票单) of every polling station, entered by two people who agree.
+// OnSheets is the precondition for finishing a count: the count sheet (计票单) of every polling station was entered by two people, and
+// their entries agree.
 const OnSheets procedure.Precondition = "sheets"
 
-// OnElectorate is what the end of the objections to a voters' roll (选民名单) stands on: each is answered, and nobody is on the roll of another
-// community too.
+// OnElectorate is the precondition for closing the objections to a voters' roll (选民名单): each is answered, and nobody is also on the
+// roll of another community.
 const OnElectorate procedure.Precondition = "electorate"
 
-// OnDays is what a publication without a form stands on: the last day that the law leaves for it has not passed.
+// OnDays is the precondition for a publication without a form: its last lawful day has not passed.
 const OnDays procedure.Precondition = "days"
 
-// PaperResult is the code of the notice that says what a ballot came to: it is published as soon as the witness has confirmed the count.
+// PaperResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
 const PaperResult = "result"
 
 // PollingHours heads the line of a notice that says when people vote. The lines below it say where.
@@ -36,11 +37,11 @@ type Station struct {
 
 // Elector is an Intake whose cases elect people.
 type Elector interface {
-	// Elect is the election, and where people vote, by the application as it stands and the figures of the case.
+	// Elect returns the election and its polling stations, from the current application and the case's figures.
 	Elect(form []byte, figures map[string]int64) (rules.Election, []Station, error)
-	// Electorate is the unit whose people vote, by the facts of the case.
+	// Electorate returns the unit whose people vote, from the case's facts.
 	Electorate(facts []byte) string
-	// ElectionDay is the day on which people vote.
+	// ElectionDay returns the day on which people vote.
 	ElectionDay(p procedure.DayPlan) calendar.Date
 }
 
@@ -58,13 +59,13 @@ type RollChecker interface {
 
 // Leaver is an Intake whose cases end somebody's office when they are completed.
 type Leaver interface {
-	// Leaves names him, and the unit on whose committee he was, by the application.
+	// Leaves returns, from the application, the person who leaves and the unit of their committee.
 	Leaves(form []byte) (unit, name string, err error)
 }
 
 // Vacater is an Intake whose cases can leave a seat vacant.
 type Vacater interface {
-	// MembersLeft is how many sit on the committee once the case has taken effect, by the records of all cases that concern it.
+	// MembersLeft returns how many members the committee has once the case has taken effect, from all cases that concern it.
 	MembersLeft(ctx context.Context, form []byte) (Remaining, error)
 }
 
@@ -76,7 +77,7 @@ type Remaining struct {
 
 // Numbered is an Intake whose notices are a numbered set.
 type Numbered interface {
-	// Series is the whole set, in the order in which it hangs.
+	// Series returns the whole set in the order of posting.
 	Series(facts []byte) ([]Issue, error)
 }
 

@@ -8,7 +8,8 @@ import (
 
 // Enroller is an Intake whose elections have a voters' roll (选民名单).
 type Enroller interface {
-	// Franchise is what the roll is judged by, by the application as it stands and the figures of the case; the zero value: it has none.
+	// Franchise returns the eligibility rules for the roll, from the current application and the case's figures. The zero value means
+	// that there is no roll.
 	Franchise(form []byte, figures map[string]int64) (Franchise, error)
 }
 

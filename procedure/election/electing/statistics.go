@@ -5,23 +5,23 @@ import (
 	"gongzhi/rules"
 )
 
-// Profiler is an Elector whose applications say of those who stand what is reported of a committee (统计).
+// Profiler is an Elector whose applications hold the candidates' attributes for committee statistics (统计).
 type Profiler interface {
-	// Profiles are those of the people who stand, by name.
+	// Profiles returns the candidates' profiles by name.
 	Profiles(form []byte) (map[string]Profile, error)
 }
 
-// Profile is what is reported of somebody who was elected. What nobody has said is empty.
+// Profile holds the statistical attributes of an elected person. Unknown ones are empty.
 type Profile struct {
 	Woman bool
 	Party string // secretary, member or none
 	Hukou string // here or elsewhere
 }
 
-// Reporter is an Intake whose applications say what is reported of an election beside its result (统计).
+// Reporter is an Intake whose applications hold the election statistics (统计) that are reported with the result.
 type Reporter interface {
-	// Reported are those figures, always under the same titles. done are the days on which stages ended. voters is the size of the
-	// imported roll; 0: there is none, and the form says it.
+	// Reported returns those figures, always under the same titles. done are the days on which stages ended. voters is the size of
+	// the imported roll; 0: there is none, and the form gives the number.
 	Reported(form []byte, done map[string]calendar.Date, voters int64) ([]Reported, error)
 }
 
@@ -31,9 +31,9 @@ type Reported struct {
 	Value any
 }
 
-// Convener is an Intake whose cases stand on meetings of residents or their representatives.
+// Convener is an Intake whose cases depend on meetings of residents or their representatives.
 type Convener interface {
-	// Meetings are those of the application, as they were held.
+	// Meetings returns the meetings recorded in the application.
 	Meetings(form []byte) ([]Met, error)
 }
 

@@ -13,9 +13,9 @@ import (
 // Renewer is an Intake whose cases elect a committee for a whole term (换届). A by-election does not: who is elected there stays until the
 // term of the others ends.
 type Renewer interface {
-	// Renews is the community whose committee an application renews.
+	// Renews returns the community whose committee an application renews.
 	Renews(form []byte) (community string, err error)
-	// TermRules are those of the place.
+	// TermRules returns the local rules on terms.
 	TermRules() (TermRules, error)
 }
 
@@ -65,7 +65,7 @@ type TermEntry struct {
 	By   string        // name
 }
 
-// Reckon finds the last day of the term: what was entered since the last election, otherwise its day and the years of a term.
+// Reckon sets Ends: the day entered since the last election, otherwise the election day plus the length of a term.
 func (t *Term) Reckon(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
@@ -75,21 +75,21 @@ func (t *Term) Reckon(r TermRules) {
 	}
 }
 
-// within tells whether the term ends in so many months, or has ended, and nobody elects yet.
+// within reports whether the term ends in so many months, or has ended, and nobody elects yet.
 func (t Term) within(months int, today calendar.Date) bool {
 	return t.Case == "" && !t.Ends.IsZero() && !today.Before(t.Ends.AddMonths(-months))
 }
 
-// Listed tells whether the community is among those that have to elect.
+// Listed reports whether the community is among those that have to elect.
 func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.within(r.Listed, today) }
 
-// Due tells whether the street is to be reminded now. Nobody is told of one end twice, also when its day is corrected afterwards: whoever
-// was told less than a lead before the reminder would have been due has heard of this one.
+// Due reports whether the street must be reminded now. One end is never announced twice, even if its day is corrected afterwards: a
+// reminder sent less than twice the lead time before the end counts for this end.
 func (t Term) Due(r TermRules, today calendar.Date) bool {
 	return t.within(r.Remind, today) && (t.Told.IsZero() || t.Told.Before(t.Ends.AddMonths(-2*r.Remind)))
 }
 
-// ByEnd puts the terms that end first in front, and those of which nobody knows the end last.
+// ByEnd sorts terms by their end, earliest first and unknown ends last.
 func ByEnd(all []Term) {
 	slices.SortStableFunc(all, func(a, b Term) int {
 		if a.Ends.IsZero() != b.Ends.IsZero() {

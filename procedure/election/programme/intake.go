@@ -30,10 +30,10 @@ type Form struct {
 // Parts is who is renewed.
 type Parts string
 
-// Both are the Party organisation and then the residents' committee. Whatever else it says: the committee only.
+// Both renews the Party organisation and then the residents' committee. Any other value renews the committee only.
 const Both Parts = "both"
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title string `json:"title"`
 	Form
@@ -42,12 +42,12 @@ type Facts struct {
 // most is how many communities one programme may have, as one application may name.
 const most = 200
 
-// Of is the application of one community's election.
+// Of returns the application of one community's election.
 func (f Form) Of(community string) election.Form {
 	return election.Form{Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
 }
 
-// PartyOf is the application of the election of one community's Party organisation; nil: it has none now.
+// PartyOf returns the application of the election of one community's Party organisation; nil: it has none now.
 func (f Form) PartyOf(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
@@ -60,12 +60,12 @@ type intake struct {
 	committee, party procedure.Intake // judge the elections of a community
 }
 
-// Intake makes the judge of programmes.
+// Intake returns the validator of programmes.
 func Intake(r procedure.Reads) procedure.Intake {
 	return intake{r, election.Intake(r), party.Intake(r)}
 }
 
-// Check implements procedure.Intake. What stands against the days is said once, what stands against a community with its name.
+// Check implements procedure.Intake. A finding about the days is reported once, one about a community with its name.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := procedure.Decode[Form](raw)
 	if err != nil {

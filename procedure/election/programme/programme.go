@@ -1,5 +1,5 @@
 // Package programme describes 换届工作: a street has the Party organisations of its communities elect, and then their residents' committees, all
-// on one day. It opens all cases in one step, and waits for what each comes to.
+// on one day. It opens all cases in one step, and waits for the outcome of each.
 package programme
 
 import (
@@ -44,7 +44,7 @@ var (
 		Undated: "各社区全部办结以后", Options: []procedure.Option{{Answer: procedure.Submit, Label: "已总结上报", Effect: procedure.Forward, Opinion: true}}}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "换届工作",

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Context is what a recall is judged by beside its form.
+// Context is what the form of a recall is validated against.
 type Context struct {
 	committee.Context
 	Earlier []Earlier
@@ -31,7 +31,7 @@ type checker struct {
 	procedure.Findings
 }
 
-// Examine says what stands against a form at a stage; the empty stage is the filing.
+// Examine validates a form at a stage; the empty stage is the filing.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
 	switch stage {

@@ -43,7 +43,7 @@ type Person struct {
 	Office rules.Office `json:"office"`
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 func (f Form) names() []string {
@@ -97,7 +97,7 @@ func (intake) Electorate(facts []byte) string { return election.CommunityOf(fact
 // ElectionDay implements electing.Elector.
 func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
-// Facts is what the workflow decides on: days and numbers, nobody's name.
+// Facts holds what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {
 	Title     string             `json:"title"`
 	Community string             `json:"community"`
@@ -115,7 +115,7 @@ type Facts struct {
 	Unconfirmed int64 `json:"unconfirmed,omitempty"`
 }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	latest := f.latest(figures)
 	facts := Facts{Title: community + "居民委员会成员罢免", Community: f.Community, Name: community, Street: street, Serving: f.Serving,
@@ -134,7 +134,8 @@ func (f Form) latest(figures map[string]int64) calendar.Date {
 	return f.Received.AddMonths(int(figures["recall_vote"]))
 }
 
-// Blocked says until when a recall that did not pass on a day cannot be asked for again on the same facts; empty: it can.
+// Blocked returns the clause that says until when a recall that did not pass on a day cannot be asked for again on the same facts; empty: it
+// can.
 func Blocked(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
@@ -142,13 +143,13 @@ func Blocked(state rules.ElectionState, on calendar.Date, figures map[string]int
 	return "，" + on.AddMonths(int(figures["recall_again"])).Long() + "以前（含当日）不能以同一事实再次提出"
 }
 
-// What its notices are, as the record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperVote  = "vote"
 	PaperAgain = "again"
 )
 
-// Paper is a notice as it would be published now. result says what a ballot came to, in numbers, or what follows from a vacancy; street that
+// Paper returns a notice as it would be published now. result is a ballot's result in numbers, or what follows from a vacancy; street that
 // the street has called the vote. Whom it names is added by Names.
 func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}

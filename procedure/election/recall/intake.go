@@ -29,7 +29,7 @@ var (
 	_ electing.Vacater     = intake{}
 )
 
-// Intake makes the judge of recalls.
+// Intake returns the validator of recalls.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
@@ -145,7 +145,7 @@ func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64)
 	return e, nil
 }
 
-// plan is the timetable, should everybody take all of his time.
+// plan is the timetable, if everybody uses their full period.
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures map[string]int64, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
@@ -202,8 +202,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce implements procedure.Announcer: that people vote, again where the vote was void, what it came to, and that a seat is vacant. Who
-// has called the vote signs until then.
+// Announce implements procedure.Announcer: that people vote, again where the vote was void, the result, and that a seat is vacant. Who has called the
+// vote signs until then.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.Hanging) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -69,7 +69,8 @@ func onRecall(s procedure.Stage) procedure.Stage {
 	return committee.Recused(s)
 }
 
-// ByStreet is the stage Call where the committee cannot be left to it, or has done nothing. No law says who calls the vote then.
+// ByStreet returns the stage Call as held by the street, where the committee cannot be entrusted with it or has done nothing. No law says who calls
+// the vote then.
 func ByStreet() procedure.Stage {
 	s := Call
 	s.Seat, s.EscalateTo, s.Silence = street, district, procedure.Duty
@@ -77,7 +78,7 @@ func ByStreet() procedure.Stage {
 	return s
 }
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "罢免居民委员会成员",

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Context is what a form is judged by.
+// Context is what a form is validated against.
 type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
@@ -22,7 +22,7 @@ type Context struct {
 	Screened    []Proposal              // as the screening has registered them
 }
 
-// checker collects what stands against a form at a stage.
+// checker collects the findings on a form at a stage.
 type checker struct {
 	Context
 	form Form
@@ -42,7 +42,7 @@ func (k *checker) ruled(field string, err error) {
 
 func (k *checker) figure(key string) int64 { return k.Pack.Figures[key].Value }
 
-// Check says what stands against a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	at := map[string]func(){

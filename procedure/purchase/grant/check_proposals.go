@@ -153,7 +153,7 @@ func missing(f Form, offered []procedure.OpenedOffer) map[string]any {
 	return rows
 }
 
-// is tells whether a row says what was handed in.
+// is reports whether a row says what was handed in.
 func (p Proposal) is(o procedure.OpenedOffer) bool {
 	return p.Price == o.Fen && identity.SameName(p.Title, o.Project)
 }
@@ -185,5 +185,5 @@ func (k *checker) asScreened() {
 	}
 }
 
-// tied tells whether nothing puts one of two proposals before the other.
+// tied reports whether nothing puts one of two proposals before the other.
 func tied(a, b rules.Scored) bool { return a.TotalShown == b.TotalShown && a.Fen == b.Fen }

@@ -68,7 +68,7 @@ type Grant struct {
 	Why string `json:"why,omitempty"`
 }
 
-// Facts is what the workflow decides on: no names of organisations.
+// Facts holds what the workflow decides on: no names of organisations.
 type Facts struct {
 	Title       string        `json:"title"`
 	Host        string        `json:"host"` // the street, as its notices are signed
@@ -88,10 +88,10 @@ type Ranked struct {
 	Reserve bool  `json:"reserve,omitempty"` // it follows when another declines
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Communities are those that need something, each once.
+// Communities returns the communities with a need, each once.
 func (f Form) Communities() (codes []string) {
 	for _, n := range f.Needs {
 		if !slices.Contains(codes, n.Community) {
@@ -101,7 +101,7 @@ func (f Form) Communities() (codes []string) {
 	return codes
 }
 
-// Facts are what the workflow decides on. places are the names of the communities.
+// Facts returns what the workflow decides on. places are the names of the communities.
 func (f Form) Facts(street string, places []string) Facts {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last, Expected: f.Expected, Budget: f.Budget}
 	for _, p := range f.Proposals {
@@ -116,8 +116,8 @@ func (f Form) Facts(street string, places []string) Facts {
 	return facts
 }
 
-// Next is the place of whoever follows when so much money is left; 0: nobody. Only the first in reserve can: nobody passes over a better one.
-// taken are places that were asked already.
+// Next returns the place of the reserve proposal that follows when so much money is left, or 0. Only the first in reserve can: a better one is never
+// passed over. taken are the places already asked.
 func (f Facts) Next(left int64, taken map[int]bool) int {
 	for i, r := range f.Ranking {
 		if !r.Reserve || taken[i+1] {
@@ -160,7 +160,7 @@ func (f Form) proposal(label string) (Proposal, bool) {
 	return f.Proposals[i], true
 }
 
-// At is the proposal at a place of the ranking, from 1.
+// At returns the proposal at a place of the ranking, from 1.
 func (f Form) At(place int) (Proposal, bool) {
 	if place < 1 || place > len(f.Grants) {
 		return Proposal{}, false

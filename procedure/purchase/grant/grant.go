@@ -32,7 +32,7 @@ var (
 	district = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 )
 
-// Ours is the basis of a stage: no law asks for it.
+// Ours returns the basis of a stage that is a product default: no law requires it.
 func Ours(why string) procedure.Basis {
 	return procedure.Basis{Text: "本平台设定：" + why, Tag: "D"}
 }
@@ -41,7 +41,7 @@ func workdays(figure string) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: calendar.Workday}
 }
 
-// Display is the time for which the list of projects hangs.
+// Display is the display period of the list of projects.
 var (
 	Display = *workdays("display")
 	Shown   = Ours("拟资助名单公示 5 个工作日，接受异议")
@@ -147,7 +147,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布结果，归档", Said: "已归档", Effect: procedure.Forward, Opinion: true}}}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "公益创投",

@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a call is judged by.
+// reads is the read access needed to validate a call.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -31,7 +31,7 @@ var (
 	_ purchasing.Tenderer     = intake{}
 )
 
-// Intake makes the judge of calls.
+// Intake returns the validator of calls.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // PlaceSubject is the subject of a task about one place of the ranking.
@@ -95,13 +95,13 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, err
 }
 
-// Records is where the proposals of a call are read.
+// Records is the read access needed for the proposals of a call.
 type Records interface {
 	procedure.Cases
 	procedure.Offers
 }
 
-// Read is the form of a call in force, with the credit codes of the proposals that came online; nil: there is no such call.
+// Read returns the current form of a call, with the credit codes of the proposals that came online; nil if there is no such call.
 func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	filed, err := r.Filed(ctx, number)
 	if err != nil || filed == nil || filed.Kind != Kind {
@@ -149,7 +149,7 @@ func offered(ctx context.Context, i Records, raw []byte, number string) (all []p
 	return all, nil
 }
 
-// timetable lays out the way to the list of projects, should everybody take all of his time.
+// timetable lays out the way to the list of projects, if everybody uses their full period.
 func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack)}
 	at := now

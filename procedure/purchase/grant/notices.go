@@ -11,7 +11,7 @@ import (
 	"gongzhi/rules"
 )
 
-// What its notices are, as the record says it.
+// The codes of its notices (procedure.Posted.What).
 const (
 	PaperCall    = "call"    // 征集公告
 	PaperChange  = "change"  // 更正公告
@@ -22,7 +22,7 @@ const (
 	PaperSummary = "summary" // 全部项目的结果
 )
 
-// Paper is a notice of the call. Names and sums are added when it is recorded: see Names.
+// Paper returns a notice of the call. Names and sums are added when it is recorded: see Names.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {

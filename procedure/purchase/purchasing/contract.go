@@ -10,13 +10,13 @@ import (
 	"gongzhi/rules"
 )
 
-// Contractor is an Intake whose cases end in a contract on a service. What is known of it need not be typed again when it is registered.
+// Contractor is an Intake whose cases end in a service contract. It prefills the contract's registration.
 type Contractor interface {
-	// SignedContract is the contract of a case; nil: none is signed.
+	// SignedContract returns the contract of a case, or nil if none is signed.
 	SignedContract(ctx context.Context, number string) (*SignedContract, error)
 }
 
-// SignedContract is a contract as the purchase that led to it knows it. Money is in fen.
+// SignedContract is a contract as recorded in the purchase case that led to it. Money is in fen.
 type SignedContract struct {
 	Title        string
 	Item         string // 采购品目
@@ -41,7 +41,7 @@ type ContractPart struct {
 	Advance bool // paid by then without an acceptance
 }
 
-// TerminationStage is the amendment in which a Contractor's case takes up that its contract was ended early.
+// TerminationStage is the amendment that records in a Contractor's case that its contract was ended early.
 const TerminationStage = "termination"
 
 // SettlementGuard is a Contractor whose cases decide when the expenses of a grant may be settled in its book.
@@ -52,28 +52,28 @@ type SettlementGuard interface {
 
 // Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
 type Purchaser interface {
-	// Purchases are those that the filer's unit has made in cases.
+	// Purchases returns the purchases that the filer's unit has made in cases.
 	Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error)
 }
 
-// Hearer is an Intake that asks the communities what they think of a service before it is accepted.
+// Hearer is an Intake that collects the communities' feedback on a service before it is accepted.
 type Hearer interface {
-	// Heard is what they have answered about the part of a case's contract that is accepted now: 槐荫社区：不满意，送餐常常晚到.
+	// Heard returns their feedback on the part of the contract that is being accepted: 槐荫社区：不满意，送餐常常晚到.
 	Heard(ctx context.Context, number string) ([]string, error)
 }
 
-// Settler is an Intake some of whose steps stand on the book of its contract: what is written there is not entered again.
+// Settler is an Intake with stages that depend on the contract ledger (合同台账), so that nothing is entered twice.
 type Settler interface {
-	// Settles says what the book has for a stage that a case has come to; nil: the stage needs no book.
+	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not depend on it.
 	Settles(ctx context.Context, number, stage string) (*Settlement, error)
 }
 
-// Settlement is what the book of a contract has for a step.
+// Settlement is what the contract ledger holds for a stage.
 type Settlement struct {
-	// Lacks says why the step cannot be taken yet, and First, where there is a word for it, what people do in the contract before. It is nil
-	// when the step can be taken.
+	// Lacks says why the stage cannot be answered yet, and is nil if it can. First names what must be done in the contract before, if that
+	// has a name.
 	Lacks *procedure.Error
 	First string
-	// Says is what the record of the case takes over from the book: 2027年6月2日支付 456,000.00 元，凭证 P-1。
+	// Says is the text that the case's event log copies from the ledger: 2027年6月2日支付 456,000.00 元，凭证 P-1。
 	Says string
 }

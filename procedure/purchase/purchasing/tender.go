@@ -9,11 +9,11 @@ import (
 
 // Tenderer is an Intake whose cases take offers of suppliers (采购).
 type Tenderer interface {
-	// Tender is what suppliers are told of a case, by the application as it stands and the record of the case.
+	// Tender returns what suppliers are told about a case, from the current application and the event log.
 	Tender(form []byte, events []procedure.Event) (procedure.Tender, error)
 }
 
-// TenderSteps are the stages by which the record of a case tells how far its rounds have come.
+// TenderSteps names the stages from whose events the rounds of a tender are derived.
 type TenderSteps struct {
 	Invites string // its answer invites suppliers
 	Changes string // its answer publishes a change of the documents
@@ -21,7 +21,8 @@ type TenderSteps struct {
 	Ends    string // it begins when a round has come to nothing before; empty: none does
 }
 
-// Rounds reads them. until is when the last one ends by the application as it stands; zero: nobody knows yet.
+// Rounds derives the rounds from a case's events. until is when the last one ends according to the current application;
+// zero if not known yet.
 func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []procedure.TenderRound, err error) {
 	var r *procedure.TenderRound
 	for _, e := range events {
@@ -62,7 +63,8 @@ func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []pr
 	return all, nil
 }
 
-// SupplierActor is a supplier whose letter becomes a case of the buying unit. No login can be its User.
+// SupplierActor returns the actor for a supplier whose letter becomes a case of the buying unit. No login can equal its
+// User.
 func SupplierActor(code, name, unit string) procedure.Actor {
 	return procedure.Actor{User: "@supplier-" + code, Name: name, Unit: unit, Role: procedure.Supplier}
 }
@@ -75,6 +77,6 @@ const (
 
 // Correspondent is a Tenderer that has the letters of suppliers answered in cases of their own.
 type Correspondent interface {
-	// Registration is the application by which a letter is registered.
+	// Registration returns the application that registers a letter as a case.
 	Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error)
 }

@@ -31,7 +31,7 @@ const (
 	Outcome   About = "outcome"   // 采购结果
 )
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title    string        `json:"title"`
 	Buyer    string        `json:"buyer"` // unit code
@@ -45,13 +45,13 @@ type Facts struct {
 
 func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: f.Code} }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // longest is how many months ago a letter can have come that is registered today. Every period in which it can matter is shorter.
 const longest = 12
 
-// checker collects what stands against a form.
+// checker collects the findings on a form.
 type checker struct {
 	form  Form
 	today calendar.Date

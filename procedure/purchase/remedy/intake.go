@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// reads is what a remedy is judged by.
+// reads is the read access needed to validate a remedy.
 type reads interface {
 	procedure.Calendars
 	procedure.Seats
@@ -30,13 +30,13 @@ var (
 	_ procedure.SubjectNamer = intake{}
 )
 
-// InquiryIntake makes the judge of 询问.
+// InquiryIntake returns the validator of 询问.
 func InquiryIntake(r procedure.Reads) procedure.Intake { return intake{r, Inquiries} }
 
-// ChallengeIntake makes the judge of 质疑.
+// ChallengeIntake returns the validator of 质疑.
 func ChallengeIntake(r procedure.Reads) procedure.Intake { return intake{r, Challenges} }
 
-// ComplaintIntake makes the judge of 投诉.
+// ComplaintIntake returns the validator of 投诉.
 func ComplaintIntake(r procedure.Reads) procedure.Intake { return intake{r, Complaints} }
 
 // Check implements procedure.Intake.
@@ -92,7 +92,7 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 	return map[string]any{"purchase": own[0]}, err
 }
 
-// concerns tells whether an office answers for a purchase: the street that buys, or the finance department of its district.
+// concerns reports whether an office answers for a purchase: the street that buys, or the finance department of its district.
 func (i intake) concerns(p procedure.Filed, who procedure.Filer) bool {
 	return p.District == who.District && (i.of().Kind == purchase.Complaint || p.Unit == who.Actor.Unit)
 }

@@ -17,7 +17,7 @@ var said = map[procedure.Answer]string{
 	Compensate: "投诉事项成立。合同已经履行，给他人造成损失的，由责任人承担赔偿责任。",
 }
 
-// Paper is the notice of the decision.
+// Paper returns the notice of the decision.
 func (f Facts) Paper(a procedure.Answer) procedure.Posted {
 	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: said[a], Signed: f.Host}
 }

@@ -124,7 +124,7 @@ var Suspension = by(lawBuy + "第五十七条、" + lawProtests + "第二十八�
 
 const bound = "供应商提出以后，只能由供应商撤回：在办理时登记。"
 
-// Inquiries is 询问.
+// Inquiries returns the procedure 询问.
 func Inquiries() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: purchase.Inquiry, Version: 1, Name: "采购询问", Summary: "供应商询问采购事项，3 个工作日内答复。", Duration: "收到后 3 个工作日内答复",
@@ -135,7 +135,7 @@ func Inquiries() procedure.Procedure {
 	}
 }
 
-// Challenges is 质疑.
+// Challenges returns the procedure 质疑.
 func Challenges() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: purchase.Challenge, Version: 1, Name: "采购质疑", Summary: "供应商认为采购损害自己的权益，书面提出质疑；答复以前暂停签约。",
@@ -146,7 +146,7 @@ func Challenges() procedure.Procedure {
 	}
 }
 
-// Complaints is 投诉.
+// Complaints returns the procedure 投诉.
 func Complaints() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: purchase.Complaint, Version: 1, Name: "采购投诉", Summary: "供应商对质疑答复不满意，向财政部门投诉；财政部门可以暂停采购，并决定采购是否继续。",

@@ -14,7 +14,7 @@ import (
 	"gongzhi/rules"
 )
 
-// What is paid, accepted and settled stands in the book of the agreement. The case reads it there.
+// Payments, acceptances and the settlement are entered in the contract ledger. The case reads them there.
 
 // booked are the milestones in the book that belong to an instalment, by the stage in which it is paid: what is paid at once, what was to be done
 // by half time, and the rest.

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Context is what a form is judged by.
+// Context is what a form is validated against.
 type Context struct {
 	Today   calendar.Date
 	Pack    rules.Pack
@@ -25,14 +25,14 @@ type Context struct {
 	Heard, Satisfied int64
 }
 
-// checker collects what stands against a form at a stage.
+// checker collects the findings on a form at a stage.
 type checker struct {
 	Context
 	form Form
 	procedure.Findings
 }
 
-// Check says what stands against a form at a stage; the empty stage is the filing.
+// Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Context: c, form: f}
 	at := map[string]func(){"": k.filing, Agreement.Name: k.agreement, Acceptance.Name: k.acceptance, Settlement.Name: k.settlement}

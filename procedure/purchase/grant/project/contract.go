@@ -14,7 +14,7 @@ import (
 	"gongzhi/rules"
 )
 
-// parts are the instalments as the book of the agreement has them. The first is an advance, due on the day that the case has set.
+// parts are the instalments as the contract ledger has them. The first is an advance, due on the day that the case has set.
 func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 	for _, p := range []purchasing.ContractPart{
 		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},

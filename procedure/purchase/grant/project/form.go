@@ -31,7 +31,7 @@ type Form struct {
 	Spent     *int64             `json:"spent,omitempty"` // what is recognised; nil: nobody has said
 }
 
-// Facts is what the workflow decides on.
+// Facts holds what the workflow decides on.
 type Facts struct {
 	Title       string        `json:"title"`
 	Host        string        `json:"host"`
@@ -45,10 +45,10 @@ type Facts struct {
 	Refused     int           `json:"refused,omitempty"` // items of the last acceptance
 }
 
-// Parse reads a form strictly.
+// Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts are what the workflow decides on.
+// Facts returns what the workflow decides on.
 func (f Form) Facts(title, street string) Facts {
 	facts := Facts{Title: title, Host: street, Communities: f.Communities, Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second}
 	if f.Spent != nil {

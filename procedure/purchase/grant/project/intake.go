@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is what a project is judged by.
+// reads is the read access needed to validate a project.
 type reads interface {
 	procedure.Units
 	procedure.Cases
@@ -32,7 +32,7 @@ var (
 	_ purchasing.Settler         = intake{}
 )
 
-// Intake makes the judge of projects.
+// Intake returns the validator of projects.
 func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
 
 // call is the call that has granted the money; nil: there is none.

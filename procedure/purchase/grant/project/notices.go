@@ -10,10 +10,10 @@ import (
 	"gongzhi/rules"
 )
 
-// PaperResult is the notice of what the project has come to.
+// PaperResult is the code of the notice of the project's result.
 const PaperResult = "result"
 
-// Paper is that notice. Figures are added when it is recorded: see Names.
+// Paper returns that notice. Figures are added when it is recorded: see Names.
 func (f Facts) Paper() procedure.Posted {
 	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }

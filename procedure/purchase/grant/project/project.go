@@ -96,7 +96,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布结果，归档", Said: "已归档", Effect: procedure.Forward}}}
 )
 
-// Procedure is the definition as the catalogue shows it.
+// Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: grant.Project, Version: 1, Name: "创投项目",

@@ -122,7 +122,7 @@ func TestParts(t *testing.T) {
 	require.Equal(t, []purchasing.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.parts(day(t, "2026-10-15")))
 }
 
-// shelf has one project and the book of its agreement.
+// shelf has one project and the contract ledger.
 type shelf struct {
 	procedure.Reads
 	form   Form

@@ -69,7 +69,7 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 	if err != nil {
 		return nil, err
 	}
-	var reports, others []PublicForm // limit come to report
+	var reports, others []PublicForm // reports first: most residents come to file one
 	for _, p := range s.Cases.Catalog() {
 		if !p.Public || p.Retired {
 			continue

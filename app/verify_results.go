@@ -162,7 +162,9 @@ func (r *resultReader) prices(ctx context.Context, round bidding.Round) (map[str
 	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) { return r.purchases.RoundOffers(ctx, name) })
 	prices := map[string][]int64{}
 	for _, o := range offers {
-		prices[o.Supplier.Name] = append(prices[o.Supplier.Name], o.Price)
+		for _, key := range []string{o.Supplier.Name, o.Supplier.Code} {
+			prices[key] = append(prices[key], o.Price)
+		}
 	}
 	return prices, err
 }

@@ -34,7 +34,7 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	m.windows.units = []string{m.Case.Unit}
 	codes := []string{m.Case.Unit}
 	for _, t := range m.Tasks {
-		codes = append(codes, t.Holder.Unit)
+		codes = append(codes, postOf(m.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
 	for _, code := range codes {
 		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {

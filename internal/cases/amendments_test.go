@@ -133,3 +133,16 @@ func TestTypedDays_AreBounded(t *testing.T) {
 		require.Contains(t, p.Detail, "1900 年至 2099 年")
 	}
 }
+
+func TestAmendment_IsNotForWhoeverWasHandedATask(t *testing.T) {
+	t.Parallel()
+	w := amendable(t)
+	w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
+	task := record.Task{ID: "XW-ZR-2026-014.11", Case: "XW-ZR-2026-014", Stage: "handover", State: record.TaskDone,
+		Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}}
+	w.TaskRows = append(w.TaskRows, task)
+	open := map[string]any{"action": "amend", "stage": "move"}
+	require.Equal(t, 200, w.As("director").Do(http.MethodPost, amendedCase+"/actions", open).Code, "control: the stage named his community")
+	w.TaskRows[len(w.TaskRows)-1].Seat = &procedure.Holder{Unit: "0102", Role: procedure.CommunityDirector}
+	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, amendedCase+"/actions", open), 403, "amend.not_decider")
+}

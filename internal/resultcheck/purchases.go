@@ -1,6 +1,7 @@
 package resultcheck
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -10,7 +11,7 @@ import (
 )
 
 type bid struct {
-	Name       string
+	Name, Code string
 	Price      int64
 	Void       bool
 	Correction string // the ground on which the committee has corrected the price
@@ -79,7 +80,7 @@ func (c *checker) award(notice entry, round int) {
 	}
 	sealed := c.SealedPrices(round)
 	for _, o := range valid {
-		if prices := sealed[o.Name]; len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
+		if prices := sealed[cmp.Or(o.Code, o.Name)]; len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
 			c.report("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}

@@ -15,7 +15,7 @@ type Case struct {
 	Events []procedure.Event
 	// Judges reports whether a stage decides on the application.
 	Judges func(stage string) bool
-	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name. It may be nil.
+	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name and by credit code. It may be nil.
 	SealedPrices func(round int) map[string][]int64
 	// Challenges are the letters in which suppliers challenge the result.
 	Challenges []Challenge

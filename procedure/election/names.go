@@ -44,9 +44,9 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error) {
 	switch n.What {
 	case PaperAudit:
-		return said(before, Audit.Name), nil
+		return Audit.LastOpinion(before), nil
 	case PaperCorrected:
-		return cmp.Or(f.resizedWhy(before), said(before, Objections.Name)), nil
+		return cmp.Or(f.resizedWhy(before), Objections.LastOpinion(before)), nil
 	case PaperCommittee:
 		return strings.Join(f.Organisers, "、"), nil
 	case PaperDelegates:
@@ -196,17 +196,6 @@ func (f Form) boxes() string {
 		lines = append(lines, "工作人员："+strings.Join(names, "、"))
 	}
 	return strings.Join(lines, "\n")
-}
-
-// said is what somebody wrote with the last answer to a stage.
-func said(before []procedure.Event, stage string) (text string) {
-	for _, e := range before {
-		var a procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Stage == stage {
-			text = e.Note
-		}
-	}
-	return text
 }
 
 // Places formats the polling hours and stations for a notice.

@@ -93,7 +93,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		}
 		return f.Change, nil
 	case PaperTerminated:
-		return terminationNote(before)
+		return TerminationNotice.LastOpinion(before), nil // the answer has taken it over from the ledger
 	case PaperAccepted:
 		return said(f.Checked), nil
 	}

@@ -91,23 +91,6 @@ func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// terminationNote is what the answer that publishes the termination has taken over from the book.
-func terminationNote(before []procedure.Event) (note string, err error) {
-	for _, e := range before {
-		var p procedure.Answered
-		if e.Type != procedure.TaskAnswered {
-			continue
-		}
-		if err := json.Unmarshal(e.Data, &p); err != nil {
-			return "", err
-		}
-		if p.Stage == TerminationNotice.Name {
-			note = e.Note
-		}
-	}
-	return note, nil
-}
-
 func lacks(first, code, format string, args ...any) (*purchasing.Settlement, error) {
 	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
 }

@@ -13,16 +13,16 @@ import (
 
 // Convention is the workflow of a revision of the residents' convention, from the draft to its publication.
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter convention.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
+	var facts convention.Facts
+	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := conventionCase{openCase(ctx, convention.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter}
+	c := conventionCase{openCase(ctx, convention.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), &facts}
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) { // the text is settled, the assembly has met
 		var amended convention.Facts
 		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
+		facts = amended
+		return Facts{Title: facts.Title, Communities: []string{facts.Community}}, err
 	})
 
 	if c.Decide(convention.Study) == procedure.Object {
@@ -33,8 +33,8 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		if c.Decide(convention.Draft) == procedure.Abandon {
 			return c.Close(procedure.Withdrawn, "居民委员会决定不再修订")
 		}
-		if c.assemble(); !matter.Adopted() {
-			return c.Close(procedure.Rejected, matter.Body.Name()+"没有通过："+matter.Result())
+		if c.assemble(); !facts.Adopted() {
+			return c.Close(procedure.Rejected, facts.Body.Name()+"没有通过："+facts.Result())
 		}
 		c.Decide(convention.Report)
 		unlawful = c.Decide(convention.Filing) == convention.Correct

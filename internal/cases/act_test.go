@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -335,6 +336,10 @@ func TestCasePage(t *testing.T) {
 	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
 	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
 	require.NotEmpty(t, ledger.Deadline.Ledger)
+	w.Deadlines["XW-ZR-2026-014"][0].Deadline.Rule = calendar.Rule{} // its day was named, not counted
+	ledger = servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
+	require.Empty(t, ledger.Deadline.Ledger)
 	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404, "deadline.not_found")
 
 	rows := servertest.Read[record.Page[cases.TaskRow]](t, w.As("member").Do(http.MethodGet, "/tasks", nil))

@@ -43,7 +43,7 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。", in.Clock)
 	}
 	d := deadlines[i]
-	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() {
+	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 { // a fixed date counts no days
 		return rest.Answer(d), nil
 	}
 	cal, err := s.Reader.Calendar(ctx, d.Deadline.CalendarVersion)

@@ -128,6 +128,8 @@ func TestActions(t *testing.T) {
 		{"an operator resumes for an outside body that has answered", operator, "", open, nil, byHand, procedure.ActResume, "", ""},
 		{"resume what a correction has paused", office, "", open, nil, byRule, procedure.ActResume, "", "clock.running"},
 		{"complain", director, procedure.Executing, open, []record.Task{received}, nil, procedure.ActComplain, "", ""},
+		{"complain while an added signer is asked", director, "", open,
+			[]record.Task{received, {ID: "added", Parent: received.ID, State: record.TaskOpen}}, nil, procedure.ActComplain, "", "complain.early"},
 		{"complain before it is carried out", director, "", open, nil, nil, procedure.ActComplain, "", "complain.early"},
 		{"complain without being concerned", director, procedure.Executing, open, nil, nil, procedure.ActComplain, "", "complain.not_concerned"},
 		{"complain without the post", office, procedure.Executing, open, nil, nil, procedure.ActComplain, "", "auth.forbidden"},

@@ -22,7 +22,8 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		if of.Sealed != "" && t.Stage == of.Sealed && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
 			snapshot.Sealed = true
 		}
-		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer {
+		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() } // the answer takes effect after its added signers
+		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer && !slices.ContainsFunc(d.Tasks, signing) {
 			snapshot.Bearers = append(snapshot.Bearers, t.Holder.Unit)
 		}
 		if t.Unfinished() {

@@ -109,7 +109,8 @@ func (c *Case) remedy() bool {
 		return c.Act(w.Operator, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"}).Must().OK()
 	}
 	for _, t := range c.OpenTasks() {
-		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage { // a contract that has ended blocks the other tasks
+		// The end of a contract blocks the other tasks, and an added signer blocks the amendment that he was asked about.
+		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Added == "" {
 			continue
 		}
 		seat := c.seat(t.ID)
@@ -117,6 +118,9 @@ func (c *Case) remedy() bool {
 		case c.fillPost(t):
 		case c.signedTwice == t.ID && t.Holder.User == "": // a 会签 needs another person
 			c.signedTwice = ""
+			w.Appoint(t.Holder.Unit, t.Holder.Role)
+		case t.AllRecused && t.Holder.User == "" && !c.reassigned[t.ID]: // the screen asks for another person in the post
+			c.reassigned[t.ID] = true
 			w.Appoint(t.Holder.Unit, t.Holder.Role)
 		case c.reassigned[t.ID] || t.Holder == seat && t.Holder.User == "" && t.Added == "":
 			continue

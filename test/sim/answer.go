@@ -6,13 +6,12 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 )
 
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
 	w := c.W
-	optional := c.stage(task.Stage).Optional && (task.Stage != purchasing.TerminationStage || task.Added == "") // the termination waits for an added signer
+	optional := c.stage(task.Stage).Optional && task.Added == "" // a task waits for its added signers
 	skip := optional && !w.Upset(8)
 	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
 		return false

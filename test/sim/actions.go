@@ -109,8 +109,8 @@ func (c *Case) remedy() bool {
 		return c.Act(w.Operator, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"}).Must().OK()
 	}
 	for _, t := range c.OpenTasks() {
-		// The end of a contract blocks the other tasks, and an added signer blocks the amendment that he was asked about.
-		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Added == "" {
+		// The end of a contract blocks the other tasks, and advice that is asked for blocks its amendment.
+		if c.stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Added == "" && t.Owner == nil {
 			continue
 		}
 		seat := c.seat(t.ID)

@@ -11,7 +11,7 @@ import (
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
 	w := c.W
-	optional := c.stage(task.Stage).Optional && task.Added == "" // a task waits for its added signers
+	optional := c.stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
 	skip := optional && !w.Upset(8)
 	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
 		return false

@@ -180,7 +180,7 @@ func (e *electionRun) shortlist(t *Turn) {
 // standDown lets a candidate withdraw. Somebody who lost the pre-selection steps in where there is one.
 func (e *electionRun) standDown(t *Turn) {
 	w, f := e.W, e.form()
-	if t.Skip = t.Skip && !e.scenario.take("withdrawal"); t.Skip {
+	if t.Skip = len(f.standing()) == 0 || t.Skip && !e.scenario.take("withdrawal"); t.Skip {
 		return
 	}
 	gone := Pick(w, f.standing())

@@ -69,6 +69,9 @@ func chosenModels(t *testing.T) []Model {
 	return models
 }
 
+// progressInterval is the time between two progress lines of a long run.
+const progressInterval = 2 * time.Minute
+
 // TestExplore is make sim. Without a flag it plays one seed.
 func TestExplore(t *testing.T) {
 	models := chosenModels(t)
@@ -82,7 +85,7 @@ func TestExplore(t *testing.T) {
 		first = rand.Uint64N(1 << 40)
 	}
 	t.Logf("seeds from %d", first)
-	report := NewReport(models)
+	report, logged := NewReport(models), time.Now()
 	for batch := uint64(0); count == 0 && time.Now().Before(end) || batch < uint64(count); {
 		// Results are added in the order of their seeds, so that «first after n cases» does not depend on the machine.
 		n := 4 * runtime.GOMAXPROCS(0)
@@ -113,6 +116,12 @@ func TestExplore(t *testing.T) {
 			}
 		}
 		batch += uint64(n)
+		if time.Since(logged) > progressInterval {
+			var mem runtime.MemStats
+			runtime.ReadMemStats(&mem)
+			t.Logf("%d seeds, %d cases; heap %d MB, %d goroutines", report.Seeds, report.total(), mem.HeapAlloc>>20, runtime.NumGoroutine())
+			logged = time.Now()
+		}
 	}
 	for _, f := range report.Findings {
 		t.Error(f)

@@ -32,12 +32,18 @@ func (w *World) PlayOut() {
 	w.Calm = calm
 }
 
+// maxCalmRounds bounds the steps of any kind in a calm world, so that a remedy that never helps is reported as a dead end.
+const maxCalmRounds = 5000
+
 // playUntilClosed plays until no case is open. The world becomes calm after so many steps.
 func (w *World) playUntilClosed(upsetSteps int) {
 	for n := 0; ; n++ {
 		open := slices.DeleteFunc(slices.Clone(w.Cases), func(c *Case) bool { return !c.Open() })
 		if len(open) == 0 {
 			return
+		}
+		if n > upsetSteps+maxCalmRounds {
+			open[0].deadEnd()
 		}
 		w.Calm = n >= upsetSteps
 		w.step(open)

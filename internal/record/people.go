@@ -6,17 +6,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// Unit is a node of the organisation tree.
-type Unit struct {
-	Code     string          `json:"code"`
-	Name     string          `json:"name"`
-	Level    procedure.Level `json:"level"`
-	Parent   string          `json:"parent,omitempty"`
-	Path     string          `json:"path"` // «/YT/XW/XW-01/0101/»: a subtree is a prefix
-	District string          `json:"district,omitempty"`
-	Disabled bool            `json:"disabled"` // out of use: it takes nothing new, and what runs goes on
-}
-
 // Post is a role held by a user in a unit for a term.
 type Post struct {
 	ID       string         `json:"id"`

@@ -37,8 +37,10 @@ func (r *reader) addUnits(rows []table.Row) {
 }
 
 func (r *reader) index(u record.Unit) {
-	if name := identity.FoldName(u.Name); strings.HasPrefix(u.Path, r.known.Area) {
-		r.byName[name] = append(r.byName[name], u)
+	for _, name := range []string{u.Name, u.OwnName} {
+		if name = identity.FoldName(name); name != "" && strings.HasPrefix(u.Path, r.known.Area) {
+			r.byName[name] = append(r.byName[name], u)
+		}
 	}
 }
 
@@ -77,11 +79,7 @@ func (r *reader) described(row table.Row) (u record.Unit, column int, why string
 			return u, unitCode, parent.Name + "已有这个单位，代码是 " + twin.Code
 		}
 	}
-	u.Parent, u.Path, u.District = parent.Code, parent.Path+u.Code+"/", parent.District
-	if u.Level == procedure.District {
-		u.District = u.Code
-	}
-	return u, 0, ""
+	return u.Below(parent), 0, ""
 }
 
 // unit finds the one unit that fits all that a row says.

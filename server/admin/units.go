@@ -41,20 +41,16 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if err != nil {
 		return record.Unit{}, err
 	}
-	u := record.Unit{Code: in.Code, Name: name, Level: in.Level, Parent: in.Parent, Path: "/" + in.Code + "/"}
-	if u.Parent != "" {
-		parent, known := units[u.Parent]
-		if !known {
-			return record.Unit{}, rest.Invalid("unit.parent", "上级单位 %s 不存在。", u.Parent)
-		}
-		if err := access.RequireInUse(parent); err != nil {
-			return record.Unit{}, err
-		}
-		u.Path = parent.Path + u.Code + "/"
-		u.District = access.DistrictOf(parent.Code, units)
+	parent, known := units[in.Parent]
+	if in.Parent != "" && !known {
+		return record.Unit{}, rest.Invalid("unit.parent", "上级单位 %s 不存在。", in.Parent)
 	}
-	if u.Level == procedure.District {
-		u.District = u.Code
+	if err := access.RequireInUse(parent); err != nil {
+		return record.Unit{}, err
+	}
+	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.Below(parent)
+	if u.Level == procedure.Community && u.District == "" {
+		return record.Unit{}, rest.Invalid("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")
 	}
 	return u, nil
 }

@@ -45,7 +45,7 @@ type IndicatorStage struct {
 // governedDistrict finds a district of the session's administrator.
 func (s *Service) governedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
-	if err == nil && u.Level != procedure.District {
+	if err == nil && !u.IsDistrict() {
 		err = procedure.Errorf(procedure.NotFound, "district.not_found", "%s不是区：指标由各区统一设定。", u.Name)
 	}
 	return u, err

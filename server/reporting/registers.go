@@ -90,7 +90,7 @@ func oversees(who *access.Principal, u record.Unit) bool {
 func districtsOf(who *access.Principal, units map[string]record.Unit) []string {
 	var others []string
 	for code, u := range units {
-		if u.Level == procedure.District && code != who.District && oversees(who, u) {
+		if u.IsDistrict() && code != who.District && oversees(who, u) {
 			others = append(others, code)
 		}
 	}

@@ -139,7 +139,7 @@ func listInForce(ctx context.Context, s *store.Store, district string) (record.L
 	}
 	var known []string
 	for _, u := range units {
-		if u.Level == procedure.District && (district == "" || u.Code == district) {
+		if u.IsDistrict() && (district == "" || u.Code == district) {
 			known = append(known, u.Code)
 		}
 	}

@@ -11,7 +11,7 @@ import "../../components/notice.css";
 /** What was published, and until when one may object. */
 export function Component() {
   const [search, set] = useFilters();
-  const districts = (useUnits().data ?? []).filter((u) => u.level === "district");
+  const districts = (useUnits().data ?? []).filter((u) => u.district === u.code);
   const filter = compact({
     kind: oneOf(search.get("kind"), ["list", "case"] as const),
     district: search.get("district") ?? undefined,

@@ -1,0 +1,66 @@
+package record
+
+import (
+	"cmp"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Unit is a node of the organisation tree.
+type Unit struct {
+	Code string `json:"code"`
+	// Name is what screens and papers show. The store qualifies it where the district has a namesake: 东关街道新华社区.
+	Name     string          `json:"name"`
+	OwnName  string          `json:"-"` // the name as it was entered, if Name is qualified
+	Level    procedure.Level `json:"level"`
+	Parent   string          `json:"parent,omitempty"`
+	Path     string          `json:"path"`               // «/YT/XW/XW-01/0101/»: a subtree is a prefix
+	District string          `json:"district,omitempty"` // a street without a district is its own
+	Disabled bool            `json:"disabled"`           // out of use: it takes nothing new, and what runs goes on
+
+	MergedInto string       `json:"merged_into,omitempty" doc:"the unit that has taken it over; its path continues that unit's"`
+	Former     []FormerUnit `json:"former,omitempty" doc:"its earlier names and places, oldest first"`
+}
+
+// FormerUnit is the name and the path that a unit had up to a moment of case time.
+type FormerUnit struct {
+	Name  string    `json:"name"`
+	Path  string    `json:"path"`
+	Until time.Time `json:"until"`
+}
+
+// Below returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above it
+// acts as its own district.
+func (u Unit) Below(parent Unit) Unit {
+	u.Parent, u.Path, u.District = parent.Code, cmp.Or(parent.Path, "/")+u.Code+"/", parent.District
+	if parent.Level == procedure.District {
+		u.District = parent.Code
+	}
+	if u.Level == procedure.District || u.Level == procedure.Street && u.District == "" {
+		u.District = u.Code
+	}
+	return u
+}
+
+// IsDistrict reports whether the unit is a district, or a street that acts as its own.
+func (u Unit) IsDistrict() bool { return u.Level == procedure.District || u.Alone() }
+
+// Alone reports whether the unit is a street without a district.
+func (u Unit) Alone() bool { return u.Level == procedure.Street && u.District == u.Code }
+
+// Plain returns the unit with its name as it was entered.
+func (u Unit) Plain() Unit {
+	u.Name, u.OwnName = cmp.Or(u.OwnName, u.Name), ""
+	return u
+}
+
+// NameAt returns the name that the unit had at a moment.
+func (u Unit) NameAt(at time.Time) string {
+	for _, f := range u.Former {
+		if !at.After(f.Until) {
+			return f.Name
+		}
+	}
+	return u.Name
+}

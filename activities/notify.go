@@ -21,8 +21,8 @@ type Outbox interface {
 	Robots
 }
 
-// Postman holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
-type Postman struct {
+// Notifier holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
+type Notifier struct {
 	Outbox  Outbox
 	Senders map[notify.Channel]notify.Sender // of the channels that are set up
 	Now     func() time.Time                 // engine time
@@ -43,7 +43,7 @@ const (
 	settleLimit      = 20 * time.Second
 )
 
-func (p *Postman) tick() notify.Tick {
+func (p *Notifier) tick() notify.Tick {
 	now := p.Now()
 	t := notify.Tick{Engine: now, Case: p.Clock().Case(now)}
 	for _, c := range notify.Outside() {
@@ -55,7 +55,7 @@ func (p *Postman) tick() notify.Tick {
 }
 
 // FanOutMessages creates the deliveries of at most 500 messages.
-func (p *Postman) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
+func (p *Notifier) FanOutMessages(ctx context.Context) (notify.Fanned, error) {
 	return p.Outbox.FanOut(ctx, p.tick())
 }
 
@@ -68,7 +68,7 @@ type Posted struct {
 }
 
 // SendDeliveries sends at most 500 deliveries. Destinations are served concurrently, so one that does not answer delays no other.
-func (p *Postman) SendDeliveries(ctx context.Context) (Posted, error) {
+func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	t := p.tick()
 	list, err := p.Outbox.ClaimDeliveries(ctx, t, t.Engine.Add(DeliveryLimit+claimSlack), deliveryBatch)
 	if err != nil || len(list) == 0 {
@@ -126,7 +126,7 @@ type load struct {
 
 // load groups deliveries by destination, in their order. Early reminders that wait for the digest become one message for each person and
 // channel.
-func (p *Postman) load(ctx context.Context, list []notify.Delivery) (map[string]*load, error) {
+func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string]*load, error) {
 	loads := map[string]*load{}
 	digests := map[string]int{} // person and channel: the parcel in its load
 	var words *notify.Words
@@ -179,12 +179,12 @@ func (p *Postman) load(ctx context.Context, list []notify.Delivery) (map[string]
 	return loads, nil
 }
 
-func (p *Postman) parcel(d notify.Delivery) notify.Parcel {
+func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
 	return notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
 }
 
 // linkOf is where a message leads: the case, and where it has none the contract, or the communities that have to elect.
-func (p *Postman) linkOf(d notify.Delivery) string {
+func (p *Notifier) linkOf(d notify.Delivery) string {
 	switch {
 	case p.PublicURL == "":
 	case d.Kind == notify.TermEnds:
@@ -196,7 +196,7 @@ func (p *Postman) linkOf(d notify.Delivery) string {
 }
 
 // link is the address of a case, or of the desk.
-func (p *Postman) link(number string) string {
+func (p *Notifier) link(number string) string {
 	switch {
 	case p.PublicURL == "":
 		return ""
@@ -207,11 +207,11 @@ func (p *Postman) link(number string) string {
 }
 
 // deliver sends a destination's load and returns the result of each delivery. failing reports that some are to be retried.
-func (p *Postman) deliver(ctx context.Context, l *load) (results []notify.Result, failing bool) {
+func (p *Notifier) deliver(ctx context.Context, l *load) (results []notify.Result, failing bool) {
 	var errs []error
 	if l.sender == nil {
 		for _, ds := range l.deliveries {
-			errs = append(errs, &notify.Hopeless{Reason: notify.Unconfigured(ds[0].Channel)})
+			errs = append(errs, &notify.PermanentError{Reason: notify.Unconfigured(ds[0].Channel)})
 		}
 	} else {
 		sending, cancel := context.WithTimeout(ctx, destinationLimit)

@@ -101,8 +101,8 @@ func (b *bag) Send(ctx context.Context, parcels []notify.Parcel) []error {
 
 var monday = time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
 
-func postman(d *drawer, senders map[notify.Channel]notify.Sender) *Postman {
-	return &Postman{Outbox: d, Senders: senders, Now: func() time.Time { return monday }, Clock: procedure.RealClock, PublicURL: "https://gongzhi.example"}
+func notifier(d *drawer, senders map[notify.Channel]notify.Sender) *Notifier {
+	return &Notifier{Outbox: d, Senders: senders, Now: func() time.Time { return monday }, Clock: procedure.RealClock, PublicURL: "https://gongzhi.example"}
 }
 
 func delivery(id, user string, c notify.Channel, choice notify.Choice) notify.Delivery {
@@ -126,7 +126,7 @@ func TestDigest(t *testing.T) {
 	}
 	d.waiting = append(d.waiting, delivery("li9", "li", notify.Mail, notify.Choice{}))
 	mail := &bag{}
-	posted, err := postman(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
+	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, Posted{Sent: 7}, posted)
 	require.Len(t, mail.sent, 3)
@@ -155,7 +155,7 @@ func TestStations(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan Posted, 1)
 	go func() {
-		posted, _ := postman(d, map[notify.Channel]notify.Sender{notify.Webhook: robots, notify.Mail: mail}).SendDeliveries(ctx)
+		posted, _ := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots, notify.Mail: mail}).SendDeliveries(ctx)
 		done <- posted
 	}()
 	require.Eventually(t, func() bool {
@@ -181,7 +181,7 @@ func TestMore(t *testing.T) {
 		for i := range deliveryBatch + 1 {
 			d.waiting = append(d.waiting, delivery(fmt.Sprint(i), "li", notify.Mail, notify.Choice{}))
 		}
-		posted, err := postman(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{fail: fail}}).SendDeliveries(t.Context())
+		posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{fail: fail}}).SendDeliveries(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, more, posted.More)
 		require.Len(t, d.results, deliveryBatch)
@@ -203,7 +203,7 @@ func TestRobotPace(t *testing.T) {
 		d.waiting = append(d.waiting, delivery(fmt.Sprint("plain", i), "wang", notify.Webhook, notify.Choice{URL: "https://own", Form: notify.Plain}))
 	}
 	robots := &bag{}
-	posted, err := postman(d, map[notify.Channel]notify.Sender{notify.Webhook: robots}).SendDeliveries(t.Context())
+	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, Posted{Sent: 18 + deliveryBatch - 61, Again: 43, More: true}, posted, "nobody else waits for this robot")
 	require.Equal(t, notify.Sent, d.results["red"].State)
@@ -224,12 +224,12 @@ func TestRobotRefuses(t *testing.T) {
 	d := &drawer{results: map[string]notify.Result{}}
 	choice := notify.Choice{URL: "https://dingtalk", Form: notify.DingTalk}
 	d.waiting = []notify.Delivery{delivery("a", "li", notify.Webhook, choice)}
-	_, err := postman(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: &notify.Hopeless{Reason: "关键词不符"}}}).SendDeliveries(t.Context())
+	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: &notify.PermanentError{Reason: "关键词不符"}}}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"])
 	require.Equal(t, notify.Failed, d.results["a"].State)
 	d.waiting = []notify.Delivery{delivery("b", "li", notify.Webhook, choice)}
-	_, err = postman(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).SendDeliveries(t.Context())
+	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"], "no answer says nothing about the robot")
 }
@@ -241,7 +241,7 @@ func TestMailPace(t *testing.T) {
 		d.waiting = append(d.waiting, delivery(who, who, notify.Mail, notify.Choice{}))
 	}
 	d.waiting[2].Kind = notify.Red
-	p := postman(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{}})
+	p := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{}})
 	p.MailsPerMinute = 2
 	posted, err := p.SendDeliveries(t.Context())
 	require.NoError(t, err)

@@ -25,7 +25,7 @@ type PlanRequest struct {
 	EscalateTo procedure.Seat
 	RemindDays int
 	Now        time.Time // case time
-	Reckon     *Reckoning
+	Reckon     *DeadlineInput
 	// Running is the deadline of a clock that already runs: only its alarms are wanted.
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
@@ -46,8 +46,8 @@ type Opening struct {
 	Sign     procedure.Sign
 }
 
-// Reckoning is the input of a deadline computation.
-type Reckoning struct {
+// DeadlineInput is the input of a deadline computation.
+type DeadlineInput struct {
 	Anchor time.Time
 	Rule   calendar.Rule
 	Pauses []calendar.Pause

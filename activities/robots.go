@@ -57,12 +57,12 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 // lastAnswer returns the robot's last final answer: why it refused the message, or empty if it accepted it.
 func lastAnswer(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
-		var hopeless *notify.Hopeless
+		var permanent *notify.PermanentError
 		switch {
 		case err == nil:
 			refusal, known = "", true
-		case errors.As(err, &hopeless):
-			refusal, known = hopeless.Reason, true
+		case errors.As(err, &permanent):
+			refusal, known = permanent.Reason, true
 		}
 	}
 	return refusal, known

@@ -104,7 +104,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err := hasNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
 		return err
 	}
-	machine := engine.NewMachine(cases, cfg.TemporalNamespace)
+	machine := engine.NewInspector(cases, cfg.TemporalNamespace)
 	if err := checkPayloadKey(ctx, cfg.PayloadKey, s, machine.AnyInput); err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	m := repairer{Machine: machine, store: s, tell: eng.Tell}
+	m := repairer{Inspector: machine, store: s, tell: eng.Tell}
 	if p.Demo == nil { // its cases have a time of their own
 		if err := m.passOverLost(ctx); err != nil {
 			a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
@@ -153,7 +153,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		if err := a.forHTTP(ctx, c); err != nil {
 			return err
 		}
-		c.vitals = vitals{s, k, m.Machine, engine.NewMachine(sweeps, SweepsNamespace(cfg.TemporalNamespace))}
+		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, SweepsNamespace(cfg.TemporalNamespace))}
 		fallback = a.fallbackSweep(c, sweeps)
 		c.sweeper = fallback
 	}

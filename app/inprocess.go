@@ -49,7 +49,7 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	}
 	eng := engine.New(c, s)
 	k := &clock{store: s, tell: eng.Tell, skipped: t}
-	m := repairer{Machine: engine.NewMachine(c, cfg.TemporalNamespace), store: s, tell: eng.Tell}
+	m := repairer{Inspector: engine.NewInspector(c, cfg.TemporalNamespace), store: s, tell: eng.Tell}
 	built, err := a.services(cfg, nil, eng, c, k, m)
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	if err := a.forHTTP(ctx, built); err != nil {
 		return nil, err
 	}
-	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Machine, m.Machine}
+	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Inspector, m.Inspector}
 	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
 	if err := a.startModules(ctx, built, list); err != nil {
 		return nil, err

@@ -15,15 +15,15 @@ import (
 
 // repairer sets going again what stands still in the machine.
 type repairer struct {
-	*engine.Machine
+	*engine.Inspector
 	store    *store.Store
 	tell     func(ctx context.Context, numbers []string, signal string, payload any) error
 	features []module.Module // set by assemble
 }
 
 // Retry retries the unfinished activities of a case at once. The next sweep asks the engine whether they still fail.
-func (m repairer) Retry(ctx context.Context, number string, by record.Hand) error {
-	if err := m.Machine.Retry(ctx, number, by); err != nil {
+func (m repairer) Retry(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.Inspector.Retry(ctx, number, by); err != nil {
 		return err
 	}
 	return m.store.DoubtFaults(ctx, number)
@@ -31,7 +31,7 @@ func (m repairer) Retry(ctx context.Context, number string, by record.Hand) erro
 
 // Reconcile makes engine and event log agree. It rebuilds the case's projections, and closes a case whose workflow ended without recording it,
 // in the name of whoever asked.
-func (m repairer) Reconcile(ctx context.Context, number string, by record.Hand) error {
+func (m repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
 	err := m.store.Refold(ctx, number)
 	var refusal *procedure.Error
 	if errors.As(err, &refusal) && refusal.Code == store.CodeCase {
@@ -56,7 +56,7 @@ func (m repairer) Reconcile(ctx context.Context, number string, by record.Hand) 
 
 // unrecorded mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
 // the application is sent again. Otherwise the record is an older copy, and form and opinions are gone: the case is ended.
-func (m repairer) unrecorded(ctx context.Context, number string, by record.Hand, none error) error {
+func (m repairer) unrecorded(ctx context.Context, number string, by record.RepairRequest, none error) error {
 	in, known, err := m.Inside(ctx, number)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (m repairer) passOverLost(ctx context.Context) error {
 }
 
 // close writes the end of a case that its workflow did not write: it is gone, so nobody else gives numbers to events any more.
-func (m repairer) close(ctx context.Context, number string, by record.Hand) error {
+func (m repairer) close(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {
 		return err

@@ -50,8 +50,8 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 
 func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
-// postman tells people what was recorded.
-func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman, error) {
+// notifier tells people what was recorded.
+func (a *App) notifier(cfg Config, s *store.Store, k *clock) (*activities.Notifier, error) {
 	senders, _, err := cfg.senders()
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (a *App) postman(cfg Config, s *store.Store, k *clock) (*activities.Postman
 	if a.faults != nil {
 		a.faults.Senders(senders)
 	}
-	return &activities.Postman{
+	return &activities.Notifier{
 		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"), MailsPerMinute: cfg.mailsPerMinute(),
 	}, nil
 }

@@ -30,7 +30,7 @@ func (a *App) sweep(c *services) *ops.Sweep {
 		all = a.faults.Detectors(all)
 	}
 	return &ops.Sweep{
-		Detectors: all, Keeper: s, Now: func(context.Context) (time.Time, error) { return k.Now(), nil }, Watch: time.Now, Logger: a.log,
+		Detectors: all, Store: s, Now: func(context.Context) (time.Time, error) { return k.Now(), nil }, Watch: time.Now, Logger: a.log,
 	}
 }
 
@@ -53,10 +53,10 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 	}
 	return []ops.Detector{
 		ops.Unreachable{Ping: m.Ping},
-		ops.Failing{Machine: m, Titles: r},
+		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
-		ops.Differing{Machine: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited},
-		ops.Repeating{Faults: s, Machine: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
+		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited},
+		ops.Repeating{Faults: s, Inspector: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
 		ops.UnmannedDetector{Tasks: r},
 		ops.ChildDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},

@@ -190,10 +190,10 @@ func since(now, at time.Time) float64 {
 func engineSource(cfg Config, c clients) telemetry.Source {
 	queues := map[string]func(context.Context) (record.Queue, error){
 		engine.TaskQueue: func(ctx context.Context) (record.Queue, error) {
-			return engine.NewMachine(c.cases, cfg.TemporalNamespace).Queue(ctx, engine.TaskQueue, "")
+			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Queue(ctx, engine.TaskQueue, "")
 		},
 		worker.Sweeps: func(ctx context.Context) (record.Queue, error) {
-			return engine.NewMachine(c.sweeps, SweepsNamespace(cfg.TemporalNamespace)).Queue(ctx, worker.Sweeps, "")
+			return engine.NewInspector(c.sweeps, SweepsNamespace(cfg.TemporalNamespace)).Queue(ctx, worker.Sweeps, "")
 		},
 	}
 	return telemetry.Source{Name: "engine", Gauges: []telemetry.Gauge{

@@ -15,7 +15,7 @@ import (
 type vitals struct {
 	store         *store.Store
 	clock         *clock
-	cases, sweeps *engine.Machine
+	cases, sweeps *engine.Inspector
 }
 
 // Queues implements server.Vitals.

@@ -36,12 +36,12 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	if a.faults != nil {
 		around = append(around, a.faults.Interceptor())
 	}
-	postman, err := a.postman(cfg, s, k)
+	notifier, err := a.notifier(cfg, s, k)
 	if err != nil {
 		return err
 	}
 	messagesDue := func(ctx context.Context) (bool, error) {
-		f, err := postman.FanOutMessages(ctx)
+		f, err := notifier.FanOutMessages(ctx)
 		return f.More || f.Due, err
 	}
 	sdkworker.SetBinaryChecksum(Version()) // histories name the release; the SDK would read the whole program for a digest at each start
@@ -49,7 +49,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.workerVersion())}
 		h := worker.Housekeeping(c.sweeps, chores, watch, o)
 		worker.Batches(h, batches)
-		worker.Messages(h, postman)
+		worker.Messages(h, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
 		a.kinds.carry(w)

@@ -44,24 +44,24 @@ const (
 type Situation struct {
 	Now    time.Time
 	State  CaseState
-	Ending string     // the words of the procedure for how a case has ended; empty: the common ones
-	Result string     // of a case that has ended
-	Closed *time.Time // of a case that has ended
-	Open   []Pending  // open tasks, the nearest deadline first
-	Waits  []Waiting  // waits that have no task
-	Pause  *Standing  // a paused clock of the case
-	Still  *Stillness // the whole case is suspended
-	AtOnce bool       // it has taken effect when it was filed: others only take note
+	Ending string      // the words of the procedure for how a case has ended; empty: the common ones
+	Result string      // of a case that has ended
+	Closed *time.Time  // of a case that has ended
+	Open   []Pending   // open tasks, the nearest deadline first
+	Waits  []Waiting   // waits that have no task
+	Pause  *Standing   // a paused clock of the case
+	Still  *Suspension // the whole case is suspended
+	AtOnce bool        // it has taken effect when it was filed: others only take note
 }
 
-// Stillness records that an operator has suspended a case (挂起), and why.
-type Stillness struct {
+// Suspension records that an operator has suspended a case (挂起), and why.
+type Suspension struct {
 	By    string    `json:"by"`
 	Since time.Time `json:"since"`
 	Why   string    `json:"why"`
 }
 
-func (s *Stillness) say(now time.Time) Sentence {
+func (s *Suspension) say(now time.Time) Sentence {
 	w := words{}.plain("已挂起：").strong(s.By).plain(" 自" + dayOf(s.Since, now) + "起暂停办理，解除以后才能办理")
 	if s.Why != "" {
 		w = w.plain("（理由：" + strings.TrimSuffix(s.Why, "。") + "）")
@@ -85,7 +85,7 @@ type Pending struct {
 	Delay       *Delay // of its stage, before the task came to the holder
 	Blocked     bool   // waits for a signer added before it, or for a helper
 	Pause       *Standing
-	Still       *Stillness // of the whole case
+	Still       *Suspension // of the whole case
 }
 
 // Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are shown the unit's name.

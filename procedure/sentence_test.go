@@ -71,7 +71,7 @@ func TestSituationSay(t *testing.T) {
 		{"paused", Situation{State: Running, Pause: &Standing{Who: "区统计局", For: "补正材料", Since: day(t, "2026-09-09").Add(15 * time.Hour),
 			Basis: "准入办法第×条", Left: calendar.Left{Unit: calendar.Workday, N: 11, Open: true}}},
 			"时钟已暂停：等 **区统计局** 补正材料（自9月9日（周三）起，依据：准入办法第×条），恢复后还剩 11 个工作日。", TonePaused},
-		{"suspended", Situation{State: Running, Open: []Pending{red}, Pause: &Standing{For: "听证"}, Still: &Stillness{By: "示例-白运（运行监控）",
+		{"suspended", Situation{State: Running, Open: []Pending{red}, Pause: &Standing{For: "听证"}, Still: &Suspension{By: "示例-白运（运行监控）",
 			Since: day(t, "2026-09-09").Add(15 * time.Hour), Why: "核查中。"}},
 			"已挂起：**示例-白运（运行监控）** 自9月9日（周三）起暂停办理，解除以后才能办理（理由：核查中）。", TonePaused},
 		{"calendar days are named", Situation{State: Running, Open: []Pending{ask(street, &calendar.Left{Unit: calendar.Day, N: 2})}},

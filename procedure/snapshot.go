@@ -13,7 +13,7 @@ type Snapshot struct {
 	Of        Procedure
 	Now       time.Time // case time
 	State     CaseState
-	Still     *Stillness      // it is suspended by an operator
+	Still     *Suspension     // it is suspended by an operator
 	Initiator Actor           // who filed it, in which post. Without a role: any post that may start the procedure
 	Applicant string          // the initiator's unit by name, where it is known
 	Sealed    bool            // nobody withdraws it any more

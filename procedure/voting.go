@@ -79,11 +79,11 @@ func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecon
 // the names.
 type Announcer interface {
 	// Announce returns the notices that an answer to a stage publishes, in order, from the facts after that answer.
-	Announce(facts []byte, stage string, answer Answer, on Hanging) ([]Posted, error)
+	Announce(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
 }
 
-// Hanging holds the inputs of a notice that are not in the filing.
-type Hanging struct {
+// NoticeInputs holds the inputs of a notice that are not in the filing.
+type NoticeInputs struct {
 	Now      time.Time
 	Calendar *calendar.Calendar
 	Roll     *RollHead // the newest; nil: there is none

@@ -19,7 +19,7 @@ import (
 	"gongzhi/store/db"
 )
 
-var _ ops.Keeper = (*Store)(nil)
+var _ ops.IncidentStore = (*Store)(nil)
 
 // incidentRow is an incident. Body is its JSON without its cases and without when it was last seen; the other columns are what lists
 // filter and sort by.
@@ -167,7 +167,7 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	return row, nil
 }
 
-// Fold implements ops.Keeper. A run that began before the last stored one is stale, and dropped.
+// Fold implements ops.IncidentStore. A run that began before the last stored one is stale, and dropped.
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {

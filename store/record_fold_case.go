@@ -69,13 +69,13 @@ func caseComplained(*fold, procedure.Event, procedure.Complained) error { return
 func amendmentOpened(*fold, procedure.Event, procedure.Amending) error { return nil }
 
 func caseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
-	return f.suspend(&procedure.Stillness{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
+	return f.suspend(&procedure.Suspension{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
 }
 
 func caseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error { return f.suspend(nil) }
 
 // suspend marks a case and its open tasks as lying still, or not.
-func (f *fold) suspend(s *procedure.Stillness) error {
+func (f *fold) suspend(s *procedure.Suspension) error {
 	f.c.Suspended = s
 	tasks, err := f.tasks.all()
 	for _, it := range tasks {

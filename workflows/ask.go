@@ -156,14 +156,14 @@ func (c Case) enter(r *round, a asking) bool {
 	case running != nil:
 		req.Running = &running.deadline
 	case !a.on.IsZero():
-		req.Reckon = &activities.Reckoning{Anchor: c.now(c.ctx), On: a.on}
+		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: a.on}
 	case r.stage.Within != nil:
 		period, err := r.stage.Within.Period(c.filing.Figures)
 		if err != nil {
 			c.fail(err)
 			return false
 		}
-		req.Reckon = &activities.Reckoning{Anchor: c.now(c.ctx), Rule: calendar.Within(period)}
+		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), Rule: calendar.Within(period)}
 	}
 	p, ok := c.plan(req, r.step+"：开启")
 	if !ok || c.over() {

@@ -105,7 +105,7 @@ func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Spa
 	if longest {
 		rule.Roll = calendar.None
 	}
-	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.Reckoning{Anchor: anchor, Rule: rule}}, title)
+	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: rule}}, title)
 	if !ok {
 		return nil
 	}
@@ -141,7 +141,7 @@ func (c Case) Extend(name string, by calendar.Period) {
 		return
 	}
 	r := k.reminds
-	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
+	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
 	if r.Reckon.Rule.Period.N += by.N; by.Unit != k.deadline.Rule.Period.Unit {
 		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
@@ -189,7 +189,7 @@ func (c Case) resume(ctx workflow.Context, k *clock, by procedure.Actor, command
 	pauses := slices.Clone(k.pauses)
 	pauses[len(pauses)-1].To = &now
 	r := k.reminds
-	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
+	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
 	p, err := c.planOn(ctx, r, k.title+"：恢复计时")
 	if err != nil || !k.paused() || k.stopped || c.over() {
 		return false, err

@@ -32,7 +32,7 @@ func (c electionCase) redatePlanned() {
 			continue
 		}
 		r := k.reminds
-		r.Reckon = &activities.Reckoning{Anchor: c.now(c.ctx), On: day}
+		r.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), On: day}
 		if p, ok := c.plan(r, k.title+"：按新的选举日重排"); ok && !k.stopped && !c.over() {
 			c.lengthen(k, p, procedure.SystemEngine, "")
 		}

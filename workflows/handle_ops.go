@@ -80,7 +80,7 @@ func (c Case) extend(t *task, cmd procedure.Command) error {
 	rule := k.deadline.Rule
 	rule.Period.N += cmd.Days
 	r := k.reminds
-	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
+	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
 	p, err := c.planOn(c.ctx, r, k.title+"：延期")
 	if err != nil {
 		return err

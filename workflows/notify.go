@@ -27,10 +27,10 @@ func Messages(ctx workflow.Context) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
 		ScheduleToCloseTimeout: 30 * time.Second, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
-	var postman *activities.Postman
+	var notifier *activities.Notifier
 	var f notify.Fanned
 	for range maxBatches {
-		if err := workflow.ExecuteLocalActivity(local, postman.FanOutMessages).Get(ctx, &f); err != nil {
+		if err := workflow.ExecuteLocalActivity(local, notifier.FanOutMessages).Get(ctx, &f); err != nil {
 			return err
 		}
 		if !f.More {
@@ -57,10 +57,10 @@ func Deliveries(ctx workflow.Context) error {
 		StartToCloseTimeout: activities.DeliveryLimit, HeartbeatTimeout: heartbeat, Summary: "发送通知",
 		RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
-	var postman *activities.Postman
+	var notifier *activities.Notifier
 	for range maxBatches {
 		var p activities.Posted
-		if err := workflow.ExecuteActivity(ctx, postman.SendDeliveries).Get(ctx, &p); err != nil || !p.More {
+		if err := workflow.ExecuteActivity(ctx, notifier.SendDeliveries).Get(ctx, &p); err != nil || !p.More {
 			return err
 		}
 	}

@@ -79,7 +79,7 @@ func newTown(t *testing.T, down time.Duration) *town {
 	require.NoError(t, err)
 	env.RegisterWorkflowWithOptions(Messages, workflow.RegisterOptions{Name: MessagesWorkflow})
 	env.RegisterWorkflowWithOptions(Deliveries, workflow.RegisterOptions{Name: DeliveriesWorkflow})
-	env.RegisterActivity(&activities.Postman{
+	env.RegisterActivity(&activities.Notifier{
 		Outbox: s, Senders: map[notify.Channel]notify.Sender{notify.Webhook: channel.NewWebhook(allowed, env.Now)}, Now: env.Now, Clock: procedure.RealClock,
 	})
 	return w

@@ -138,7 +138,7 @@ func (c Case) ownAlarm(t *task) {
 		return
 	}
 	req := r.clock.reminds
-	req.Reckon = &activities.Reckoning{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
+	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
 	plan, _ := c.plan(req, r.step+"：上报")
 	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
 		own.alarm = &plan.Alarms[i]

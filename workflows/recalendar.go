@@ -35,9 +35,9 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 // confirm is what the signal of 2805cae asked for, and what histories with one replay: it records also a day that stays.
 func (c Case) confirm(k *clock) {
 	r := k.reminds
-	r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
+	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: k.pauses}
 	if k.fixed {
-		r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, On: k.deadline.Day}
+		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, On: k.deadline.Day}
 	}
 	p, ok := c.plan(r, k.title+"：按新的放假安排重算")
 	if !ok || k.stopped || k.paused() || c.over() {
@@ -63,7 +63,7 @@ func (c Case) recalendar(k *clock, by procedure.Actor, command string) (moved bo
 	for version := -1; version != k.version; { // while the dates are computed the clock may be extended
 		version = k.version
 		r := k.reminds
-		r.Reckon = &activities.Reckoning{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
+		r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
 		p, err := c.planOn(c.ctx, r, k.title+"：按现行日历重算")
 		if err != nil || k.stopped || k.paused() || c.over() {
 			return false, err

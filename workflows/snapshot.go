@@ -25,7 +25,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 		d.State = procedure.Terminated
 	}
 	if c.suspended != nil {
-		d.Still = &procedure.Stillness{Since: *c.suspended}
+		d.Still = &procedure.Suspension{Since: *c.suspended}
 	}
 	switch t := c.tasks[cmd.Task]; {
 	case t == nil:

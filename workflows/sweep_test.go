@@ -51,7 +51,7 @@ func newLookout(t *testing.T) *lookout {
 	ctx := t.Context()
 	require.NoError(t, l.SaveUnit(ctx, record.Unit{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/"}))
 	sweep := &standstill.Sweep{
-		Keeper: l.Store, Watch: l.env.Now, Logger: slog.New(slog.DiscardHandler),
+		Store: l.Store, Watch: l.env.Now, Logger: slog.New(slog.DiscardHandler),
 		Now: func(context.Context) (time.Time, error) { l.asked++; return l.env.Now(), l.broken },
 		Detectors: []standstill.Detector{
 			eye{standstill.Overdue, func() ([]standstill.Finding, error) { return l.late() }},

@@ -47,7 +47,7 @@ func (c Case) lastDay(title string, span procedure.Span) string {
 }
 
 func (c Case) daysFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
-	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.Reckoning{Anchor: anchor, Rule: calendar.Within(period)}}, title)
+	p, ok := c.plan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
 	if !ok {
 		return calendar.Deadline{}
 	}

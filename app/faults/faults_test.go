@@ -146,8 +146,8 @@ func TestSenders(t *testing.T) {
 	errs := all[notify.SMS].Send(t.Context(), []notify.Parcel{{Case: "1"}, {Case: "2"}, {Case: "3"}})
 	require.Equal(t, []string{"1", "3"}, gateway.cases)
 	require.NoError(t, errors.Join(errs[0], errs[2]))
-	var hopeless *notify.Hopeless
-	require.ErrorAs(t, errs[1], &hopeless)
+	var permanent *notify.PermanentError
+	require.ErrorAs(t, errs[1], &permanent)
 	require.NoError(t, f.SetFault(t.Context(), server.Fault{Fault: Delivery, Case: "2"}, false))
 	require.NoError(t, errors.Join(all[notify.SMS].Send(t.Context(), []notify.Parcel{{Case: "2"}})...))
 

@@ -21,7 +21,7 @@ func TestSuspended(t *testing.T) {
 		m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
 		require.NoError(t, err)
 		before := m.AllActions()
-		m.Case.Suspended = &procedure.Stillness{By: "示例-白运", Since: w.Now, Why: "核查"}
+		m.Case.Suspended = &procedure.Suspension{By: "示例-白运", Since: w.Now, Why: "核查"}
 		for i, o := range m.AllActions() {
 			allowed := before[i].Allowed
 			switch o.Action {

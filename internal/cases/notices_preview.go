@@ -63,7 +63,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
-	on := procedure.Hanging{Now: s.Clock.Now()}
+	on := procedure.NoticeInputs{Now: s.Clock.Now()}
 	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}

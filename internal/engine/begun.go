@@ -18,7 +18,7 @@ import (
 )
 
 // AnyInput returns the raw start payload of some open case, or nil if there is none.
-func (m *Machine) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
+func (m *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	for _, query := range open {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Namespace: m.namespace, Query: query, PageSize: 1})
 		var absent *serviceerror.NamespaceNotFound
@@ -47,7 +47,7 @@ func (m *Machine) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 }
 
 // Forget deletes the closed workflow of a case, so that the case can be started again under its number.
-func (m *Machine) Forget(ctx context.Context, number string) error {
+func (m *Inspector) Forget(ctx context.Context, number string) error {
 	in, known, err := m.Inside(ctx, number)
 	if err != nil || !known {
 		return err
@@ -64,7 +64,7 @@ func (m *Machine) Forget(ctx context.Context, number string) error {
 }
 
 // BegunSince returns the numbers of the cases whose workflows started after t, open or closed.
-func (m *Machine) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
+func (m *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
 	err = m.list(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) error {
 		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
 		return nil
@@ -73,7 +73,7 @@ func (m *Machine) BegunSince(ctx context.Context, t time.Time) (numbers []string
 }
 
 // Terminate terminates a case's workflow without changing the store. Its history is kept.
-func (m *Machine) Terminate(ctx context.Context, in record.Inside, by record.Hand) error {
+func (m *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
 	_, err := m.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: m.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: identity(by), Reason: by.Reason})
 	if errors.As(err, new(*serviceerror.NotFound)) { // it has ended

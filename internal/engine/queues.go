@@ -40,7 +40,7 @@ var laneKinds = []struct {
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
 // Lanes returns the statistics of a task queue: workflow tasks first, then activity tasks.
-func (m *Machine) Lanes(ctx context.Context, queue string) ([]Lane, error) {
+func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {
 		r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
@@ -69,7 +69,7 @@ func build(p *taskqueuepb.PollerInfo) string {
 }
 
 // Queue returns the statistics of a task queue, combined over workflow and activity tasks.
-func (m *Machine) Queue(ctx context.Context, name, title string) (record.Queue, error) {
+func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
 	lanes, err := m.Lanes(ctx, name)
 	if err != nil {
@@ -86,7 +86,7 @@ func (m *Machine) Queue(ctx context.Context, name, title string) (record.Queue, 
 }
 
 // Version returns the engine's version. It is the cheapest call that the engine has.
-func (m *Machine) Version(ctx context.Context) (string, error) {
+func (m *Inspector) Version(ctx context.Context) (string, error) {
 	r, err := m.client.WorkflowService().GetSystemInfo(ctx, &workflowservice.GetSystemInfoRequest{})
 	if err != nil {
 		return "", fmt.Errorf("ask the engine for its version: %w", err)
@@ -95,13 +95,13 @@ func (m *Machine) Version(ctx context.Context) (string, error) {
 }
 
 // Ping returns an error unless the engine responds.
-func (m *Machine) Ping(ctx context.Context) error {
+func (m *Inspector) Ping(ctx context.Context) error {
 	_, err := m.Version(ctx)
 	return err
 }
 
 // Retention returns how long the namespace keeps closed workflows.
-func (m *Machine) Retention(ctx context.Context) (time.Duration, error) {
+func (m *Inspector) Retention(ctx context.Context) (time.Duration, error) {
 	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
 	if err != nil {
 		return 0, fmt.Errorf("describe the namespace %s: %w", m.namespace, m.known(err))
@@ -109,11 +109,11 @@ func (m *Machine) Retention(ctx context.Context) (time.Duration, error) {
 	return r.GetConfig().GetWorkflowExecutionRetentionTtl().AsDuration(), nil
 }
 
-// Namespace returns the Machine's namespace.
-func (m *Machine) Namespace() string { return m.namespace }
+// Namespace returns the Inspector's namespace.
+func (m *Inspector) Namespace() string { return m.namespace }
 
 // known says in words what an engine without the namespace means.
-func (m *Machine) known(err error) error {
+func (m *Inspector) known(err error) error {
 	var missing *serviceerror.NamespaceNotFound
 	if errors.As(err, &missing) {
 		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", m.namespace)

@@ -112,7 +112,7 @@ func TestSettle(t *testing.T) {
 	require.Equal(t, notify.Failed, r.State, "given up after a day")
 
 	d.Attempts = 1
-	require.Equal(t, notify.Failed, notify.Settle(d, &notify.Hopeless{Reason: "拒收"}, now, now).State, "no repetition helps")
+	require.Equal(t, notify.Failed, notify.Settle(d, &notify.PermanentError{Reason: "拒收"}, now, now).State, "no repetition helps")
 	r = notify.Settle(d, &notify.Postponed{Reason: "连接不上"}, now, now)
 	require.Equal(t, notify.Queued, r.State)
 	require.Zero(t, r.Attempts, "it was not tried")

@@ -29,8 +29,8 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 		return r
 	}
 	r.State, r.Reason = Failed, err.Error()
-	var hopeless *Hopeless
-	if errors.As(err, &hopeless) {
+	var permanent *PermanentError
+	if errors.As(err, &permanent) {
 		return r
 	}
 	var postponed *Postponed
@@ -53,11 +53,11 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 	return r
 }
 
-// Hopeless is a permanent error that must not be retried, such as a rejected address or an unconfigured channel.
-type Hopeless struct{ Reason string }
+// PermanentError is a permanent error that must not be retried, such as a rejected address or an unconfigured channel.
+type PermanentError struct{ Reason string }
 
 // Error returns the reason, in Chinese.
-func (e *Hopeless) Error() string { return e.Reason }
+func (e *PermanentError) Error() string { return e.Reason }
 
 // Postponed means that a delivery was not attempted: its server has just failed for another delivery, or is rate
 // limited.

@@ -12,7 +12,7 @@ import (
 // Failing detects cases whose workflow code fails. Cases with the same cause form one
 // finding.
 type Failing struct {
-	Machine interface {
+	Inspector interface {
 		Problems(ctx context.Context) ([]record.Problem, error)
 	}
 	Titles Titles
@@ -29,7 +29,7 @@ var causes = map[string]string{
 
 // Detect implements Detector.
 func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
-	problems, err := d.Machine.Problems(ctx)
+	problems, err := d.Inspector.Problems(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 // lost on each side leaves the counts equal. Cases already on the incident list are rechecked individually and
 // subtracted from the difference, so that one known case does not cause a scan of a hundred thousand.
 type Differing struct {
-	Machine interface {
+	Inspector interface {
 		Open(ctx context.Context) (int64, error)
 		EachOpen(ctx context.Context, f func(record.Opened)) error
 		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
@@ -55,7 +55,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		return nil, err
 	}
 	found = append(found, unrecorded...)
-	engine, err := d.Machine.Open(ctx)
+	engine, err := d.Inspector.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err := d.Record.EachOpenCase(ctx, func(o record.Opened) { doubts[o.Case] = o.Since }); err != nil {
 		return nil, err
 	}
-	err = d.Machine.EachOpen(ctx, func(o record.Opened) {
+	err = d.Inspector.EachOpen(ctx, func(o record.Opened) {
 		if _, both := doubts[o.Case]; both {
 			delete(doubts, o.Case)
 			return
@@ -164,7 +164,7 @@ const (
 )
 
 func (d Differing) compare(ctx context.Context, number string, since time.Time) (Finding, side, error) {
-	in, known, err := d.Machine.Inside(ctx, number)
+	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {
 		return Finding{}, agreed, err
 	}

@@ -120,7 +120,7 @@ func clockAt(t time.Time) func() time.Time { return func() time.Time { return t 
 func TestFailing(t *testing.T) {
 	t.Parallel()
 	w := &world{}
-	d := Failing{Machine: w, Titles: w}
+	d := Failing{Inspector: w, Titles: w}
 	found, err := d.Detect(t.Context(), morning)
 	require.NoError(t, err)
 	require.Empty(t, found)
@@ -149,7 +149,7 @@ func TestRepeating(t *testing.T) {
 		fault("c", "disk full", 4, time.Minute), fault("d", "once more", 2, time.Minute),
 		fault("e", "its worker died", 5, time.Hour), fault("f", "it still fails", 5, time.Hour),
 	}, engine: map[string]record.Inside{"e": {Run: "r"}, "f": {Run: "r", Pending: []record.Unfinished{{ID: "7"}}}}}
-	d := Repeating{Faults: w, Machine: w, Titles: w, Engine: clockAt(morning), Case: same}
+	d := Repeating{Faults: w, Inspector: w, Titles: w, Engine: clockAt(morning), Case: same}
 	found, err := d.Detect(t.Context(), morning)
 	require.NoError(t, err)
 	require.Len(t, found, 3)
@@ -190,7 +190,7 @@ func TestDiffering(t *testing.T) {
 	t.Parallel()
 	running := record.Inside{Status: "Running"}
 	w := &world{engine: map[string]record.Inside{"a": running, "b": running}, record: map[string]procedure.CaseState{"a": procedure.Running, "b": procedure.Executing}}
-	d := Differing{Machine: w, Record: w, Titles: w, Case: same}
+	d := Differing{Inspector: w, Record: w, Titles: w, Case: same}
 	found, err := d.Detect(t.Context(), morning)
 	require.NoError(t, err)
 	require.Empty(t, found)
@@ -221,7 +221,7 @@ func TestDiffering_Unborn(t *testing.T) {
 	t.Parallel()
 	w := &world{engine: map[string]record.Inside{"failed": {Status: "Failed"}, "done": {Status: "Completed"}, "runs": {Status: "Running"}},
 		record: map[string]procedure.CaseState{"done": procedure.Terminated, "runs": procedure.Running}}
-	d := Differing{Machine: w, Record: w, Titles: w, Case: same, Unconfirmed: func(context.Context) ([]record.Opened, error) {
+	d := Differing{Inspector: w, Record: w, Titles: w, Case: same, Unconfirmed: func(context.Context) ([]record.Opened, error) {
 		return []record.Opened{{Case: "failed", Since: morning}, {Case: "done"}, {Case: "runs"}, {Case: "waits"}}, w.err
 	}}
 	found, err := d.Detect(t.Context(), morning)
@@ -263,7 +263,7 @@ func TestDiffering_OfMany(t *testing.T) {
 		if c.lost != "" {
 			w.record[c.lost] = procedure.Running
 		}
-		found, err := Differing{Machine: w, Record: w, Titles: w, Case: same}.Detect(t.Context(), half.Add(10*time.Minute))
+		found, err := Differing{Inspector: w, Record: w, Titles: w, Case: same}.Detect(t.Context(), half.Add(10*time.Minute))
 		require.NoError(t, err)
 		var causes []string
 		for _, f := range found {

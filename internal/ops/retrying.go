@@ -20,7 +20,7 @@ type Repeating struct {
 		Faults(ctx context.Context, attempts int32) ([]record.Fault, error)
 		ClearFault(ctx context.Context, number, run, activity string) error
 	}
-	Machine interface {
+	Inspector interface {
 		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
 	}
 	Titles Titles
@@ -98,7 +98,7 @@ const (
 
 // ended asks the engine whether an activity has come to an end, and forgets it then.
 func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {
-	in, known, err := d.Machine.Inside(ctx, f.Case)
+	in, known, err := d.Inspector.Inside(ctx, f.Case)
 	if err != nil {
 		return false, err
 	}

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Keeper stores incidents.
-type Keeper interface {
+// IncidentStore stores incidents.
+type IncidentStore interface {
 	// Fold reads the incidents of a kind that are unresolved or ended after endedAfter, passes them to f and stores
 	// the changes, in one transaction that excludes other folds of the kind. It assigns ids to new incidents and
 	// stores the run.
@@ -21,7 +21,7 @@ type Keeper interface {
 // Sweep runs detectors.
 type Sweep struct {
 	Detectors []Detector
-	Keeper    Keeper
+	Store     IncidentStore
 	Now       func(ctx context.Context) (time.Time, error) // case time
 	Watch     func() time.Time                             // what a stopwatch shows
 	Logger    *slog.Logger
@@ -42,7 +42,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 	noEngine := false
 	for _, d := range s.Detectors {
 		if noEngine && d.Kind().OfMachine() {
-			errs = append(errs, s.Keeper.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, unchanged))
+			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, unchanged))
 			continue
 		}
 		began := s.Watch()
@@ -53,7 +53,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
 			failed = append(failed, failure(d.Kind(), err, now))
-			errs = append(errs, s.Keeper.Fold(ctx, d.Kind(), now, run, unchanged))
+			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, unchanged))
 			continue
 		}
 		errs = append(errs, s.fold(ctx, run, found, now))
@@ -65,7 +65,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 func unchanged([]Incident) []Change { return nil }
 
 func (s *Sweep) fold(ctx context.Context, run Run, found []Finding, now time.Time) error {
-	err := s.Keeper.Fold(ctx, run.Kind, now.Add(-flap), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
+	err := s.Store.Fold(ctx, run.Kind, now.Add(-flap), run, func(known []Incident) []Change { return Merge(run.Kind, known, found, now) })
 	if err != nil {
 		return fmt.Errorf("fold %s: %w", run.Kind, err)
 	}

@@ -49,7 +49,7 @@ func TestSweep_Failures(t *testing.T) {
 	found := func() ([]Finding, error) { return []Finding{{Cause: "a", Since: nine}}, nil }
 	late, silent := found, found
 	now := nine
-	s := Sweep{Keeper: k, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler)}
+	s := Sweep{Store: k, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler)}
 	run := func() error {
 		s.Detectors = []Detector{looking{Overdue, late}, looking{Silent, silent}}
 		now = now.Add(time.Minute)
@@ -113,7 +113,7 @@ func TestKinds(t *testing.T) {
 func TestSweep_NoEngine(t *testing.T) {
 	t.Parallel()
 	k, gone := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}, errors.New("refused")
-	s := Sweep{Keeper: k, Now: func(context.Context) (time.Time, error) { return nine, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler),
+	s := Sweep{Store: k, Now: func(context.Context) (time.Time, error) { return nine, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler),
 		Detectors: []Detector{Unreachable{func(context.Context) error { return gone }}, looking{Disagree, func() ([]Finding, error) { return nil, gone }},
 			looking{Overdue, func() ([]Finding, error) { return []Finding{{Cause: "a"}}, nil }}}}
 	require.NoError(t, s.Run(t.Context()))

@@ -19,7 +19,7 @@ func (d Differing) unrecorded(ctx context.Context) ([]Finding, error) {
 	}
 	var found []Finding
 	for _, o := range list[:min(len(list), maxDiffering)] {
-		in, known, err := d.Machine.Inside(ctx, o.Case)
+		in, known, err := d.Inspector.Inside(ctx, o.Case)
 		if err != nil {
 			return nil, err
 		}

@@ -67,8 +67,8 @@ type Unfinished struct {
 	Since   time.Time  `json:"since"`
 }
 
-// Hand identifies who requests a repair in the engine, and why.
-type Hand struct {
+// RepairRequest identifies who requests a repair in the engine, and why.
+type RepairRequest struct {
 	Actor  procedure.Actor
 	Reason string
 	ID     string    // idempotency key of the request

@@ -31,16 +31,16 @@ type Case struct {
 	ChangedAt     time.Time           `json:"changed_at"`
 	Seq           int64               `json:"seq"` // last event
 	// Of the open task whose deadline is nearest:
-	NextDue   *time.Time           `json:"next_due,omitempty"`
-	NextDay   string               `json:"next_day,omitempty"`
-	NextTitle string               `json:"next_title,omitempty"`
-	NextWho   string               `json:"next_who,omitempty"`
-	OpenTasks int                  `json:"open_tasks"`
-	Card      string               `json:"card,omitempty"` // worst card of its open tasks: yellow, red
-	Unmanned  bool                 `json:"unmanned,omitempty"`
-	Paused    bool                 `json:"paused,omitempty"`
-	Suspended *procedure.Stillness `json:"suspended,omitempty"`
-	Parent    string               `json:"parent,omitempty"` // number of the case that opened it
+	NextDue   *time.Time            `json:"next_due,omitempty"`
+	NextDay   string                `json:"next_day,omitempty"`
+	NextTitle string                `json:"next_title,omitempty"`
+	NextWho   string                `json:"next_who,omitempty"`
+	OpenTasks int                   `json:"open_tasks"`
+	Card      string                `json:"card,omitempty"` // worst card of its open tasks: yellow, red
+	Unmanned  bool                  `json:"unmanned,omitempty"`
+	Paused    bool                  `json:"paused,omitempty"`
+	Suspended *procedure.Suspension `json:"suspended,omitempty"`
+	Parent    string                `json:"parent,omitempty"` // number of the case that opened it
 }
 
 // Filer returns who filed the case, with unit and role.

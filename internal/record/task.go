@@ -20,56 +20,56 @@ const (
 
 // Task is one 待办 of one holder.
 type Task struct {
-	ID          string               `json:"id"`
-	Case        string               `json:"case"`
-	CaseTitle   string               `json:"case_title"`
-	Applicant   string               `json:"applicant,omitempty"` // the unit that filed the case; in lists only
-	Kind        procedure.Kind       `json:"kind"`
-	KindName    string               `json:"kind_name"`
-	Version     int                  `json:"version,omitempty"` // of its procedure; absent: the first
-	Stage       string               `json:"stage"`
-	Title       string               `json:"title"`
-	Does        string               `json:"does"`
-	Round       int                  `json:"round"`
-	Subject     string               `json:"subject,omitempty"`
-	State       TaskState            `json:"state"`
-	Holder      procedure.Holder     `json:"holder"`
-	Owner       *procedure.Holder    `json:"owner,omitempty"` // while a helper has it (委派): to whom it returns
-	Sign        procedure.Sign       `json:"sign,omitempty"`
-	Added       string               `json:"added,omitempty"`
-	Parent      string               `json:"parent,omitempty"`
-	Options     []procedure.Option   `json:"options"`
-	Clock       string               `json:"clock,omitempty"`
-	Due         *time.Time           `json:"due,omitempty"`
-	Day         string               `json:"day,omitempty"`
-	Provisional bool                 `json:"provisional,omitempty"`
-	Paused      bool                 `json:"paused,omitempty"`
-	Suspended   *procedure.Stillness `json:"suspended,omitempty"` // of the case, while the task is open
-	Card        string               `json:"card,omitempty"`      // yellow, red
-	Escalated   string               `json:"escalated,omitempty"`
-	Unmanned    bool                 `json:"unmanned,omitempty"`
-	OpenedAt    time.Time            `json:"opened_at"`
-	ReadAt      *time.Time           `json:"read_at,omitempty"`
-	ReadBy      string               `json:"read_by,omitempty"`
-	Urged       int                  `json:"urged,omitempty"`
-	UrgedAt     *time.Time           `json:"urged_at,omitempty"`    // last
-	UrgedToday  int                  `json:"urged_today,omitempty"` // on the day of the last time
-	ToldAt      *time.Time           `json:"told_at,omitempty"`     // when a person last reported it to the superior (上报上级)
-	Reminded    int                  `json:"reminded,omitempty"`
-	ClosedAt    *time.Time           `json:"closed_at,omitempty"`
-	Answer      procedure.Answer     `json:"answer,omitempty"`
-	Label       string               `json:"label,omitempty"`
-	Opinion     string               `json:"opinion,omitempty"`
-	ActorName   string               `json:"actor_name,omitempty"`
-	ActorUser   string               `json:"actor_user,omitempty"`
-	ActorFor    string               `json:"actor_for,omitempty"` // whom the actor represented (代理)
-	Late        bool                 `json:"late,omitempty"`
-	WhyClosed   string               `json:"why_closed,omitempty"`
-	Seq         int64                `json:"seq"` // event that changed it last
-	Handed      *Handed              `json:"handed,omitempty"`
-	Disputed    []string             `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
-	Returns     []string             `json:"returns,omitzero"`   // stages to which the case can be sent back from here; nil: not known
-	Lane        string               `json:"lane,omitempty"`     // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not known
+	ID          string                `json:"id"`
+	Case        string                `json:"case"`
+	CaseTitle   string                `json:"case_title"`
+	Applicant   string                `json:"applicant,omitempty"` // the unit that filed the case; in lists only
+	Kind        procedure.Kind        `json:"kind"`
+	KindName    string                `json:"kind_name"`
+	Version     int                   `json:"version,omitempty"` // of its procedure; absent: the first
+	Stage       string                `json:"stage"`
+	Title       string                `json:"title"`
+	Does        string                `json:"does"`
+	Round       int                   `json:"round"`
+	Subject     string                `json:"subject,omitempty"`
+	State       TaskState             `json:"state"`
+	Holder      procedure.Holder      `json:"holder"`
+	Owner       *procedure.Holder     `json:"owner,omitempty"` // while a helper has it (委派): to whom it returns
+	Sign        procedure.Sign        `json:"sign,omitempty"`
+	Added       string                `json:"added,omitempty"`
+	Parent      string                `json:"parent,omitempty"`
+	Options     []procedure.Option    `json:"options"`
+	Clock       string                `json:"clock,omitempty"`
+	Due         *time.Time            `json:"due,omitempty"`
+	Day         string                `json:"day,omitempty"`
+	Provisional bool                  `json:"provisional,omitempty"`
+	Paused      bool                  `json:"paused,omitempty"`
+	Suspended   *procedure.Suspension `json:"suspended,omitempty"` // of the case, while the task is open
+	Card        string                `json:"card,omitempty"`      // yellow, red
+	Escalated   string                `json:"escalated,omitempty"`
+	Unmanned    bool                  `json:"unmanned,omitempty"`
+	OpenedAt    time.Time             `json:"opened_at"`
+	ReadAt      *time.Time            `json:"read_at,omitempty"`
+	ReadBy      string                `json:"read_by,omitempty"`
+	Urged       int                   `json:"urged,omitempty"`
+	UrgedAt     *time.Time            `json:"urged_at,omitempty"`    // last
+	UrgedToday  int                   `json:"urged_today,omitempty"` // on the day of the last time
+	ToldAt      *time.Time            `json:"told_at,omitempty"`     // when a person last reported it to the superior (上报上级)
+	Reminded    int                   `json:"reminded,omitempty"`
+	ClosedAt    *time.Time            `json:"closed_at,omitempty"`
+	Answer      procedure.Answer      `json:"answer,omitempty"`
+	Label       string                `json:"label,omitempty"`
+	Opinion     string                `json:"opinion,omitempty"`
+	ActorName   string                `json:"actor_name,omitempty"`
+	ActorUser   string                `json:"actor_user,omitempty"`
+	ActorFor    string                `json:"actor_for,omitempty"` // whom the actor represented (代理)
+	Late        bool                  `json:"late,omitempty"`
+	WhyClosed   string                `json:"why_closed,omitempty"`
+	Seq         int64                 `json:"seq"` // event that changed it last
+	Handed      *Handed               `json:"handed,omitempty"`
+	Disputed    []string              `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
+	Returns     []string              `json:"returns,omitzero"`   // stages to which the case can be sent back from here; nil: not known
+	Lane        string                `json:"lane,omitempty"`     // the line of work it belongs to, as an outline: 1, and below it 1.1; empty: not known
 
 	Seat       *procedure.Holder  `json:"seat,omitempty"`        // the post whose task it is, where the holder is another
 	Recused    *procedure.Recused `json:"recused,omitempty"`     // in whose place the holder acts

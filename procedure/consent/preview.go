@@ -9,7 +9,7 @@ import (
 )
 
 // Paper implements procedure.PollNotices.
-func (intake) Paper(filed procedure.Filing, stage string, on procedure.Hanging) (*procedure.Posted, procedure.Answer, error) {
+func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs) (*procedure.Posted, procedure.Answer, error) {
 	f, err := pinned(filed)
 	if err != nil {
 		return nil, "", err

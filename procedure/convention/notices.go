@@ -34,7 +34,7 @@ func (f Facts) publishes(stage string, answer procedure.Answer) string {
 }
 
 // Announce implements procedure.Announcer.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

@@ -165,7 +165,7 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 }
 
 // Announce implements procedure.Announcer.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

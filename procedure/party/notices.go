@@ -16,7 +16,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 }
 
 // Announce implements procedure.Announcer.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree {
 		return nil, err

@@ -130,7 +130,7 @@ func TestAnnounce(t *testing.T) {
 		{Assembly.Name, procedure.Submit, "", ""},
 		{Approval.Name, procedure.Agree, "换届：选举结果", "书记：甲"},
 	} {
-		posted, err := i.Announce([]byte(`{"title": "换届", "host": "社区党组织"}`), c.stage, c.answer, procedure.Hanging{})
+		posted, err := i.Announce([]byte(`{"title": "换届", "host": "社区党组织"}`), c.stage, c.answer, procedure.NoticeInputs{})
 		require.NoError(t, err)
 		if c.title == "" {
 			require.Empty(t, posted, c.stage)

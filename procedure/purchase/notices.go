@@ -199,7 +199,7 @@ var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: 
 	TerminationNotice.Name: PaperTerminated}
 
 // Announce implements procedure.Announcer. Whom the notice of the result names is known to the case alone.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

@@ -95,10 +95,10 @@ func batchable(kind ops.Kind) []ops.Remedy {
 	return slices.DeleteFunc(slices.Clone(kind.Remedies()), func(c ops.Remedy) bool { return !slices.Contains(all, c) })
 }
 
-func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyOffer], error) {
-	offers := []RemedyOffer{}
+func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
+	offers := []RemedyAction{}
 	for _, remedy := range batchable(in.Kind) {
-		offers = append(offers, RemedyOffer{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second(), Allowed: true, Needs: remediesNeed[remedy]})
+		offers = append(offers, RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second(), Allowed: true, Needs: remediesNeed[remedy]})
 	}
 	return rest.Answer(offers), nil
 }

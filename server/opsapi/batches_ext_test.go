@@ -77,7 +77,7 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	b = w.Decide(c, b, "run")
 	require.Equal(t, ops.BatchRunning, b.State)
 	require.Equal(t, opsapi.BatchRights{Stop: true}, b.May)
-	require.Equal(t, []string{b.ID}, w.Machine.Started)
+	require.Equal(t, []string{b.ID}, w.Inspector.Started)
 	carry(w, b)
 	b = servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil))
 	require.Equal(t, ops.BatchDone, b.State)
@@ -290,7 +290,7 @@ func TestBatch_Incidents(t *testing.T) {
 	// What works on the machine is done in the name of the operator, under one id for each case.
 	w.Stuck(ops.Disagree, "", "XW-ZR-2026-101", "XW-ZR-2026-102")
 	carry(w, w.Decide(c, w.Make(c, `{"incidents":{"kind":"disagree"},"remedy":"reconcile","reason":"校正"}`), "run"))
-	require.Equal(t, []string{"reconcile XW-ZR-2026-101 operator 校正", "reconcile XW-ZR-2026-102 operator 校正"}, w.Machine.Done)
+	require.Equal(t, []string{"reconcile XW-ZR-2026-101 operator 校正", "reconcile XW-ZR-2026-102 operator 校正"}, w.Inspector.Done)
 	w.Stuck(ops.Retrying, "", "XW-ZR-2026-101")
 	b = w.Make(c, `{"incidents":{"kind":"retrying"},"remedy":"retry","reason":"磁盘已清理"}`)
 	require.Contains(t, itemsOf(w, c, b)[0].Plan, "可能已经恢复")
@@ -298,7 +298,7 @@ func TestBatch_Incidents(t *testing.T) {
 
 	// A fault of the machine is a result of its case, and says nothing of what is inside.
 	b = w.Decide(c, w.Make(c, `{"incidents":{"kind":"disagree"},"remedy":"reconcile","reason":"校正"}`), "run")
-	w.Machine.Refuse = errors.New("the engine does not answer")
+	w.Inspector.Refuse = errors.New("the engine does not answer")
 	carry(w, b)
 	it := itemsOf(w, c, b)[0]
 	require.Equal(t, ops.ItemFailed, it.State)
@@ -383,7 +383,7 @@ func TestBatch_EngineAway(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("operator")
 	b := w.Make(c, urgeAll)
-	w.Machine.Away = errors.New("no engine")
+	w.Inspector.Away = errors.New("no engine")
 	require.Equal(t, ops.BatchRunning, w.Decide(c, b, "run").State)
 
 	// The same request again makes the same batch.
@@ -399,7 +399,7 @@ func TestBatch_Remedies(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("operator")
 	offered := func(query string) (list []ops.Remedy) {
-		for _, o := range servertest.Read[[]opsapi.RemedyOffer](t, c.Do(http.MethodGet, "/batches/remedies"+query, nil)) {
+		for _, o := range servertest.Read[[]opsapi.RemedyAction](t, c.Do(http.MethodGet, "/batches/remedies"+query, nil)) {
 			require.True(t, o.Allowed)
 			list = append(list, o.Remedy)
 		}

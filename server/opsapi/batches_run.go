@@ -50,7 +50,7 @@ func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number stri
 
 // requireRepairable refuses an engine remedy for a case that does not need it.
 func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, number string) error {
-	in, known, err := s.Machine.Inside(ctx, number)
+	in, known, err := s.Inspector.Inside(ctx, number)
 	switch {
 	case err != nil:
 		return err

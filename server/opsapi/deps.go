@@ -31,7 +31,7 @@ type Deps struct {
 	Batches    Batches
 	Deliveries Deliveries
 	Sweeper    Sweeper
-	Machine    Machine
+	Inspector  Inspector
 	Starter    BatchStarter
 	Vitals     Vitals
 	// Checks are the lines that other modules add to the health page.
@@ -122,13 +122,13 @@ type Proposals interface {
 	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name string, at time.Time) (ops.Proposal, error)
 }
 
-// Machine inspects and repairs stuck cases in the workflow engine.
-type Machine interface {
+// Inspector inspects and repairs stuck cases in the workflow engine.
+type Inspector interface {
 	Inside(ctx context.Context, number string) (in record.Inside, known bool, err error)
-	Retry(ctx context.Context, number string, by record.Hand) error
-	Hold(ctx context.Context, number string, by record.Hand) error
-	Rewind(ctx context.Context, number string, by record.Hand) error
-	Reconcile(ctx context.Context, number string, by record.Hand) error
+	Retry(ctx context.Context, number string, by record.RepairRequest) error
+	Hold(ctx context.Context, number string, by record.RepairRequest) error
+	Rewind(ctx context.Context, number string, by record.RepairRequest) error
+	Reconcile(ctx context.Context, number string, by record.RepairRequest) error
 }
 
 // Batches stores batches: fixed sets of cases with a remedy. area is as in Incidents; empty means all.

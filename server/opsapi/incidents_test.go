@@ -105,14 +105,14 @@ func TestIncidents_Sweep(t *testing.T) {
 	key := servertest.NewKey()
 	r := c.Keyed(key, http.MethodPost, "/incidents/sweep", nil)
 	require.True(t, servertest.Read[opsapi.Swept](t, r).Done)
-	require.Equal(t, []string{key}, w.Machine.Swept, "the same request waits for the same sweep")
+	require.Equal(t, []string{key}, w.Inspector.Swept, "the same request waits for the same sweep")
 
-	w.Machine.Sweeping = func(context.Context) error { return errors.New("no engine") }
+	w.Inspector.Sweeping = func(context.Context) error { return errors.New("no engine") }
 	require.Equal(t, http.StatusInternalServerError, c.Do(http.MethodPost, "/incidents/sweep", nil).Code)
 
 	// Whoever waits longer than a request may, is told that it goes on.
 	w.App.Ops.SetSweepWithin(time.Millisecond)
-	w.Machine.Sweeping = func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() }
+	w.Inspector.Sweeping = func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() }
 	r = c.Do(http.MethodPost, "/incidents/sweep", nil)
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 	require.False(t, servertest.Read[opsapi.Swept](t, r).Done)

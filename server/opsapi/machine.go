@@ -14,16 +14,16 @@ import (
 
 // repairInEngine applies an order to a case's workflow in the engine.
 func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number string) error {
-	by := record.Hand{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
+	by := record.RepairRequest{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
 	switch order.Remedy {
 	case ops.Retry:
-		return s.Machine.Retry(ctx, number, by)
+		return s.Inspector.Retry(ctx, number, by)
 	case ops.Hold:
-		return s.Machine.Hold(ctx, number, by)
+		return s.Inspector.Hold(ctx, number, by)
 	case ops.Rewind:
-		return s.Machine.Rewind(ctx, number, by)
+		return s.Inspector.Rewind(ctx, number, by)
 	case ops.Reconcile:
-		return s.Machine.Reconcile(ctx, number, by)
+		return s.Inspector.Reconcile(ctx, number, by)
 	case ops.Redeliver:
 		return s.redeliver(ctx, number)
 	}
@@ -35,7 +35,7 @@ func (s *Service) caseInside(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	inside, known, err := s.Machine.Inside(ctx, in.Number)
+	inside, known, err := s.Inspector.Inside(ctx, in.Number)
 	if err == nil && !known {
 		err = procedure.Errorf(procedure.NotFound, "machine.unknown", "引擎里没有这件办件：它的历史已过保留期，或从未启动。")
 	}

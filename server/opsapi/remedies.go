@@ -21,8 +21,8 @@ import (
 const maxRemedied = 50
 
 // remedyOffers returns the remedies of an incident, each with the reason if it is not allowed now.
-func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyOffer, error) {
-	offers := []RemedyOffer{}
+func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyAction, error) {
+	offers := []RemedyAction{}
 	var m *cases.Loaded
 	var task *record.Task
 	if i.Count == 1 && len(affected) == 1 { // of one case it is known what it allows; of many each says for itself
@@ -39,7 +39,7 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 		}
 	}
 	for _, remedy := range i.Kind.Remedies() {
-		o := RemedyOffer{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second()}
+		o := RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.Second()}
 		action, onCase := remedy.Action()
 		if onCase {
 			o.Needs = remediesNeed[remedy]
@@ -66,7 +66,7 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 }
 
 // take says what one case allows.
-func (o *RemedyOffer) take(m cases.Loaded, task *record.Task, action procedure.Action) {
+func (o *RemedyAction) take(m cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := m.CaseActions()
 	if task != nil {
 		offers = append(m.TaskActions(*task), offers...)
@@ -82,7 +82,7 @@ func (o *RemedyOffer) take(m cases.Loaded, task *record.Task, action procedure.A
 
 // concern keeps of the notices of a case those that the incident is about, with the days it misses. One that was never displayed has
 // no text that could be displayed again: the operator cannot write what the organiser has to say.
-func (o *RemedyOffer) concern(facts map[string]string, notices []record.Notice) {
+func (o *RemedyAction) concern(facts map[string]string, notices []record.Notice) {
 	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
 		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
 	})
@@ -154,7 +154,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 }
 
 // details say what exactly an order asks for, so that a second person knows what is confirmed.
-func details(order RemedyOrder, offers []RemedyOffer) string {
+func details(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
 		title := order.ReturnTo

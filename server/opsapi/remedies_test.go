@@ -131,7 +131,7 @@ func TestRemedy_Republish(t *testing.T) {
 	short := "/incidents/" + w.Finds(ops.Clock, ops.Finding{Unit: "XW-CZ", Cases: []ops.Affected{{Number: "XW-ZR-2026-014"}},
 		Facts: map[string]string{ops.FactNotice: "roll", ops.FactTitle: "清册公示", ops.FactLeast: "15"}})
 	c := w.As("operator")
-	offer := func() opsapi.RemedyOffer {
+	offer := func() opsapi.RemedyAction {
 		o := servertest.Read[opsapi.IncidentPage](t, c.Do(http.MethodGet, short, nil)).Remedies[0]
 		require.Equal(t, ops.Republish, o.Remedy)
 		return o
@@ -174,10 +174,10 @@ func TestRemedy_OnTheMachine(t *testing.T) {
 	require.True(t, r.Mended)
 	require.Equal(t, ops.Mended, r.Outcome)
 	require.Equal(t, "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", r.Text)
-	require.Equal(t, []string{"retry XW-ZR-2026-014 operator 磁盘已清理"}, w.Machine.Done)
+	require.Equal(t, []string{"retry XW-ZR-2026-014 operator 磁盘已清理"}, w.Inspector.Done)
 
 	again := w.Stuck(ops.Disagree, "", "XW-ZR-2026-014")
-	w.Machine.Refuse = errors.New("the engine does not answer")
+	w.Inspector.Refuse = errors.New("the engine does not answer")
 	r = servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, "/incidents/"+again+"/remedies", `{"remedy":"reconcile","version":1,"reason":"校正"}`))
 	require.False(t, r.Results[0].Done)
 	require.NotContains(t, r.Results[0].Text, "engine", "what a fault says is for the log")
@@ -232,7 +232,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				require.NoError(t, w.Alter(retries, func(i *ops.Incident) { c.before(w, i) }))
 			}
 			if c.sweep != nil {
-				w.Machine.Sweeping = func(context.Context) error {
+				w.Inspector.Sweeping = func(context.Context) error {
 					i, err := w.Store.Incident(t.Context(), "/", retries)
 					if err := errors.Join(err, c.sweep(w, &i)); err != nil || i.State == ops.Open && i.Missing == nil {
 						return err // it is as it was
@@ -276,7 +276,7 @@ func TestRemedy_NothingDone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	retries := w.Stuck(ops.Retrying, "", "XW-ZR-2026-014")
-	w.Machine.Refuse = procedure.Errorf(procedure.Conflict, "machine.idle", "没有失败的动作")
+	w.Inspector.Refuse = procedure.Errorf(procedure.Conflict, "machine.idle", "没有失败的动作")
 	w.Mend(retries)
 	r := remedy(w, retries, ops.Retry)
 	require.False(t, r.Results[0].Done)
@@ -292,7 +292,7 @@ func TestCaseInside_Console(t *testing.T) {
 	w := servertest.New(t)
 	w.App.Ops.Console = func(workflow, run string) string { return "https://console.example/" + workflow + "/" + run }
 	require.Equal(t, "https://console.example/case:XW-ZR-2026-014/r1", servertest.Read[opsapi.InsideView](t, w.As("operator").Do(http.MethodGet, path, nil)).URL)
-	w.Machine.Pending = []record.Unfinished{{ID: "7", Type: "Record"}}
+	w.Inspector.Pending = []record.Unfinished{{ID: "7", Type: "Record"}}
 	v := servertest.Read[opsapi.InsideView](t, w.As("auditor").Do(http.MethodGet, path, nil))
 	require.Equal(t, "Running", v.Status, "the control: the rest is shown")
 	require.Equal(t, "写入记录", v.Pending[0].Title)
@@ -307,11 +307,11 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	first := w.As("operator")
 	r := servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, "/incidents/"+broken+"/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`))
 	require.NotEmpty(t, r.Pending)
-	require.Empty(t, w.Machine.Done, "nothing is done yet")
+	require.Empty(t, w.Inspector.Done, "nothing is done yet")
 	confirm := "/remedies/" + r.Pending + "/confirm"
 	servertest.RefusedWith(t, first.Do(http.MethodPost, confirm, `{"reason":"同意"}`), http.StatusConflict, "remedy.same_person")
 	require.Equal(t, http.StatusForbidden, w.As("auditor").Do(http.MethodPost, confirm, `{"reason":"同意"}`).Code)
-	require.Empty(t, w.Machine.Done)
+	require.Empty(t, w.Inspector.Done)
 
 	second := w.As("inspector")
 	list := servertest.Read[[]opsapi.ProposalView](t, second.Do(http.MethodGet, "/remedies", nil))
@@ -326,7 +326,7 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	w.Mend(broken)
 	r = servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, confirm, `{"reason":"已核对发布记录"}`))
 	require.True(t, r.Mended)
-	require.Equal(t, []string{"rewind XW-ZR-2026-014 operator 新版已修复（示例-郭三复核）"}, w.Machine.Done)
+	require.Equal(t, []string{"rewind XW-ZR-2026-014 operator 新版已修复（示例-郭三复核）"}, w.Inspector.Done)
 	require.Empty(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)))
 
 	theirs := w.Stuck(ops.Code, "HC", "XW-ZR-2026-014")
@@ -349,5 +349,5 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	w.Leaves("operator")
 	w.App.Access.Forget()
 	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`), http.StatusConflict, "remedy.proposer")
-	require.Len(t, w.Machine.Done, 1)
+	require.Len(t, w.Inspector.Done, 1)
 }

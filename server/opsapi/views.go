@@ -30,13 +30,13 @@ type IncidentRights struct {
 // IncidentPage is an incident with its remedies, history and cases.
 type IncidentPage struct {
 	Incident IncidentView              `json:"incident"`
-	Remedies []RemedyOffer             `json:"remedies"`
+	Remedies []RemedyAction            `json:"remedies"`
 	History  []ops.Entry               `json:"history"` // oldest first
 	Cases    record.Page[ops.Affected] `json:"cases"`   // a page of those that the session sees
 }
 
-// RemedyOffer is a remedy as an action of an incident. One that is not allowed is listed too, with the reason.
-type RemedyOffer struct {
+// RemedyAction is a remedy as an action of an incident. One that is not allowed is listed too, with the reason.
+type RemedyAction struct {
 	Remedy  ops.Remedy  `json:"remedy"`
 	Label   string      `json:"label"`
 	Next    string      `json:"next"`

@@ -123,7 +123,7 @@ func (w *World) assemble(c Config) {
 		ArchiveKeys: archiveKeys, Forecaster: foreseeing{}, PublicURL: c.PublicURL, Proxies: proxies, Clock: k, Logger: log})
 	a.Admin = admin.New(admin.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, People: f, Audit: f, Proposals: f, Clock: k, Logger: log})
 	a.Ops = opsapi.New(opsapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Incidents: f, Views: f, Proposals: f, Batches: f,
-		Deliveries: f, Sweeper: &w.Machine, Machine: &w.Machine, Starter: &w.Machine, Vitals: &w.Vitals, Version: c.Version,
+		Deliveries: f, Sweeper: &w.Inspector, Inspector: &w.Inspector, Starter: &w.Inspector, Vitals: &w.Vitals, Version: c.Version,
 		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: unnamed, Clock: k, Logger: log})
 	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
 		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),

@@ -113,8 +113,8 @@ func (w *World) StockOps() {
 	require.NoError(w.T, err)
 }
 
-// fakeMachine fakes the engine's repair operations, the detectors and the batch runner.
-type fakeMachine struct {
+// fakeInspector fakes the engine's repair operations, the detectors and the batch runner.
+type fakeInspector struct {
 	mu       sync.Mutex
 	Pending  []record.Unfinished // activities of a case
 	Done     []string            // «retry XW-ZR-2026-014 operator 已修复»
@@ -125,7 +125,7 @@ type fakeMachine struct {
 	Away     error    // what StartBatch fails with
 }
 
-func (m *fakeMachine) mend(what, number string, by record.Hand) error {
+func (m *fakeInspector) mend(what, number string, by record.RepairRequest) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.Refuse != nil {
@@ -135,27 +135,27 @@ func (m *fakeMachine) mend(what, number string, by record.Hand) error {
 	return nil
 }
 
-func (m *fakeMachine) Inside(_ context.Context, number string) (record.Inside, bool, error) {
+func (m *fakeInspector) Inside(_ context.Context, number string) (record.Inside, bool, error) {
 	return record.Inside{Workflow: procedure.WorkflowID(number), Run: "r1", Status: "Running", Pending: m.Pending}, true, nil
 }
 
-func (m *fakeMachine) Retry(_ context.Context, n string, by record.Hand) error {
+func (m *fakeInspector) Retry(_ context.Context, n string, by record.RepairRequest) error {
 	return m.mend("retry", n, by)
 }
 
-func (m *fakeMachine) Hold(_ context.Context, n string, by record.Hand) error {
+func (m *fakeInspector) Hold(_ context.Context, n string, by record.RepairRequest) error {
 	return m.mend("hold", n, by)
 }
 
-func (m *fakeMachine) Rewind(_ context.Context, n string, by record.Hand) error {
+func (m *fakeInspector) Rewind(_ context.Context, n string, by record.RepairRequest) error {
 	return m.mend("rewind", n, by)
 }
 
-func (m *fakeMachine) Reconcile(_ context.Context, n string, by record.Hand) error {
+func (m *fakeInspector) Reconcile(_ context.Context, n string, by record.RepairRequest) error {
 	return m.mend("reconcile", n, by)
 }
 
-func (m *fakeMachine) Sweep(ctx context.Context, id string) error {
+func (m *fakeInspector) Sweep(ctx context.Context, id string) error {
 	m.mu.Lock()
 	m.Swept = append(m.Swept, id)
 	wait := m.Sweeping
@@ -166,7 +166,7 @@ func (m *fakeMachine) Sweep(ctx context.Context, id string) error {
 	return wait(ctx)
 }
 
-func (m *fakeMachine) StartBatch(_ context.Context, id string) error {
+func (m *fakeInspector) StartBatch(_ context.Context, id string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.Started = append(m.Started, id)
@@ -225,7 +225,7 @@ func (w *World) Alter(id string, change func(i *ops.Incident)) error {
 
 // Mend makes the next sweep resolve the incident.
 func (w *World) Mend(id string) {
-	w.Machine.Sweeping = func(context.Context) error {
+	w.Inspector.Sweeping = func(context.Context) error {
 		return w.Alter(id, func(i *ops.Incident) { i.State = ops.Resolved })
 	}
 }

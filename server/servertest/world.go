@@ -39,16 +39,16 @@ func cheap() *argon2id.Params {
 // World is a small district with one case in it, and a server in front of it.
 type World struct {
 	*Fake
-	T        *testing.T
-	App      *App
-	Log      *bytes.Buffer
-	Kind     procedure.Procedure
-	Vitals   fakeVitals
-	Machine  fakeMachine
-	Incident string // one of those in stock
-	Robot    robot
-	TaskID   string
-	doneID   string
+	T         *testing.T
+	App       *App
+	Log       *bytes.Buffer
+	Kind      procedure.Procedure
+	Vitals    fakeVitals
+	Inspector fakeInspector
+	Incident  string // one of those in stock
+	Robot     robot
+	TaskID    string
+	doneID    string
 }
 
 // New returns a World for one test. It has only the features that a change adds to Config.Features.

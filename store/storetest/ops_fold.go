@@ -28,7 +28,7 @@ func Sweep(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) {
 func run(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) error {
 	t.Helper()
 	s := ops.Sweep{
-		Detectors: detectors, Keeper: b.Store, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: time.Now,
+		Detectors: detectors, Store: b.Store, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: time.Now,
 		Logger: slog.New(slog.NewTextHandler(t.Output(), nil)), // a detector that fails finds nothing
 	}
 	return s.Run(t.Context())

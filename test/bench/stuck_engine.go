@@ -68,7 +68,7 @@ func (i *idle) begin(ctx context.Context, numbers []string, ill int) error {
 	if err != nil {
 		return err
 	}
-	machine := engine.NewMachine(i.client, embedded.DefaultNamespace)
+	machine := engine.NewInspector(i.client, embedded.DefaultNamespace)
 	return eventually(ctx, time.Minute, func() (bool, error) {
 		open, err := machine.Open(ctx)
 		if err != nil || open < int64(len(numbers)) {

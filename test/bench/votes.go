@@ -113,10 +113,10 @@ func (l *laps) lap(name string) {
 
 // acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
 func acts(s *store.Store, secret ballot.Secret, l *laps) *ballot.Activities {
-	keeper := &ballot.Keeper{Store: pollstore.New(s), Secret: secret, Now: time.Now}
+	checkpointer := &ballot.Checkpointer{Store: pollstore.New(s), Secret: secret, Now: time.Now}
 	return &ballot.Activities{Store: pollstore.New(s), Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
 		l.lap("close")
-		_, err := keeper.Checkpoint(ctx, number)
+		_, err := checkpointer.Checkpoint(ctx, number)
 		l.lap("checkpoint")
 		return err
 	}}

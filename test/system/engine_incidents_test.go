@@ -77,7 +77,7 @@ func (x *ill) write(context.Context) error {
 
 // looksWell: each kind of work is asked for by this process, and the engine says what it is. Of a namespace that is not there it says
 // so in words.
-func looksWell(t *testing.T, c client.Client, m *engine.Machine) {
+func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
 	t.Helper()
 	var lanes []engine.Lane
 	eventually(t, "both kinds of work are asked for", settleLimit, func() bool {
@@ -96,7 +96,7 @@ func looksWell(t *testing.T, c client.Client, m *engine.Machine) {
 	kept, err := m.Retention(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, embedded.DefaultRetention, kept)
-	absent := engine.NewMachine(c, "absent")
+	absent := engine.NewInspector(c, "absent")
 	var said *procedure.Error
 	_, err = absent.Lanes(t.Context(), engine.TaskQueue)
 	require.ErrorAs(t, err, &said)
@@ -112,8 +112,8 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace()})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
-	m := engine.NewMachine(c, eng.Namespace())
-	by := record.Hand{Actor: procedure.Actor{User: "ops.bai"}, Reason: "已修复", ID: "a-request"}
+	m := engine.NewInspector(c, eng.Namespace())
+	by := record.RepairRequest{Actor: procedure.Actor{User: "ops.bai"}, Reason: "已修复", ID: "a-request"}
 
 	// No worker: work lies in the queue, and nobody has ever asked for it.
 	begin := func(number string) {

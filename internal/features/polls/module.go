@@ -45,31 +45,31 @@ type Deps struct {
 func New(d Deps) module.Module {
 	s, secret := pollstore.New(d.Store), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
-	keeper := &ballot.Keeper{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
+	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
 		d.Logger.Error("checkpoint not signed", "poll", number, "error", err)
 	}}
 	if len(d.CheckpointDirs) > 0 {
-		keeper.Copies = copies(d.CheckpointDirs)
+		checkpointer.Copies = copies(d.CheckpointDirs)
 	}
 	acts := &ballot.Activities{
 		Store: s, Secret: secret, Clock: d.CaseTime, Now: d.Clock.Now,
 		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return d.Store.Calendar(ctx, "") },
 		Checkpoint: func(ctx context.Context, number string) error {
-			_, err := keeper.Checkpoint(ctx, number)
+			_, err := checkpointer.Checkpoint(ctx, number)
 			return err
 		},
 	}
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
 		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
-		Store: s, Box: box, Keeper: keeper, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
+		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()
 	m.Activities = []any{acts}
 	m.Reads.Votes = reads{s.Reader}
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {
-		if err := keeper.Look(ctx); err != nil {
+		if err := checkpointer.Look(ctx); err != nil {
 			return err
 		}
 		if err := voidAbandoned(ctx, d.Store, acts); err != nil {
@@ -79,7 +79,7 @@ func New(d Deps) module.Module {
 	}
 	m.Run = func(ctx context.Context) error {
 		var g errgroup.Group
-		g.Go(func() error { return keeper.Run(ctx) })
+		g.Go(func() error { return checkpointer.Run(ctx) })
 		if len(d.Witnesses) > 0 {
 			courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall, Failed: func(number string, err error) {
 				d.Logger.Error("checkpoint not brought to its witnesses", "poll", number, "error", err)

@@ -16,8 +16,8 @@ const (
 	wrongAddress = "地址无效，或机器人已停用、已移出群"
 )
 
-// hopeless are the codes of such refusals, from the vendors' own lists. All others, such as «too many messages», pass by themselves.
-var hopeless = map[notify.Form]map[int64]string{
+// permanent are the codes of such refusals, from the vendors' own lists. All others, such as «too many messages», pass by themselves.
+var permanent = map[notify.Form]map[int64]string{
 	notify.DingTalk: {
 		310000: wrongRules,
 		300001: wrongAddress, 300005: wrongAddress, 400101: wrongAddress, // no such token
@@ -60,8 +60,8 @@ func accepted(form notify.Form, text []byte) error {
 		if w := quoted(a.words); w != "" {
 			words += "，原话「" + w + "」"
 		}
-		if why := hopeless[form][*a.code]; why != "" {
-			return &notify.Hopeless{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
+		if why := permanent[form][*a.code]; why != "" {
+			return &notify.PermanentError{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
 		}
 		return errors.New("机器人拒绝了（" + words + "）")
 	}

@@ -175,7 +175,7 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 		l.drop()
 	}
 	if code >= 500 {
-		return &notify.Hopeless{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
+		return &notify.PermanentError{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
 	}
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
@@ -200,10 +200,10 @@ func endedBefore(err error) bool {
 func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
 	msg := mail.NewMsg()
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {
-		return nil, &notify.Hopeless{Reason: "发件人地址无效"}
+		return nil, &notify.PermanentError{Reason: "发件人地址无效"}
 	}
 	if err := msg.To(p.Choice.Address); err != nil {
-		return nil, &notify.Hopeless{Reason: "邮件地址无效"}
+		return nil, &notify.PermanentError{Reason: "邮件地址无效"}
 	}
 	msg.Subject(p.Subject)
 	msg.SetMessageIDWithValue(p.ID + "@" + m.domain)

@@ -146,11 +146,11 @@ func TestMail(t *testing.T) {
 		mailTo("li@example.cn", "a1"), mailTo("gone@example.cn", "a2"), mailTo("full@example.cn", "a3"), mailTo("wang@example.cn", "a4"),
 	})
 	require.NoError(t, errs[0])
-	var hopeless *notify.Hopeless
-	require.ErrorAs(t, errs[1], &hopeless)
-	require.Equal(t, "邮件服务器拒收（550）", hopeless.Reason)
+	var permanent *notify.PermanentError
+	require.ErrorAs(t, errs[1], &permanent)
+	require.Equal(t, "邮件服务器拒收（550）", permanent.Reason)
 	require.EqualError(t, errs[2], "邮件服务器暂不接收（452）")
-	require.False(t, errors.As(errs[2], &hopeless), "tried again")
+	require.False(t, errors.As(errs[2], &permanent), "tried again")
 	require.NoError(t, errs[3], "one refusal holds up nobody else")
 	require.Equal(t, []string{"li@example.cn", "wang@example.cn"}, p.to)
 	require.Equal(t, 2, p.sessions, "one connection: before and after TLS begins")
@@ -199,8 +199,8 @@ func TestMailTrouble(t *testing.T) {
 	} {
 		errs := p.channel(t, c.change).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1"), mailTo("li@example.cn", "a2")})
 		require.ErrorContains(t, errs[0], c.want, name)
-		var hopeless *notify.Hopeless
-		require.False(t, errors.As(errs[0], &hopeless), name)
+		var permanent *notify.PermanentError
+		require.False(t, errors.As(errs[0], &permanent), name)
 		var postponed *notify.Postponed
 		require.ErrorAs(t, errs[1], &postponed, name)
 	}
@@ -244,9 +244,9 @@ func TestMailThatComesTooFast(t *testing.T) {
 	p.refuse["li@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Sender frequency limited"}
 	errs := p.channel(t, func(c *MailConfig) { c.Hello = "out.example.cn" }).
 		Send(t.Context(), []notify.Parcel{mailTo("gone@example.cn", "1"), mailTo("li@example.cn", "2"), mailTo("wang@example.cn", "3")})
-	require.ErrorAs(t, errs[0], new(*notify.Hopeless))
+	require.ErrorAs(t, errs[0], new(*notify.PermanentError))
 	require.ErrorContains(t, errs[1], "频率")
-	require.NotErrorAs(t, errs[1], new(*notify.Hopeless))
+	require.NotErrorAs(t, errs[1], new(*notify.PermanentError))
 	require.ErrorAs(t, errs[2], new(*notify.Postponed), "the rest waits")
 	p.mu.Lock()
 	defer p.mu.Unlock()

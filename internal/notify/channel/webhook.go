@@ -58,8 +58,8 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	for i, p := range parcels {
 		if down == nil {
 			errs[i] = w.post(ctx, p)
-			var hopeless *notify.Hopeless
-			if errs[i] != nil && !errors.As(errs[i], &hopeless) {
+			var permanent *notify.PermanentError
+			if errs[i] != nil && !errors.As(errs[i], &permanent) {
 				down = errs[i]
 			}
 			continue
@@ -71,14 +71,14 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
-		return &notify.Hopeless{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
+		return &notify.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
 	}
 	u, err := url.Parse(p.Choice.URL)
 	if err != nil {
-		return &notify.Hopeless{Reason: "机器人地址无效"}
+		return &notify.PermanentError{Reason: "机器人地址无效"}
 	}
 	if err := w.allowed.check(u); err != nil {
-		return &notify.Hopeless{Reason: "机器人地址被拒绝，" + err.Error()}
+		return &notify.PermanentError{Reason: "机器人地址被拒绝，" + err.Error()}
 	}
 	r, err := w.request(ctx, u, p)
 	if err != nil {
@@ -92,14 +92,14 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	switch code := answer.StatusCode; {
 	case code >= 300 && code < 400:
-		return &notify.Hopeless{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}
+		return &notify.PermanentError{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
 		return fmt.Errorf("机器人回答 %d", code)
 	case code >= 400:
-		if err := accepted(p.Choice.Form, text); errors.As(err, new(*notify.Hopeless)) {
+		if err := accepted(p.Choice.Form, text); errors.As(err, new(*notify.PermanentError)) {
 			return err // it says more than the status
 		}
-		return &notify.Hopeless{Reason: fmt.Sprintf("机器人回答 %d", code)}
+		return &notify.PermanentError{Reason: fmt.Sprintf("机器人回答 %d", code)}
 	case err != nil:
 		return reasonOf(err)
 	}
@@ -143,7 +143,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, target.String(), bytes.NewReader(body))
 	if err != nil {
-		return nil, &notify.Hopeless{Reason: "机器人地址无效"}
+		return nil, &notify.PermanentError{Reason: "机器人地址无效"}
 	}
 	r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	r.Header.Set("User-Agent", "gongzhi")
@@ -183,7 +183,7 @@ func reasonOf(err error) error {
 	)
 	switch {
 	case errors.Is(err, errInner):
-		return &notify.Hopeless{Reason: "机器人" + errInner.Error()}
+		return &notify.PermanentError{Reason: "机器人" + errInner.Error()}
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return errors.New("机器人在 5 秒内没有回答")
 	case errors.As(err, &dns):

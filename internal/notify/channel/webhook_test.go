@@ -131,11 +131,11 @@ func TestWebhookForms(t *testing.T) {
 func TestWebhookAnswers(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		status   int
-		answer   string
-		form     notify.Form
-		hopeless bool
-		want     string
+		status    int
+		answer    string
+		form      notify.Form
+		permanent bool
+		want      string
 	}{
 		"500":                 {500, "", notify.Plain, false, "机器人回答 500"},
 		"429":                 {429, "", notify.Plain, false, "机器人回答 429"},
@@ -156,8 +156,8 @@ func TestWebhookAnswers(t *testing.T) {
 		address, got := robot(t, c.status, c.answer)
 		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, c.form)})[0]
 		require.ErrorContains(t, err, c.want, name)
-		var hopeless *notify.Hopeless
-		require.Equal(t, c.hopeless, errors.As(err, &hopeless), name)
+		var permanent *notify.PermanentError
+		require.Equal(t, c.permanent, errors.As(err, &permanent), name)
 		require.NotContains(t, err.Error(), "key=")
 		require.Len(t, got(), 1, name)
 	}
@@ -220,9 +220,9 @@ func TestWebhookInner(t *testing.T) {
 		a, err := ParseAllowed(host)
 		require.NoError(t, err)
 		err = NewWebhook(a, time.Now).Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0]
-		var hopeless *notify.Hopeless
-		require.ErrorAs(t, err, &hopeless)
-		require.Contains(t, hopeless.Reason, "内部网络")
+		var permanent *notify.PermanentError
+		require.ErrorAs(t, err, &permanent)
+		require.Contains(t, permanent.Reason, "内部网络")
 	}
 	require.Empty(t, got())
 	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.Plain)})[0], "the control: where the network is allowed")

@@ -110,7 +110,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 }
 
 // Announce implements procedure.Announcer: that the seat is vacant, and what follows.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
 		return nil, err

@@ -204,7 +204,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 
 // Announce implements procedure.Announcer: that people vote, again where the vote was void, the result, and that a seat is vacant. Who has called the
 // vote signs until then.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

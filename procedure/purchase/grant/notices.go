@@ -124,7 +124,7 @@ var publishes = map[string]map[procedure.Answer]string{
 }
 
 // Announce implements procedure.Announcer. Which place follows, and what the projects have come to, the record of the case knows alone.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

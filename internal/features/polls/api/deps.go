@@ -30,10 +30,10 @@ type Deps struct {
 	Clock        clock.Clock
 	Logger       *slog.Logger
 
-	Store  Store
-	Box    *ballot.Box    // takes the ballots that come in on the web
-	Keeper *ballot.Keeper // proves receipts
-	Secret ballot.Secrets
+	Store        Store
+	Box          *ballot.Box          // takes the ballots that come in on the web
+	Checkpointer *ballot.Checkpointer // proves receipts
+	Secret       ballot.Secrets
 	// Periods are the retention periods of personal data on rolls. The zero value keeps it for ever.
 	Periods personal.Periods
 	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address under

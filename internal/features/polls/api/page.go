@@ -119,7 +119,7 @@ func (h *Handlers) notice(g *gin.Context, number string) {
 }
 
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
-	proof, err := h.Keeper.Proof(g.Request.Context(), number, tracker(asked))
+	proof, err := h.Checkpointer.Proof(g.Request.Context(), number, tracker(asked))
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
 		return &receiptCheck{Why: refusal.Message}, nil
 	}

@@ -84,7 +84,7 @@ func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ba
 	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	proof, err := h.Keeper.Proof(ctx, in.Number, tracker(in.Tracker))
+	proof, err := h.Checkpointer.Proof(ctx, in.Number, tracker(in.Tracker))
 	return rest.Answer(proof), err
 }
 

@@ -19,7 +19,7 @@ func TestExportIsRecounted(t *testing.T) {
 	t.Parallel()
 	for _, n := range []int{5, 4100} { // one page, and several
 		s := vote(t, n)
-		k := keeper(s)
+		k := checkpointer(s)
 		for i := range n - 1 {
 			choice := ballot.Yes
 			if i%4 == 3 {
@@ -51,7 +51,7 @@ func TestExportIsRecounted(t *testing.T) {
 func TestExportRefuses(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 3)
-	k := keeper(s)
+	k := checkpointer(s)
 	s.cast(0, ballot.Yes)
 	s.count(t, k)
 	require.Equal(t, ballot.CodePoll, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, "XW-ZR-2026-001")))
@@ -68,7 +68,7 @@ var writeSample = flag.String("sample", "", "folder to write the sample files of
 func TestWriteSample(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 5)
-	k := keeper(s)
+	k := checkpointer(s)
 	first := s.cast(0, ballot.Yes)
 	c, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)

@@ -8,7 +8,7 @@ import (
 )
 
 // threeLeaves is a store in which every poll has three leaves.
-type threeLeaves struct{ keeperStore }
+type threeLeaves struct{ checkpointStore }
 
 func (threeLeaves) Leaves(_ context.Context, _ string, from int64, _ int) (rows []LeafRow, _ error) {
 	for i := from; i < 3; i++ {
@@ -19,7 +19,7 @@ func (threeLeaves) Leaves(_ context.Context, _ string, from int64, _ int) (rows 
 
 func TestLedgersUsedLongestAgoAreForgotten(t *testing.T) {
 	t.Parallel()
-	k := Keeper{Store: threeLeaves{}}
+	k := Checkpointer{Store: threeLeaves{}}
 	for _, number := range []string{"a", "b", "a", "c"} {
 		_, err := k.ledger(Poll{Terms: Terms{Number: number}}).Extend(t.Context())
 		require.NoError(t, err)

@@ -53,7 +53,7 @@ func Held() error {
 
 // Look compares every externally stored checkpoint with the database, to detect a rollback. Call it before the first
 // ballot is accepted.
-func (k *Keeper) Look(ctx context.Context) error {
+func (k *Checkpointer) Look(ctx context.Context) error {
 	if k.Copies == nil {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (k *Keeper) Look(ctx context.Context) error {
 
 // whole reads a poll and the external checkpoints that its ledger is consistent with. It holds the poll if signed
 // entries are missing.
-func (k *Keeper) whole(ctx context.Context, number string) (Poll, []Checkpoint, error) {
+func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {
 		var err error
@@ -117,7 +117,7 @@ func (k *Keeper) whole(ctx context.Context, number string) (Poll, []Checkpoint, 
 }
 
 // own reads a checkpoint that this installation has signed.
-func (k *Keeper) own(ctx context.Context, number, signed string) (Checkpoint, error) {
+func (k *Checkpointer) own(ctx context.Context, number, signed string) (Checkpoint, error) {
 	key, err := VerifierOf(ctx, k.Secret, number)
 	if err != nil {
 		return Checkpoint{}, err
@@ -130,7 +130,7 @@ func (k *Keeper) own(ctx context.Context, number, signed string) (Checkpoint, er
 }
 
 // continues reports whether the ledger begins with what a checkpoint has signed.
-func (k *Keeper) continues(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
+func (k *Checkpointer) continues(ctx context.Context, p Poll, c Checkpoint) (bool, error) {
 	if c.Size > p.Leaves {
 		return false, nil
 	}
@@ -146,7 +146,7 @@ func (k *Keeper) continues(ctx context.Context, p Poll, c Checkpoint) (bool, err
 }
 
 // copyOut keeps a checkpoint outside, unless another program has kept a later one there.
-func (k *Keeper) copyOut(number string, c Checkpoint, kept []Checkpoint) error {
+func (k *Checkpointer) copyOut(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil
 	}

@@ -43,7 +43,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		"with other ballots": {func(s *shelf) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) }, "前 5 条的内容与签过名的不同"},
 	} {
 		s, kept := vote(t, 10), drawer{}
-		k := keeper(s)
+		k := checkpointer(s)
 		k.Copies = kept
 		for i := range 5 {
 			s.cast(i, ballot.Yes)
@@ -58,7 +58,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 			_, err = k.Checkpoint(t.Context(), number)
 			require.Equal(t, ballot.CodeHeld, code(err), name)
 		} else {
-			k = keeper(s)
+			k = checkpointer(s)
 			k.Copies = kept
 			var told error
 			k.Failed = func(_ string, err error) { told = err }
@@ -88,7 +88,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 func TestVoteThatIsGone(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 3)
-	k := keeper(s)
+	k := checkpointer(s)
 	s.cast(0, ballot.Yes)
 	signed, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)

@@ -78,7 +78,7 @@ func TestSecret(t *testing.T) {
 func TestCheckpointsAndProofs(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 30)
-	k := keeper(s)
+	k := checkpointer(s)
 	empty, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	require.Zero(t, empty.Size)
@@ -125,13 +125,13 @@ func TestProofRefusesForgeries(t *testing.T) {
 			tracker = ballot.Tracker(text)
 		}
 	}
-	honest, err := keeper(s).Proof(t.Context(), number, tracker)
+	honest, err := checkpointer(s).Proof(t.Context(), number, tracker)
 	require.NoError(t, err)
 	other, err := ballot.Secret{}.Verifier(ballot.Origin(number))
 	require.NoError(t, err)
 	stranger := vote(t, 9)
 	stranger.cast(0, ballot.No)
-	k := keeper(stranger)
+	k := checkpointer(stranger)
 	k.Secret = ballot.Secret{}
 	foreign, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
@@ -160,7 +160,7 @@ func TestProofRefusesForgeries(t *testing.T) {
 func TestNewBallotWaitsForItsCheckpoint(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 30)
-	k := keeper(s)
+	k := checkpointer(s)
 	first, second := s.cast(0, ballot.Yes), s.cast(1, ballot.Yes)
 	_, err := k.Proof(t.Context(), number, ballot.Tracker(first))
 	require.NoError(t, err)
@@ -189,25 +189,25 @@ func TestRewrittenLedgerIsNotSigned(t *testing.T) {
 		for i := range 4 {
 			s.cast(i, ballot.Yes)
 		}
-		_, err := keeper(s).Checkpoint(t.Context(), number)
+		_, err := checkpointer(s).Checkpoint(t.Context(), number)
 		require.NoError(t, err)
 		rewrite(s)
 		s.cast(5, ballot.Yes)
-		_, err = keeper(s).Checkpoint(t.Context(), number) // a new process
+		_, err = checkpointer(s).Checkpoint(t.Context(), number) // a new process
 		require.ErrorIs(t, err, ballot.ErrForked, name)
 		require.Len(t, s.points, 1)
 	}
 	s := vote(t, 9)
 	s.cast(0, ballot.Yes)
 	s.leaves[0].Index = 1
-	_, err := keeper(s).Checkpoint(t.Context(), number)
+	_, err := checkpointer(s).Checkpoint(t.Context(), number)
 	require.ErrorContains(t, err, "leaf 0 is missing")
 }
 
 func TestKeeperSignsAtEveryTick(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 9)
-	k := keeper(s)
+	k := checkpointer(s)
 	tick := make(chan time.Time)
 	k.Tick = tick
 	k.Failed = func(number string, err error) { t.Errorf("%s: %v", number, err) }
@@ -232,7 +232,7 @@ func TestKeeperTellsOfFailures(t *testing.T) {
 	s := vote(t, 9)
 	s.cast(0, ballot.Yes)
 	s.leaves[0].Index = 7
-	k := keeper(s)
+	k := checkpointer(s)
 	tick := make(chan time.Time)
 	k.Tick = tick
 	failed := make(chan string, 1)
@@ -249,7 +249,7 @@ func TestKeeperTellsOfFailures(t *testing.T) {
 func TestManyReadersOneLedger(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 200)
-	k := keeper(s)
+	k := checkpointer(s)
 	var mu sync.Mutex
 	var texts []string
 	var all sync.WaitGroup

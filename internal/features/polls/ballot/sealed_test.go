@@ -40,7 +40,7 @@ func (s *shelf) published(t *testing.T) []byte {
 }
 
 // receipt is the file that a voter keeps.
-func (s *shelf) receipt(t *testing.T, k *ballot.Keeper, index int) string {
+func (s *shelf) receipt(t *testing.T, k *ballot.Checkpointer, index int) string {
 	proof, err := k.Proof(t.Context(), number, ballot.Tracker(s.leaves[index].Text))
 	require.NoError(t, err)
 	text, err := json.Marshal(proof)
@@ -66,7 +66,7 @@ func failed(t *testing.T, k verify.Known, file []byte) []string {
 func TestSealedVoteIsRecounted(t *testing.T) {
 	t.Parallel()
 	s := sealedVote(t)
-	k := keeper(s)
+	k := checkpointer(s)
 	early, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	s.count(t, k)
@@ -97,7 +97,7 @@ func TestSealedVoteIsRecounted(t *testing.T) {
 func TestSealedVoteIsNotChanged(t *testing.T) {
 	t.Parallel()
 	s := sealedVote(t)
-	k := keeper(s)
+	k := checkpointer(s)
 	s.count(t, k)
 	for name, c := range map[string]struct {
 		change func(voters map[string]ballot.CountedVoter)
@@ -127,7 +127,7 @@ func TestSealedVoteIsNotChanged(t *testing.T) {
 func TestSealedFileIsNotEdited(t *testing.T) {
 	t.Parallel()
 	s := sealedVote(t)
-	k := keeper(s)
+	k := checkpointer(s)
 	s.count(t, k)
 	lines := strings.SplitAfter(string(s.published(t)), "\n")
 	first := map[string]int{} // line of each kind
@@ -197,7 +197,7 @@ func chosen(v ballot.CountedVoter, c ballot.Choice) ballot.CountedVoter {
 func TestSealedFromTheStart(t *testing.T) {
 	t.Parallel()
 	s := sealedVote(t)
-	k := keeper(s)
+	k := checkpointer(s)
 	mine := s.receipt(t, k, 2)
 	_, sealed := ballot.Commit(number, ballot.No)
 	forged := s.counted["0002"]

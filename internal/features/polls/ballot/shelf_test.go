@@ -164,7 +164,7 @@ func (s *shelf) cast(i int, c ballot.Choice) string {
 }
 
 // count closes the poll and judges it.
-func (s *shelf) count(t *testing.T, k *ballot.Keeper) {
+func (s *shelf) count(t *testing.T, k *ballot.Checkpointer) {
 	totals := rules.Totals{Counting: rules.ByOwner, All: s.poll.All}
 	for _, v := range s.voters {
 		part := map[ballot.Choice]*rules.Weight{ballot.Yes: &totals.Yes, ballot.No: &totals.No, ballot.Abstain: &totals.Abstain}[v.Choice]
@@ -190,8 +190,8 @@ func (s *shelf) count(t *testing.T, k *ballot.Keeper) {
 	s.poll.Result = &ballot.Result{Totals: totals, Verdict: verdict, Roll: 1, Print: "ab12", Leaves: c.Size, Root: c.Root, At: closes}
 }
 
-func keeper(s *shelf) *ballot.Keeper {
-	return &ballot.Keeper{Store: s, Secret: secret, Now: func() time.Time {
+func checkpointer(s *shelf) *ballot.Checkpointer {
+	return &ballot.Checkpointer{Store: s, Secret: secret, Now: func() time.Time {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		return opens.Add(time.Duration(len(s.leaves)) * time.Second)

@@ -43,7 +43,7 @@ func (d memorySendings) SaveSending(_ context.Context, _ string, s ballot.Sent) 
 func TestWitnessesGetCheckpoints(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 9)
-	k, d := keeper(s), memorySendings{s, map[string]ballot.Sent{}}
+	k, d := checkpointer(s), memorySendings{s, map[string]ballot.Sent{}}
 	now := opens
 	var got []int64
 	var refuses error

@@ -38,7 +38,7 @@ func With(c *servertest.Config) {
 		w.T.Cleanup(box.Wait)
 		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
 			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
-			Keeper: &ballot.Keeper{Store: s, Secret: Secret(), Now: a.Clock.Now}})
+			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now}})
 	})
 }
 
@@ -50,7 +50,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
 		Checkpoint: func(ctx context.Context, number string) error {
-			_, err := v.API.Keeper.Checkpoint(ctx, number)
+			_, err := v.API.Checkpointer.Checkpoint(ctx, number)
 			return err
 		}}
 	return v

@@ -55,7 +55,7 @@ func (intake) Names(_ procedure.Posted, raw []byte, before []procedure.Event) (s
 }
 
 // Announce implements procedure.Announcer.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.Hanging) ([]procedure.Posted, error) {
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Closing.Name || answer != procedure.Publish {
 		return nil, err

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// interval is how often a Keeper looks for polls that have grown: twice in the 60 s that may lie between checkpoints.
+	// interval is how often a Checkpointer looks for polls that have grown: twice in the 60 s that may lie between checkpoints.
 	interval = 30 * time.Second
 	// settle is how old the last checkpoint must be before a proof may ask for a new one: asking cannot make many.
 	settle = 20 * time.Second
@@ -25,8 +25,8 @@ const (
 // Nothing is signed any more.
 var ErrForked = errors.New("the ledger contradicts its last checkpoint")
 
-// keeperStore is what a Keeper needs of a Store.
-type keeperStore interface {
+// checkpointStore is what a Checkpointer needs of a Store.
+type checkpointStore interface {
 	Poll(ctx context.Context, number string) (Poll, error)
 	OpenPolls(ctx context.Context) ([]string, error)
 	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error)
@@ -36,9 +36,9 @@ type keeperStore interface {
 	HoldPoll(ctx context.Context, number string, g Gap) (held bool, err error)
 }
 
-// Keeper maintains the ledgers: it signs checkpoints and returns inclusion proofs for receipts.
-type Keeper struct {
-	Store  keeperStore
+// Checkpointer maintains the ledgers: it signs checkpoints and returns inclusion proofs for receipts.
+type Checkpointer struct {
+	Store  checkpointStore
 	Secret Secrets
 	Now    func() time.Time // case time
 	// Copies, if set, also stores the newest checkpoints outside the database.
@@ -55,7 +55,7 @@ type Keeper struct {
 }
 
 // Run signs a checkpoint for every open poll that has grown, until ctx ends.
-func (k *Keeper) Run(ctx context.Context) error {
+func (k *Checkpointer) Run(ctx context.Context) error {
 	tick := k.Tick
 	if tick == nil {
 		ticker := time.NewTicker(interval)
@@ -72,7 +72,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 	}
 }
 
-func (k *Keeper) sweep(ctx context.Context) {
+func (k *Checkpointer) sweep(ctx context.Context) {
 	numbers, err := k.Store.OpenPolls(ctx)
 	k.fail(ctx, "", err)
 	for _, number := range numbers {
@@ -81,19 +81,19 @@ func (k *Keeper) sweep(ctx context.Context) {
 	}
 }
 
-func (k *Keeper) fail(ctx context.Context, number string, err error) {
+func (k *Checkpointer) fail(ctx context.Context, number string, err error) {
 	if err != nil && ctx.Err() == nil && k.Failed != nil {
 		k.Failed(number, err)
 	}
 }
 
 // Checkpoint returns a checkpoint of the whole ledger: the last one if nothing was added since, or a new one.
-func (k *Keeper) Checkpoint(ctx context.Context, number string) (Checkpoint, error) {
+func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoint, error) {
 	return k.checkpoint(ctx, number, true)
 }
 
 // checkpoint signs when the ledger has grown; an empty ledger only on demand.
-func (k *Keeper) checkpoint(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
+func (k *Checkpointer) checkpoint(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.whole(ctx, number)
 	if err != nil {
 		return Checkpoint{}, err
@@ -109,7 +109,7 @@ func (k *Keeper) checkpoint(ctx context.Context, number string, demanded bool) (
 }
 
 // sign returns the last checkpoint of a poll, or signs a new one when the ledger has grown.
-func (k *Keeper) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
+func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	number := poll.Number
 	l := k.ledger(poll)
 	l.signing.Lock()
@@ -160,7 +160,7 @@ func (k *Keeper) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 
 // Proof returns the inclusion proof of the ballot with a tracker, against the last checkpoint. For a ballot that no
 // checkpoint covers yet, it returns a refusal that asks to try later.
-func (k *Keeper) Proof(ctx context.Context, number, tracker string) (Proof, error) {
+func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof, error) {
 	poll, err := k.Store.Poll(ctx, number)
 	if err != nil {
 		return Proof{}, err
@@ -191,7 +191,7 @@ func (k *Keeper) Proof(ctx context.Context, number, tracker string) (Proof, erro
 }
 
 // covering returns a checkpoint that covers the leaf.
-func (k *Keeper) covering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
+func (k *Checkpointer) covering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
 	if last := k.ledger(poll).lastCheckpoint(); last != nil {
 		if last.Size > index {
 			return *last, nil
@@ -211,7 +211,7 @@ func (l *Ledger) lastCheckpoint() *Checkpoint {
 
 // ledger returns a poll's cached ledger, and evicts the least recently used ones when too many leaves are in memory.
 // A cached ledger is invalid after an older backup was restored.
-func (k *Keeper) ledger(p Poll) *Ledger {
+func (k *Checkpointer) ledger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	number := p.Number
@@ -230,7 +230,7 @@ func (k *Keeper) ledger(p Poll) *Ledger {
 }
 
 // forget keeps the ledgers used last that have no more leaves than limit, and in any case the very last.
-func (k *Keeper) forget(limit int64) {
+func (k *Checkpointer) forget(limit int64) {
 	leaves := int64(0)
 	for i := len(k.recent) - 1; i >= 0; i-- {
 		size, _ := k.ledgers[k.recent[i]].view()

@@ -19,16 +19,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// Machine inspects the engine and repairs stuck workflows. It queries all cases in bulk, and describes a single case
+// Inspector inspects the engine and repairs stuck workflows. It queries all cases in bulk, and describes a single case
 // only on request.
-type Machine struct {
+type Inspector struct {
 	client    client.Client
 	namespace string
 }
 
-// NewMachine returns a Machine that uses a connected client of a namespace.
-func NewMachine(c client.Client, namespace string) *Machine {
-	return &Machine{client: c, namespace: namespace}
+// NewInspector returns an Inspector that uses a connected client of a namespace.
+func NewInspector(c client.Client, namespace string) *Inspector {
+	return &Inspector{client: c, namespace: namespace}
 }
 
 // pageSize is how many workflows one answer of the engine lists at most. An engine whose own limit is lower gives fewer.
@@ -43,7 +43,7 @@ var open = []string{
 
 // Problems returns the cases whose workflow task fails. Temporal marks them itself, and clears the mark after the
 // next successful task.
-func (m *Machine) Problems(ctx context.Context) ([]record.Problem, error) {
+func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
 	err := m.list(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) error {
 		number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:")
@@ -68,7 +68,7 @@ func cause(attributes *commonpb.SearchAttributes) string {
 }
 
 // Open counts the cases with an open workflow.
-func (m *Machine) Open(ctx context.Context) (int64, error) {
+func (m *Inspector) Open(ctx context.Context) (int64, error) {
 	all := int64(0)
 	for _, query := range open {
 		r, err := m.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Namespace: m.namespace, Query: query})
@@ -81,7 +81,7 @@ func (m *Machine) Open(ctx context.Context) (int64, error) {
 }
 
 // EachOpen calls f for each case with an open workflow.
-func (m *Machine) EachOpen(ctx context.Context, f func(record.Opened)) error {
+func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	for _, query := range open {
 		err := m.list(ctx, query, func(w *workflowpb.WorkflowExecutionInfo) error {
 			f(record.Opened{Case: strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"), Since: w.GetStartTime().AsTime()})
@@ -94,7 +94,7 @@ func (m *Machine) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	return nil
 }
 
-func (m *Machine) list(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo) error) error {
+func (m *Inspector) list(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo) error) error {
 	var token []byte
 	for {
 		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
@@ -114,7 +114,7 @@ func (m *Machine) list(ctx context.Context, query string, f func(*workflowpb.Wor
 }
 
 // Inside describes a case's workflow. ok is false if there is none.
-func (m *Machine) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
+func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
 	var gone *serviceerror.NotFound
@@ -146,7 +146,7 @@ func (m *Machine) Inside(ctx context.Context, number string) (in record.Inside, 
 }
 
 // lastFailure is why the workflow code failed last. The engine has written it into the history.
-func (m *Machine) lastFailure(ctx context.Context, id, run string) (string, error) {
+func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, error) {
 	e, err := m.lastEvent(ctx, id, run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED)
 	if err != nil || e == nil {
 		return "", err
@@ -155,7 +155,7 @@ func (m *Machine) lastFailure(ctx context.Context, id, run string) (string, erro
 }
 
 // lastEvent looks for an event of some kinds from the end of a history.
-func (m *Machine) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
+func (m *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
 	var token []byte
 	for range 10 { // it lies near the end, or what is asked for is not there
 		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
@@ -176,7 +176,7 @@ func (m *Machine) lastEvent(ctx context.Context, id, run string, kinds ...enumsp
 }
 
 // Retry retries every pending activity of a case now and resets its attempt count. A paused activity is resumed.
-func (m *Machine) Retry(ctx context.Context, number string, by record.Hand) error {
+func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRequest) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		service := m.client.WorkflowService()
 		if a.State == "paused" {
@@ -191,7 +191,7 @@ func (m *Machine) Retry(ctx context.Context, number string, by record.Hand) erro
 }
 
 // Hold pauses the pending activities of a case until Retry.
-func (m *Machine) Hold(ctx context.Context, number string, by record.Hand) error {
+func (m *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
 	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		_, err := m.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: m.namespace, Execution: at,
 			Identity: identity(by), Activity: &workflowservice.PauseActivityRequest_Id{Id: a.ID}, Reason: by.Reason})
@@ -199,7 +199,7 @@ func (m *Machine) Hold(ctx context.Context, number string, by record.Hand) error
 	})
 }
 
-func (m *Machine) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
+func (m *Inspector) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
 	in, ok, err := m.Inside(ctx, number)
 	if err != nil {
 		return err
@@ -219,7 +219,7 @@ func (m *Machine) eachPending(ctx context.Context, number string, f func(*common
 
 // Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's
 // backoff, which may be long. Earlier history is kept, because completed steps are on record with their times.
-func (m *Machine) Rewind(ctx context.Context, number string, by record.Hand) error {
+func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairRequest) error {
 	in, ok, err := m.Inside(ctx, number)
 	if err != nil {
 		return err
@@ -244,4 +244,4 @@ func (m *Machine) Rewind(ctx context.Context, number string, by record.Hand) err
 }
 
 // identity is how the engine's own histories name a person.
-func identity(by record.Hand) string { return "user:" + by.Actor.User }
+func identity(by record.RepairRequest) string { return "user:" + by.Actor.User }

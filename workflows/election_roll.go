@@ -12,7 +12,12 @@ var voters *electorate.Activities
 
 // register waits for the voters to register, and publishes the roll.
 func (c electionCase) register() {
-	c.until(election.WaitRegistration, "选民登记", c.matter.Days["registration_to"].End(), election.Roll.Basis)
+	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
+		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
+	if c.since("segment of the registration") {
+		wait.Segment = election.Roll.Segment
+	}
+	c.Await(wait, never)
 	c.publishRoll()
 }
 

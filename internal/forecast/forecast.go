@@ -4,8 +4,10 @@
 package forecast
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -42,6 +44,9 @@ type Case struct {
 
 // deadlockTimeout is how long the environment lets workflow code run. The context ends a simulation earlier.
 const deadlockTimeout = 5 * time.Minute
+
+// maxRunTime bounds a simulation in skipped time.
+const maxRunTime = 100 * 365 * 24 * time.Hour
 
 // simulation is one simulated run of a case.
 type simulation struct {
@@ -80,13 +85,15 @@ func newSimulation(ctx context.Context, c Case, now time.Time) *simulation {
 		clock: c.Filing.Clock, facts: c.Filing.Facts, timeline: newTimeline()}
 }
 
-// stage starts the case, and lets somebody play with it.
+// stage starts the case's workflow in a test environment, and runs player beside it until player returns.
 func (p *simulation) stage(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
 	env.SetTestTimeout(deadlockTimeout)
-	env.SetWorkflowRunTimeout(100 * 365 * 24 * time.Hour)
+	// While a workflow starts, the environment sets a wall-clock timer for its earliest timer. That of a run timeout is never stopped, and
+	// would keep the simulation in memory. The workflow below limits its own time instead.
+	env.SetWorkflowRunTimeout(0)
 	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: deadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&enclosure{p: p}}})
 	began := p.now
 	if len(p.Events) > 0 {
@@ -98,8 +105,15 @@ func (p *simulation) stage(player func(workflow.Context)) error {
 			_, p.failed = p.Workflow(ctx, p.Filing)
 			p.over = true
 		})
-		p.sleep(ctx, 0)
-		player(ctx)
+		played := false
+		workflow.Go(ctx, func(ctx workflow.Context) {
+			p.sleep(ctx, 0)
+			player(ctx)
+			played = true
+		})
+		if ok, err := workflow.AwaitWithTimeout(ctx, maxRunTime, func() bool { return played }); !ok {
+			return cmp.Or(err, errors.New("the simulation does not end"))
+		}
 		return nil
 	})
 	return env.GetWorkflowError()

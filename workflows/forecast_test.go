@@ -4,10 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+	"weak"
 
 	"github.com/stretchr/testify/require"
 
@@ -120,4 +122,22 @@ func TestForecast_NoGuess(t *testing.T) {
 	c.street = "XW-09"
 	_, err = c.foresee(t.Context(), s.filing, n, c.events[n].At)
 	require.ErrorIs(t, err, forecast.ErrDiffers)
+}
+
+// TestForecast_ReleasesItsMemory: nothing refers to a request's context once its forecast has ended.
+func TestForecast_ReleasesItsMemory(t *testing.T) {
+	t.Parallel()
+	type key struct{}
+	c := newHarness(t, "2026-09-07 09:00")
+	var values []weak.Pointer[[64]byte]
+	for range 10 {
+		value := new([64]byte)
+		values = append(values, weak.Make(value))
+		_, err := c.foresee(context.WithValue(t.Context(), key{}, value), e6(), 0, c.Now())
+		require.NoError(t, err)
+	}
+	require.Eventually(t, func() bool {
+		runtime.GC()
+		return !slices.ContainsFunc(values, func(p weak.Pointer[[64]byte]) bool { return p.Value() != nil })
+	}, 30*time.Second, 50*time.Millisecond)
 }

@@ -72,7 +72,7 @@ func (c remedyCase) rule(what string, a procedure.Answer) (procedure.Outcome, er
 	case procedure.Keep:
 		return c.Close(procedure.Completed, what+"成立，不影响采购结果")
 	case remedy.Compensate:
-		return c.Close(procedure.Completed, what+"成立，合同已经履行，造成损失的由责任人赔偿")
+		return c.Close(procedure.Completed, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿")
 	case purchase.Next:
 		c.Ask(a)
 		return c.Close(procedure.Completed, what+"成立，由下一名候选供应商成交")

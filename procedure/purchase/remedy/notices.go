@@ -14,7 +14,7 @@ const PaperDecision = "decision"
 var said = map[procedure.Answer]string{
 	procedure.Object: "投诉事项不成立，驳回投诉。", procedure.Keep: "投诉事项成立，不影响采购结果，采购活动继续进行。",
 	purchase.Next: "投诉事项成立，采购结果无效，由下一名候选供应商成交。", purchase.Anew: "投诉事项成立，影响或者可能影响采购结果，重新开展采购活动。",
-	Compensate: "投诉事项成立。合同已经履行，给他人造成损失的，由责任人承担赔偿责任。",
+	Compensate: "投诉事项成立。合同已经履行或者解除，给他人造成损失的，由责任人承担赔偿责任。",
 }
 
 // Paper returns the notice of the decision.

@@ -63,7 +63,7 @@ func rulings(what, withdrawn string) []procedure.Option {
 		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", goesOn, procedure.Forward, false),
 		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名", "街道负责人确定下一名；已经签订的合同撤销", procedure.Forward, true),
 		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已经签订的合同撤销", procedure.Forward, true),
-		say(Compensate, what+"成立，合同已经履行，造成损失的由责任人赔偿", "成立，合同已经履行", "合同不撤销，赔偿另行办理", procedure.Forward, true),
+		say(Compensate, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿", "成立，合同已经履行或者解除", "合同不撤销，赔偿另行办理", procedure.Forward, true),
 		say(procedure.Abandon, withdrawn, "已撤回", goesOn, procedure.Stop, false),
 	}
 }

@@ -63,7 +63,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		return procedure.Errorf(procedure.Conflict, "remedy.ruling", "%s（%s第十六条、第三十二条）。", text, lawProtests)
 	}
 	if h.Serving || !of.TerminatedOn.IsZero() { // a terminated contract is wound up: the purchase does not return to its candidates
-		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
+		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行或者解除」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
 		return map[procedure.Answer]*procedure.Error{purchase.Next: performed, purchase.Anew: performed}, nil
 	}
 	refused := map[procedure.Answer]*procedure.Error{Compensate: refuse("合同还没有开始履行：影响结果的，请选择由下一名成交，或者重新采购")}

@@ -60,6 +60,11 @@ func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *a
 	if who != nil {
 		c.User, post = who.User.ID, who.Active.ID
 	}
+	chosen, err := s.Access.ForRoute(g.Request.Context(), who, r.Policy, g.Param("number"), g.Param("district"))
+	if err != nil {
+		return who, c, err
+	}
+	who = chosen
 	if g.Request.Method == http.MethodGet {
 		return who, c, nil
 	}

@@ -167,7 +167,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 // pass sends the changes that the session may see, followed by updated counters.
 func (l *live) pass(ctx context.Context, changes []record.Change) error {
 	changes, incidents := splitIncidents(changes)
-	if incidents > 0 && slices.Contains(access.Watchers, l.who.Active.Role) {
+	if incidents > 0 && l.who.Has(access.Watchers...) {
 		l.last = max(l.last, incidents)
 		if err := l.out.event(l.last, "incidents", StreamIncidents{ID: incidents}); err != nil {
 			return err

@@ -98,6 +98,7 @@ type fanOut struct {
 	posts   map[[2]string][]notify.Person // who holds a post, by unit and role
 	named   map[string]notify.Person      // accounts in use that hold any post
 	deputy  map[string][]deputy           // by delegator
+	kept    keptStaff
 	choices map[string]choiceDoc
 	words   map[notify.Kind]notify.Words
 
@@ -114,7 +115,7 @@ type deputy struct {
 	kinds []procedure.Kind
 }
 
-// prepare reads everything that the messages need, in five statements whatever their number.
+// prepare reads everything that the messages need, in six statements whatever their number.
 func (f *fanOut) prepare(tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if err = f.readHolders(tx, messages); err != nil {
@@ -122,6 +123,9 @@ func (f *fanOut) prepare(tx *gorm.DB, messages []notify.Message) error {
 	}
 	if err = f.readDeputies(tx); err != nil {
 		return fmt.Errorf("read the delegations: %w", err)
+	}
+	if f.kept, err = readKeptStaff(tx, messages, f.day); err != nil {
+		return fmt.Errorf("read from whom the cases are kept: %w", err)
 	}
 	var users []string
 	for _, people := range f.posts {
@@ -233,7 +237,7 @@ func (f *fanOut) people(m notify.Message) []notify.Person {
 	var list []notify.Person
 	seen := map[string]bool{}
 	add := func(p notify.Person) {
-		if !seen[p.User] {
+		if !seen[p.User] && !f.kept.hides(m, p.User) {
 			seen[p.User] = true
 			list = append(list, p)
 		}

@@ -26,10 +26,13 @@ var (
 	deliveriesInOrd = db.Ascending("deliveries", "n", "id")
 )
 
-// unread are in-app messages that nobody has read and that still ask for something: what was said of a task is over with it.
-const unread = "state = 'sent' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open)"
+// unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
+// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded.
+const unread = `state = 'sent' AND (task = '' OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open)
+	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
+		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
 
-// Messages lists a user's in-app messages, newest first. One about a task that is closed counts as read.
+// Messages lists a user's in-app messages, newest first. One that asks for nothing any more counts as read.
 func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
 	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
 	if only {
@@ -39,16 +42,16 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 	if err != nil || only {
 		return page, err
 	}
-	tasks := make([]string, len(page.Items))
+	ids := make([]string, len(page.Items))
 	for i, d := range page.Items {
-		tasks[i] = d.Task
+		ids[i] = d.ID
 	}
-	var closed []string
-	if err := r.db.Read(ctx).Table(tasksTable).Where("id IN ? AND NOT open", tasks).Pluck("id", &closed).Error; err != nil {
-		return page, fmt.Errorf("read which tasks are closed: %w", err)
+	var asking []string
+	if err := r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error; err != nil {
+		return page, fmt.Errorf("read which messages are unread: %w", err)
 	}
 	for i, d := range page.Items {
-		if d.State == notify.Sent && slices.Contains(closed, d.Task) {
+		if d.State == notify.Sent && !slices.Contains(asking, d.ID) {
 			page.Items[i].State = notify.Read
 		}
 	}

@@ -30,7 +30,20 @@ func From(ctx context.Context) *Principal {
 func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
 	if who != nil {
-		d.By, d.Post, d.Area = who.Actor(), who.Active.UnitName+"·"+who.Active.Role.Title(), who.Area
+		return who.audited(d)
 	}
 	return d
+}
+
+// audited names the principal and its active post in an actor of the audit log.
+func (p *Principal) audited(d record.AuditActor) record.AuditActor {
+	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Role.Title(), p.Area
+	return d
+}
+
+// Prefer returns a context in which the caller acts in the first usable post that matches, in the audit log too.
+func Prefer(ctx context.Context, match func(record.Post) bool) context.Context {
+	who := From(ctx).Prefer(match)
+	caller, _ := record.AuditActorOf(ctx)
+	return record.WithAuditActor(NewContext(ctx, who), who.audited(caller))
 }

@@ -9,10 +9,9 @@ import (
 	"time"
 
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
-// Principal returns a user as of today, in the first of the user's posts that match accepts. It returns nil if the account is disabled
+// Principal returns a user as of today, with the first post that match accepts as the active one. It returns nil if the account is disabled
 // or holds no such post, and the store's refusal if there is no such account.
 func (dir *Directory) Principal(ctx context.Context, user string, match func(record.Post) bool) (*Principal, error) {
 	a, err := dir.Account(ctx, user)
@@ -27,7 +26,7 @@ func (dir *Directory) Principal(ctx context.Context, user string, match func(rec
 	if err != nil {
 		return nil, err
 	}
-	return newPrincipal(a, a.Posts[i], units), nil
+	return dir.newPrincipal(a, a.Posts[i], units), nil
 }
 
 // PostID matches the post with an ID.
@@ -141,20 +140,6 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	defer dir.cache.mu.Unlock()
 	dir.cache.units, dir.cache.unitsAt = units, now
 	return units, nil
-}
-
-// WithHotlineScope extends a hotline principal's scope to all cases that residents file in its district, including
-// those settled at lower levels. It returns p.
-func (dir *Directory) WithHotlineScope(p *Principal) *Principal {
-	if p.Active.Role != procedure.Hotline {
-		return p
-	}
-	for _, kind := range dir.Catalog() {
-		if kind.Public && kind.District == p.District {
-			p.Scope = append(p.Scope, record.Grant{Paths: []string{p.Area}, Kinds: []procedure.Kind{kind.Kind}})
-		}
-	}
-	return p
 }
 
 // VisibleCase reads a case within the scope of the session.

@@ -2,7 +2,6 @@ package access
 
 import (
 	"net/http"
-	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -20,8 +19,8 @@ func Admit(p rest.Policy, who *Principal) error {
 	if who.First != "" && !p.BeforeSetup {
 		return errSetupFirst(who.First)
 	}
-	if p.Who == rest.InRole && !slices.Contains(p.Roles, who.Active.Role) {
-		return procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」无权使用此功能，请切换岗位或联系系统管理员。", who.Active.Role.Title())
+	if p.Who == rest.InRole && !who.Has(p.Roles...) {
+		return procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
 	}
 	return nil
 }

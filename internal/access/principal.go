@@ -7,18 +7,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// Principal is the caller of a request: a user, the active post, and the delegations that the user holds.
+// Principal is the caller of a request: a user with all posts and delegations.
 type Principal struct {
 	User        record.User
 	Fingerprint string        // of the password hash: see Fingerprint
 	Posts       []record.Post // in force today
-	Active      record.Post
+	Active      record.Post   // in which the request acts: the session's post, unless the request calls for another
 	Represents  []Delegated
-	Scope       record.Scope
-	District    string // unit code of the district of the active post
-	Area        string // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
-	First       string // what the person has to do before anything else: FirstPassword, FirstFactor
-	Disabled    bool   // the unit of the active post is out of use: nothing new is started there
+	Scope       record.Scope // of all posts and delegations; on a route for some roles, of the posts that have them
+	District    string       // unit code of the district of the active post
+	Area        string       // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
+	First       string       // what the person has to do before anything else: FirstPassword, FirstFactor
+	Disabled    bool         // the unit of the active post is out of use: nothing new is started there
+
+	usable []assignment // see Usable
+	kase   record.Case  // to which ForCase has narrowed them
 }
 
 // Delegated is a delegation in force, with the delegator's posts.
@@ -47,10 +50,11 @@ func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
 }
 
-// ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. The active post
-// takes precedence over delegations.
+// ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. Own posts take
+// precedence over delegations. A task that is held by name is done in the post through which it came.
 func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
-	if a := p.Actor(); h.Competent(a) {
+	inUnit := p.Prefer(func(post record.Post) bool { return post.Unit == h.Unit })
+	if a := inUnit.Prefer(func(post record.Post) bool { return post.Unit == h.Unit && post.Role == h.Role }).Actor(); h.Competent(a) {
 		return a, true
 	}
 	for _, r := range p.Represents {
@@ -66,22 +70,32 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	return procedure.Actor{}, false
 }
 
-// newPrincipal returns the principal of an account in one of its posts. A delegation of all procedures widens the
-// scope as the user's own post does; a delegation of some procedures, or to a user who works in a community, becomes
-// a separate grant.
-func newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
-	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Active: active, Represents: a.represents, District: DistrictOf(active.Unit, units),
-		Area:     record.AreaOf(units[active.Unit]),
-		Disabled: units[active.Unit].Disabled}
-	own := record.Grant{Users: []string{a.User.ID}}
-	own = Widen(own, active, a.User.ID, a.User.Name, units)
+// newPrincipal returns the principal of an account with one of its posts as the active one. A delegation of all
+// procedures widens the scope as the user's own posts do; a delegation of some procedures, or to a user who works in a
+// community, becomes a separate grant.
+func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
+	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.represents}
 	var communities []string
 	for _, post := range a.Posts {
 		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
 			communities = append(communities, post.Unit)
 		}
 	}
+	own := record.Grant{Users: []string{a.User.ID}}
 	var limited record.Scope
+	var usable []assignment
+	for _, post := range a.Posts {
+		// What is kept from a community is kept from its staff in their other posts too.
+		keptFrom := slices.DeleteFunc(slices.Clone(communities), func(unit string) bool { return unit == post.Unit })
+		one := dir.assign(post, keptFrom, units)
+		usable = append(usable, one)
+		if len(keptFrom) == 0 {
+			own = Widen(own, post, a.User.ID, a.User.Name, units)
+			limited = append(limited, one.scope[1:]...)
+		} else {
+			limited = append(limited, one.scope...)
+		}
+	}
 	for _, r := range a.represents {
 		g := &own
 		// What is given to his own community stays open to him as a colleague's deputy.
@@ -98,13 +112,30 @@ func newPrincipal(a Account, active record.Post, units map[string]record.Unit) *
 		}
 	}
 	p.Scope = append(record.Scope{own}, limited...)
-	return p
+	return p.using(usable).Prefer(PostID(active.ID))
+}
+
+// assign returns a post with what it sees, without the cases that are kept from some communities. The first grant has its tasks and
+// its subtree. A hotline also sees all cases that residents file in its district, including those settled at lower levels.
+func (dir *Directory) assign(post record.Post, keptFrom []string, units map[string]record.Unit) assignment {
+	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
+		scope: record.Scope{Widen(record.Grant{DeputyIn: keptFrom}, post, "", "", units)}}
+	if post.Role == procedure.Hotline {
+		for _, kind := range dir.Catalog() {
+			if kind.Public && kind.District == a.district {
+				a.scope = append(a.scope, record.Grant{Paths: []string{a.area}, Kinds: []procedure.Kind{kind.Kind}, DeputyIn: keptFrom})
+			}
+		}
+	}
+	return a
 }
 
 // Widen returns g extended by what a post may read: its tasks and the cases of its subtree.
 func Widen(g record.Grant, post record.Post, user, name string, units map[string]record.Unit) record.Grant {
-	named := procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name}
-	g.Holders = append(g.Holders, holder(post), named)
+	g.Holders = append(g.Holders, holder(post))
+	if user != "" {
+		g.Holders = append(g.Holders, procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name})
+	}
 	code := post.Unit
 	if slices.Contains(DistrictRoles, post.Role) {
 		if d := DistrictOf(post.Unit, units); d != "" {

@@ -11,20 +11,24 @@ import (
 // Buyers are the roles that register contracts.
 var Buyers = []procedure.Role{procedure.StreetOffice}
 
-// Buyer returns the actor as which the principal registers a contract, if it has a seat in one of Buyers.
-func Buyer(who *Principal) (procedure.Actor, bool) {
+// Buyer returns the actor as which the principal registers a contract, if it has a seat in one of Buyers. Of several
+// seats it takes the one in the given unit.
+func Buyer(who *Principal, unit string) (by procedure.Actor, may bool) {
 	for _, seat := range who.Seats("") {
-		if slices.Contains(Buyers, seat.Post.Role) {
-			return seat.Actor, true
+		if slices.Contains(Buyers, seat.Post.Role) && (!may || by.Unit != unit && seat.Post.Unit == unit) {
+			by, may = seat.Actor, true
 		}
 	}
-	return procedure.Actor{}, false
+	return by, may
 }
 
-// Seats returns the posts in which the principal can act: the active post, then those of users who delegated this
+// Seats returns the posts in which the principal can act: the usable posts, then those of users who delegated this
 // kind of procedure. For the empty kind, only delegations of all procedures count.
 func (who *Principal) Seats(kind procedure.Kind) []Seat {
-	seats := []Seat{{Post: who.Active, Actor: who.Actor()}}
+	var seats []Seat
+	for _, in := range who.InEachPost() {
+		seats = append(seats, Seat{Post: in.Active, Actor: in.Actor()})
+	}
 	for _, r := range who.Represents {
 		if !r.covers(kind) {
 			continue

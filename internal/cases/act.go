@@ -69,6 +69,8 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	m = m.withSnapshot()
 	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.as(t), Answer: b.Answer,
 		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days}
+	c.Actor = m.actor(c)
+	ctx = m.actingAs(ctx, c.Actor)
 	if no := m.snapshot.May(c); no != nil {
 		return a, no
 	}
@@ -179,7 +181,10 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 		c.Actor, _ = m.initiator()
 	case procedure.ActAmend:
 		c.Actor, c.Stage = m.decider(b.Stage), b.Stage
+	default:
+		c.Actor = m.actor(c)
 	}
+	ctx = m.actingAs(ctx, c.Actor)
 	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
 		return a, rest.Invalid("ground.unexpected", "只有暂停时钟才需要选择事由。")
 	}
@@ -218,7 +223,11 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 	if err != nil {
 		return nil, err
 	}
-	actor, ok := access.From(ctx).ActorFor(copies[n].To, kase.Kind)
+	who, err := s.Access.ForCase(ctx, access.From(ctx), kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	actor, ok := who.ActorFor(copies[n].To, kase.Kind)
 	if !ok {
 		return nil, rest.ErrNotFound
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -29,6 +30,7 @@ func (o Action) refuse(err *procedure.Error) Action {
 // would have no effect.
 func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
+	c.Actor = m.actor(c)
 	return o.refuse(m.snapshot.May(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
 }
 
@@ -100,8 +102,8 @@ func (m Loaded) TaskActions(t record.Task) []Action {
 }
 
 // shown removes operator-only actions for other roles.
-func shown(actions []Action, who procedure.Role) []Action {
-	if who == procedure.Operator {
+func shown(actions []Action, who *access.Principal) []Action {
+	if who.Has(procedure.Operator) {
 		return actions
 	}
 	return slices.DeleteFunc(actions, func(o Action) bool {

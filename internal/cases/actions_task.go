@@ -27,7 +27,7 @@ func (m Loaded) escalate(t record.Task) Action {
 // superiors finds the units with the posts to which an operator could report the open tasks. Only a post that is looked for in the whole
 // district can be in no unit.
 func (s *Service) superiors(ctx context.Context, m Loaded) (map[procedure.Role]*procedure.Holder, error) {
-	if m.who.Active.Role != procedure.Operator {
+	if !m.who.Has(procedure.Operator) {
 		return nil, nil
 	}
 	found := map[procedure.Role]*procedure.Holder{}
@@ -75,7 +75,7 @@ var afterHanding = map[procedure.Action]string{
 func (m Loaded) reassign(t record.Task, action procedure.Action) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = afterHanding[action]
-	if action == procedure.ActTransfer && m.who.Active.Role == procedure.Operator && !m.mine(t) {
+	if action == procedure.ActTransfer && m.who.Has(procedure.Operator) && !m.mine(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
 	}
 	o.Next += m.staysPrivate(t, action)

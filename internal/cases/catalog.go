@@ -64,7 +64,7 @@ func ErrRetired(p procedure.Procedure) *procedure.Error {
 	return rest.Conflict("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
 }
 
-// MayStartKind returns why a principal may not start a procedure, or nil. posts reports which roles may.
+// MayStartKind returns why a principal may not start a procedure in its active post, or nil. posts reports which roles may.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	switch {
 	case p.Retired:
@@ -72,7 +72,7 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	case p.Child && !posts(who.Active.Role):
 		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
 	case !posts(who.Active.Role):
-		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, p.Initiator.Title(), who.Active.Role.Title())
+		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, p.Initiator.Title(), who.RoleNames())
 	case who.Disabled:
 		return procedure.Errorf(procedure.Forbidden, "unit.disabled", "您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
 	case who.District == "":
@@ -98,20 +98,22 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns the intake of a kind of procedure and the session as its filer, if may allows the session's role.
+// IntakeFor returns the intake of a kind of procedure and the session as its filer, in the first post whose role may allows.
 func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
-	who := access.From(ctx)
-	if !ok || p.District != "" && p.District != who.District {
+	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
+	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), inDistrict) {
 		return nil, procedure.Filer{}, ErrNoProcedure
+	}
+	starters, no := Starters(access.From(ctx), p, func(r procedure.Role) bool { return may(p, r) })
+	if no != nil {
+		return nil, procedure.Filer{}, no
 	}
 	intake, err := s.IntakeOf(ctx, p)
 	if err != nil {
 		return nil, procedure.Filer{}, err
 	}
-	if err := MayStartKind(who, p, func(r procedure.Role) bool { return may(p, r) }); err != nil {
-		return nil, procedure.Filer{}, err
-	}
+	who := starters[0]
 	return FilingIntake{intake, p}, procedure.Filer{Actor: who.Actor(), District: who.District}, nil
 }
 

@@ -26,7 +26,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	m.Case.StateName = m.proc.StateName(m.Case.State)
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(m),
-		Stages: m.stages, Actions: views(shown(m.allActions(), m.who.Active.Role)), Tasks: []TaskView{},
+		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{},
 	}
 	for _, t := range m.Tasks {
 		v, err := s.withForm(ctx, m, s.taskView(m, t, cal))

@@ -69,7 +69,7 @@ func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Princ
 	if who == nil && err == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())
 	}
-	return who, err
+	return who.InActivePost(), err
 }
 
 // childForm is what the parent's procedure knows, with the fields that are taken from the parent's own form as it is in force.

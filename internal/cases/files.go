@@ -62,7 +62,7 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	}
 	if a.Ballot {
 		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
-			return may(ctx, a.Case)
+			return may(access.NewContext(ctx, m.who), a.Case)
 		}
 		return rest.ErrNotFound
 	}

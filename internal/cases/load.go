@@ -18,7 +18,7 @@ func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 	if err == nil {
 		m.deadlines, err = s.Deadlines(ctx, number)
 	}
-	if err == nil && m.who.Active.Role == procedure.Operator { // only an operator displays one again
+	if err == nil && m.who.Has(procedure.Operator) { // only an operator displays one again
 		m.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
 	return m, err
@@ -32,7 +32,9 @@ func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, er
 		return Loaded{}, err
 	}
 	m, err := s.loadFrom(ctx, desk)
-	m.who = who
+	if err == nil {
+		m.who, err = s.Access.ForCase(ctx, who, number)
+	}
 	return m, err
 }
 

@@ -20,14 +20,14 @@ import (
 // examiners read the whole of a case: it is their duty to check how it was handled.
 var examiners = []procedure.Role{procedure.Auditor, procedure.Supervision}
 
-// Examines reports whether the session's role reads the private fields of every case that it sees.
+// Examines reports whether the session reads the private fields of the case that its route names.
 func Examines(ctx context.Context) bool {
-	return slices.Contains(examiners, access.From(ctx).Active.Role)
+	return access.From(ctx).Has(examiners...)
 }
 
 // hidden are the fields of the form that the session may not read. The applicant reads what he wrote.
 func (m Loaded) hidden() ([]string, error) {
-	if _, ok := m.initiator(); ok && !m.party() || slices.Contains(examiners, m.who.Active.Role) {
+	if _, ok := m.initiator(); ok && !m.party() || m.who.Has(examiners...) {
 		return nil, nil
 	}
 	var stages, entered []string

@@ -134,7 +134,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
-	return &TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who.Active.Role))}, err
+	return &TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who))}, err
 }
 
 // sayTask says who is responsible for a task, or how it ended.

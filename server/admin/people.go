@@ -47,7 +47,7 @@ func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[
 
 func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]Person], error) {
 	f := record.UserFilter{Text: in.Text, Unit: in.Unit, After: in.After, Limit: in.Limit}
-	if who := access.From(ctx); who.Active.Role == procedure.Admin {
+	if who := access.From(ctx).Prefer(access.InRole(procedure.Admin)); who.Active.Role == procedure.Admin {
 		f.Area, f.Day = who.Area, s.Clock.Today()
 	} else {
 		f.InUse = true

@@ -20,18 +20,33 @@ func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	_, buys := access.Buyer(who)
+	_, buys := access.Buyer(who, "")
 	me := Me{
 		User:  UserRef{ID: who.User.ID, Name: who.User.Name},
 		Posts: who.Posts, Active: who.Active, Demo: s.Demo, Now: s.Clock.Now(), Counts: counts,
-		Menu: s.menu(who.Active.Role, who.District), First: who.First,
-		May: MeRights{Operate: slices.Contains(access.Operators, who.Active.Role), KeepList: slices.Contains(access.KeepsLists.Roles, who.Active.Role), Buy: buys,
-			Audit: slices.Contains(access.Audits.Roles, who.Active.Role)},
+		Menu: s.menuOf(who), First: who.First,
+		May: MeRights{Operate: who.Has(access.Operators...), KeepList: who.Has(access.KeepsLists.Roles...), Buy: buys,
+			Audit: who.Has(access.Audits.Roles...)},
 	}
 	for _, r := range who.Represents {
 		me.Represents = append(me.Represents, Represented{User: r.From, Name: r.FromName, Until: r.End, Kinds: r.Kinds})
 	}
 	return rest.Answer(me), nil
+}
+
+// menuOf merges the menus of all posts. An entry that only a later post has follows the one that it follows there.
+func (s *Service) menuOf(who *access.Principal) []string {
+	var merged []string
+	for _, in := range who.InEachPost() {
+		next := 0
+		for _, entry := range s.menu(in.Active.Role, in.District) {
+			if !slices.Contains(merged, entry) {
+				merged = slices.Insert(merged, next, entry)
+			}
+			next = slices.Index(merged, entry) + 1
+		}
+	}
+	return merged
 }
 
 // menu lists the console's menu entries for a role.
@@ -103,7 +118,7 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	return rest.Answer(accounts), nil
 }
 
-// countOpenTasks counts a user's open tasks in one post.
+// countOpenTasks counts a user's open tasks.
 func (s *Service) countOpenTasks(ctx context.Context, user string, post record.Post) (int, error) {
 	who, err := s.Access.Principal(ctx, user, access.PostID(post.ID))
 	if who == nil {

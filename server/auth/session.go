@@ -151,7 +151,7 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 		m.Put(ctx, keyID, rest.NewID())
 	}
 	who.First = m.GetString(ctx, keyFirst)
-	return s.Access.WithHotlineScope(who), nil
+	return who, nil
 }
 
 // maxUserAgent is how many bytes of the User-Agent header are stored.

@@ -238,7 +238,6 @@ func TestSwitchPost(t *testing.T) {
 	require.NoError(t, w.SavePost(t.Context(), second))
 	c := w.As("office")
 	require.Equal(t, 200, c.Do(http.MethodPut, "/session/post", `{"post":"p-office"}`).Code)
-	require.Equal(t, 403, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`).Code)
 	me := servertest.Read[auth.Me](t, c.Do(http.MethodPut, "/session/post", `{"post":"p2"}`))
 	require.Equal(t, "p2", me.Active.ID)
 	require.Equal(t, 1, me.Counts.Todo)

@@ -15,13 +15,18 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	who := access.From(ctx)
 	cards := []ProcedureCard{}
 	for _, p := range s.Cases.Catalog() {
-		if !p.Offered(cmp.Or(who.District, p.District)) {
+		offered := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
+		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue
 		}
 		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare, WhoDecides: whoDecides(p),
 			Start: p.Start, Refuses: p.Refuses}
-		if err := cases.MayStartKind(who, p, p.Starts); err != nil {
-			card.WhyNot = err.Message
+		starters, no := cases.Starters(who, p, p.Starts)
+		if no != nil {
+			card.WhyNot = no.Message
+		}
+		for _, in := range starters {
+			card.Posts = append(card.Posts, in.Active)
 		}
 		card.MayStart = card.WhyNot == ""
 		cards = append(cards, card)
@@ -55,7 +60,10 @@ func whoDecides(p procedure.Procedure) []string {
 
 func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Procedure], error) {
 	p, ok := s.Cases.Procedure(procedure.Kind(in.Kind))
-	if district := access.From(ctx).District; !ok || district != "" && p.District != "" && p.District != district {
+	near := func(in *access.Principal) bool {
+		return in.District == "" || p.District == "" || p.District == in.District
+	}
+	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), near) {
 		return nil, cases.ErrNoProcedure
 	}
 	var err error

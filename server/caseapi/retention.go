@@ -46,7 +46,7 @@ func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply
 	v := RetentionView{Hold: hold}
 	for _, e := range parts {
 		v.Parts = append(v.Parts, RetainedPart{e.Part, e.Part.Title(), s.Periods.Sentence(e, hold != nil, s.Clock.Now()), !e.Erased.IsZero()})
-		v.MayHold = e.Erased.IsZero() && access.From(ctx).Active.Role == procedure.Auditor // the names come last
+		v.MayHold = e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor) // the names come last
 	}
 	return rest.Answer(v), err
 }

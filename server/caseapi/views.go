@@ -17,6 +17,7 @@ type ProcedureCard struct {
 	Start      string         `json:"start,omitempty" doc:"the button that leads to its form"`
 	Refuses    bool           `json:"refuses,omitempty" doc:"with it a community refuses work that is on no list"`
 	WhyNot     string         `json:"why_not,omitempty"`
+	Posts      []record.Post  `json:"posts,omitempty" doc:"of the person that may start it, one for each unit; a case is filed in the first"`
 }
 
 // ListAnswer says whether a piece of work may be asked of a community, by the list in force.

@@ -172,7 +172,7 @@ func (d defined) entry(what string) record.AuditEntry {
 
 func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Reply[DefinitionList], error) {
 	all, err := s.allDefined(ctx)
-	list := DefinitionList{MayEdit: access.From(ctx).Active.Role == procedure.Admin}
+	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin)}
 	for _, d := range all {
 		list.Items = append(list.Items, d.row())
 	}
@@ -195,7 +195,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	}
 	who := access.From(ctx)
 	view := DefinitionView{DefinitionRow: d.row(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
-		MayEdit: who.Active.Role == procedure.Admin, MayConfirm: d.mayConfirm(who) == nil}
+		MayEdit: who.Has(procedure.Admin), MayConfirm: d.mayConfirm(who) == nil}
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
 	}

@@ -227,7 +227,7 @@ func (d defined) mayConfirm(who *access.Principal) error {
 	switch {
 	case d.Proposer == "":
 		return rest.Conflict("definition.unproposed", "没有等待复核的修改。")
-	case d.Proposer == who.User.ID || !slices.Contains(access.Reviewers, who.Active.Role):
+	case d.Proposer == who.User.ID || !who.Has(access.Reviewers...):
 		return procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
 	}
 	return nil

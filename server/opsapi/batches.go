@@ -105,11 +105,11 @@ func (s *Service) batchRemedies(_ context.Context, in *batchRemediesInput) (*res
 
 // batchView is a batch as somebody sees it: whoever watches reads, operators act.
 func batchView(who *access.Principal, b ops.Batch) BatchView {
-	acts := slices.Contains(access.Operators, who.Active.Role)
+	acts := who.Has(access.Operators...)
 	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
 	left := b.Counts.Planned+b.Counts.Sent > 0
 	return BatchView{Batch: b, May: BatchRights{
-		Confirm: b.Second && b.State == ops.BatchDraft && b.Confirmer == "" && b.By != who.User.ID && slices.Contains(access.Confirmers, who.Active.Role),
+		Confirm: b.Second && b.State == ops.BatchDraft && b.Confirmer == "" && b.By != who.User.ID && who.Has(access.Confirmers...),
 		Run:     acts && b.State == ops.BatchDraft && other && left,
 		Stop:    acts && b.State == ops.BatchRunning,
 		Resume:  acts && b.State == ops.BatchStopped && other && left,

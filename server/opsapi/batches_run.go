@@ -195,7 +195,7 @@ func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.Batch
 	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
 		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
 	}
-	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who), "", nil
+	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who.InActivePost()), "", nil
 }
 
 // itemKey returns the idempotency key of a batch item.

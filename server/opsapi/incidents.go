@@ -78,7 +78,7 @@ func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]Inc
 
 // incidentRights: an operator acts, the others read.
 func incidentRights(who *access.Principal, i ops.Incident) IncidentRights {
-	acts, live := slices.Contains(access.Operators, who.Active.Role), i.State != ops.Resolved
+	acts, live := who.Has(access.Operators...), i.State != ops.Resolved
 	return IncidentRights{Acknowledge: acts && i.State == ops.Open, Assign: acts && live, Comment: acts, Resolve: acts && live}
 }
 

@@ -3,7 +3,6 @@ package opsapi
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
@@ -43,7 +42,7 @@ func (s *Service) caseInside(ctx context.Context, in *rest.CasePath) (*rest.Repl
 		inside.Pending[i].Title = ops.ActivityTitle(p.Type)
 	}
 	v := InsideView{Inside: inside}
-	if console := s.Console; console != nil && slices.Contains(access.Operators, access.From(ctx).Active.Role) {
+	if console := s.Console; console != nil && access.From(ctx).Has(access.Operators...) {
 		v.URL = console(inside.Workflow, inside.Run)
 	}
 	return rest.Answer(v), err

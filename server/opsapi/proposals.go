@@ -16,11 +16,19 @@ import (
 	"gongzhi/server/rest"
 )
 
+// asSecond returns a context in which the user acts in the post that may decide a proposal.
+func asSecond(ctx context.Context, p ops.Proposal) context.Context {
+	if p.Incident != "" {
+		return access.Prefer(ctx, access.InRole(access.Confirmers...))
+	}
+	return access.Prefer(ctx, access.InRole(procedure.Separated()...))
+}
+
 // mayConfirm returns why the session's user may not decide a proposal, or nil. A remedy needs one of
 // access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
 // not the affected user.
 func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
-	who := access.From(ctx)
+	who := access.From(asSecond(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
 	if p.Incident != "" {
 		if slices.Contains(access.Confirmers, who.Active.Role) {
@@ -123,6 +131,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+	ctx = asSecond(ctx, p)
 	if p.Incident == "" {
 		return s.confirmWatched(ctx, area, p)
 	}
@@ -171,15 +180,15 @@ func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Princip
 	if who == nil && err == nil {
 		return nil, rest.Conflict("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
 	}
-	return who, err
+	return who.InActivePost(), err
 }
 
 func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest.Done, error) {
-	area, _, err := s.proposalToDecide(ctx, in.ID)
+	area, p, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	_, _, err = s.decideProposal(ctx, area, in, ops.Declined)
+	_, _, err = s.decideProposal(asSecond(ctx, p), area, in, ops.Declined)
 	return &rest.Done{}, err
 }
 

@@ -54,7 +54,7 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 			o.WhyNot = "涉及多件办件，请打开各办件分别退回。"
 		}
 		switch {
-		case !slices.Contains(access.Operators, access.From(ctx).Active.Role):
+		case !access.From(ctx).Has(access.Operators...):
 			o.WhyNot = "只有运行监控岗位可以处置。"
 		case i.State == ops.Resolved:
 			o.WhyNot = "这件事已经解决。"

@@ -68,7 +68,7 @@ type ScoredIndicator struct {
 
 // indicatorQuestion is what a session asks, once it may, with the sheet that applies.
 func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice, units map[string]record.Unit) (indicators.Question, indicators.Sheet, error) {
-	who := access.From(ctx)
+	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
 	if q.Unit == "" {
 		q.Unit = who.Active.Unit
@@ -97,7 +97,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	if err != nil {
 		return nil, err
 	}
-	who, catalog := access.From(ctx), s.Cases.Catalog()
+	who, catalog := access.From(ctx).Prefer(access.InRole(access.Administers.Roles...)), s.Cases.Catalog()
 	v := IndicatorsView{
 		Unit: q.Unit, Name: units[q.Unit].Name, District: q.District, Communities: communitiesOf(units[q.Unit], units),
 		From: q.Period.First.Start().Format(indicators.MonthLayout), To: q.Period.Last().Start().Format(indicators.MonthLayout),

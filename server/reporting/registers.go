@@ -198,7 +198,13 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 
 // registerNames suggests names while a form is filled in: from the district in which the case would be filed.
 func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
-	who := access.From(ctx)
-	names, err := s.Registers.RegisterNames(ctx, who.District, who.Active.Unit, in.Register, in.Text)
-	return rest.Answer(names), err
+	all := []string{}
+	for _, who := range access.From(ctx).InEachPost() {
+		names, err := s.Registers.RegisterNames(ctx, who.District, who.Active.Unit, in.Register, in.Text)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, slices.DeleteFunc(names, func(name string) bool { return slices.Contains(all, name) })...)
+	}
+	return rest.Answer(all), nil
 }

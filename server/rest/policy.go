@@ -9,7 +9,7 @@ type Who string
 const (
 	Public   Who = "public"    // nobody needs to be signed in
 	SignedIn Who = "signed_in" // anybody with an account and at least one post in force
-	InRole   Who = "in_role"   // a session whose active post has one of the policy's roles
+	InRole   Who = "in_role"   // a person with a post that has one of the policy's roles
 )
 
 // Object is the object-level check that a handler must make before it shows or changes something.
@@ -20,7 +20,7 @@ const (
 	NoObject  Object = ""          // no object, or one that every official may see
 	Visible   Object = "visible"   // within the scope of the session
 	Own       Object = "own"       // belongs to the person: drafts, sessions, delegations, commands
-	MayStart  Object = "may_start" // the active post is the procedure's initiator
+	MayStart  Object = "may_start" // one of the person's posts is the procedure's initiator
 	PerAction Object = "action"    // procedure.Snapshot.May decides
 	DemoOnly  Object = "demo_only" // exists in a demonstration only, otherwise 404
 

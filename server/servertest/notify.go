@@ -53,8 +53,14 @@ func (w *World) Chooses(login string, ch notify.Channel) {
 // configured.
 func (w *World) Urged(login, number, source string) {
 	w.T.Helper()
+	w.Tells(procedure.Holder{User: login}, number, source)
+}
+
+// Tells is Urged for any holder.
+func (w *World) Tells(to procedure.Holder, number, source string) {
+	w.T.Helper()
 	require.NoError(w.T, w.Tell(w.T.Context(), []notify.Message{{
-		Source: source, To: procedure.Holder{User: login}, Kind: notify.Urged, At: w.Now, Case: number, Title: "摸底登记", Task: w.TaskID, TaskTitle: "会审", From: "示例-钱二",
+		Source: source, To: to, Kind: notify.Urged, At: w.Now, Case: number, Title: "摸底登记", Task: w.TaskID, TaskTitle: "会审", From: "示例-钱二",
 	}}))
 	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})
 	require.NoError(w.T, err)

@@ -266,8 +266,9 @@ func testFanOutChannels(t *testing.T, b Bundle) {
 		return page, n
 	}
 	page, n := unread()
-	require.Len(t, page.Items, 2)
-	require.Equal(t, 2, n)
+	require.Len(t, page.Items, 1)
+	require.Equal(t, notify.Red, page.Items[0].Kind, "the newest message of a task stands for all")
+	require.Equal(t, 1, n)
 	s.Add(procedure.TaskAnswered, Officer, "", answered(task))
 	AppendAll(t, b, s)
 	page, n = unread()

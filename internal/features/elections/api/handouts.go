@@ -53,7 +53,7 @@ type HandoutInput struct {
 	Station string `json:"station" minLength:"1" maxLength:"30"`
 }
 
-var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请切换到相应的岗位。")
+var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
 
 // atTable is the ballot at whose tables the session hands out papers, and as whom it does.
 func (s *Service) atTable(ctx context.Context, in BallotPath) (f franchise, by procedure.Actor, b count.Ballot, err error) {

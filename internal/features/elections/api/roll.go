@@ -87,11 +87,11 @@ func (s *Service) franchise(ctx context.Context, number string) (f franchise, er
 		return f, nil
 	}
 	f.by, f.may.People = access.Acting(seats, access.Enterers(kind), f.of.Community, units)
-	f.may.People = f.may.People || access.From(ctx).Active.Role == procedure.Auditor
+	f.may.People = f.may.People || access.From(ctx).Has(procedure.Auditor)
 	return f, nil
 }
 
-var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请切换到相应的岗位。")
+var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请交给他们办理。")
 
 // changing reads the roll for whoever may change it.
 func (s *Service) changing(ctx context.Context, number string) (franchise, error) {

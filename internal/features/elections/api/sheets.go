@@ -121,7 +121,7 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 	return v
 }
 
-var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请切换到相应的岗位。")
+var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
 
 // enterCount takes one person's reading of a count sheet.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {

@@ -55,12 +55,14 @@ type TermInput struct {
 
 // enters are the paths below which the session may enter the ends of terms.
 func (s *Service) enters(ctx context.Context) ([]string, error) {
-	who := access.From(ctx)
 	units, err := s.Access.Units(ctx)
-	if err != nil || !slices.Contains(keepTerms.Roles, who.Active.Role) {
-		return nil, err
+	var g record.Grant
+	for _, post := range access.From(ctx).Usable() {
+		if slices.Contains(keepTerms.Roles, post.Role) {
+			g = access.Widen(g, post, "", "", units)
+		}
 	}
-	return access.Widen(record.Grant{}, who.Active, "", "", units).Paths, nil
+	return g.Paths, err
 }
 
 func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[TermList], error) {

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
@@ -18,10 +17,10 @@ type loadedPoll struct {
 	kase  record.Case
 	of    procedure.Procedure
 	poll  ballot.Poll
-	who   procedure.Actor // the session's person in the active post
-	actor procedure.Actor // in which post, and for whom, the person acts
-	mine  bool            // the person organises the vote
-	enter bool            // the person may enter what came in on paper or at the door
+	who   *access.Principal // in the posts that see the case
+	actor procedure.Actor   // in which post, and for whom, the person acts
+	mine  bool              // the person organises the vote
+	enter bool              // the person may enter what came in on paper or at the door
 }
 
 // load reads the poll of a case within the scope of the session. A poll of a case that is not visible does not exist.
@@ -39,8 +38,10 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 	if err != nil {
 		return loadedPoll{}, err
 	}
-	seats := access.From(ctx).Seats(kase.Kind)
-	m.who = seats[0].Actor
+	if m.who, err = h.Access.ForCase(ctx, access.From(ctx), number); err != nil {
+		return loadedPoll{}, err
+	}
+	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.mine = access.Acting(seats, of.Organisers, m.poll.Unit, units); m.mine {
 		m.enter = true
 		return m, nil
@@ -49,7 +50,7 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 	return m, nil
 }
 
-var errOrganiser = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位可以这样做。请切换到该单位的岗位，或联系组织单位。")
+var errOrganiser = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位可以这样做。请联系组织单位。")
 
 // organised reads a poll for whoever organises it.
 func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
@@ -87,7 +88,7 @@ func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, erro
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
 
 // knows reports whether the person may know who is on the roll.
-func (m loadedPoll) knows() bool { return m.enter || slices.Contains(readers, m.who.Role) }
+func (m loadedPoll) knows() bool { return m.enter || m.who.Has(readers...) }
 
 // MaySeePapers returns an error unless the session may read the files attached to a vote's ballots. A photo of a
 // ballot shows the choice, so while results are hidden only its uploader reads it.
@@ -119,7 +120,7 @@ func (m loadedPoll) rights() PollRights {
 		People: m.knows() && !p.Anonymous,
 		Import: m.mine && p.State == ballot.Preparing && !p.Frozen, Letters: m.mine && printable(p),
 		Enter: m.enter && open, Remind: m.mine && open,
-		Resume:     p.Held && m.who.Role == procedure.Admin,
+		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: m.mine && p.State != ballot.Void, Certify: m.mine && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

@@ -25,7 +25,7 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	out := page(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
-		out.Items[i] = blind(sheet, m.who.User, hidden(m.poll))
+		out.Items[i] = blind(sheet, m.who.User.ID, hidden(m.poll))
 	}
 	return rest.Answer(out), nil
 }

@@ -32,5 +32,5 @@ func (h *Handlers) Resume(ctx context.Context, in *resumeInput) (*rest.None, err
 	if err != nil {
 		return nil, err
 	}
-	return nil, h.Store.ResumePoll(ctx, in.Number, in.Body.Reason, m.who, h.Clock.Now())
+	return nil, h.Store.ResumePoll(ctx, in.Number, in.Body.Reason, m.who.Actor(), h.Clock.Now())
 }

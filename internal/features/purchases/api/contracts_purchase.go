@@ -25,8 +25,8 @@ type ContractAwaited struct {
 // awaitedContracts are those of the purchases under way for which the session may register one.
 func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractAwaited], error) {
 	list := []ContractAwaited{}
-	by, may := access.Buyer(access.From(ctx))
-	if !may {
+	who := access.From(ctx)
+	if _, may := access.Buyer(who, ""); !may {
 		return rest.Answer(list), nil
 	}
 	all, err := s.Contracts.Contracts(ctx)
@@ -39,12 +39,12 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 		if !ok {
 			continue
 		}
-		cases, err := s.Reader.Cases(ctx, access.From(ctx).Scope, record.CaseFilter{Kind: kind, Open: &open, Limit: 200})
+		cases, err := s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: &open, Limit: 200})
 		if err != nil {
 			return nil, err
 		}
 		for _, c := range cases.Items {
-			if c.Unit != by.Unit {
+			if by, _ := access.Buyer(who, c.Unit); c.Unit != by.Unit {
 				continue
 			}
 			signed, err := contractor.SignedContract(ctx, c.Number)
@@ -69,7 +69,7 @@ func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.Case
 	if id, err := s.bookOf(ctx, kase.Number); err != nil || id != "" {
 		return &cases.CaseContract{ID: id}, err
 	}
-	if by, may := access.Buyer(access.From(ctx)); !may || by.Unit != kase.Unit || !kase.State.Open() {
+	if by, may := access.Buyer(access.From(ctx), kase.Unit); !may || by.Unit != kase.Unit || !kase.State.Open() {
 		return nil, nil
 	}
 	signed, err := contractor.SignedContract(ctx, kase.Number)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -74,17 +75,28 @@ func (s *Service) write(ctx context.Context, id string, by procedure.Actor, e co
 	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
+// streetOf returns the street that a new contract belongs to, as far as its terms tell: that of its purchase, or of its communities.
+func (s *Service) streetOf(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
+	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
+		return kase.Unit
+	}
+	if len(terms.Communities) > 0 {
+		return units[terms.Communities[0]].Parent
+	}
+	return ""
+}
+
 // registerContract begins the book of a contract.
 func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
-	by, may := access.Buyer(access.From(ctx))
-	if !may {
-		return nil, errNotBuying
-	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
 	terms := in.Body
+	by, may := access.Buyer(access.From(ctx), s.streetOf(ctx, terms, units))
+	if !may {
+		return nil, errNotBuying
+	}
 	terms.Unit = by.Unit
 	if units[by.Unit].Disabled {
 		return nil, rest.Invalid(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)

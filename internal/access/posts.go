@@ -1,0 +1,137 @@
+package access
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A person works in all posts at once, but the right of one post must not apply to what only another post sees. So a request that needs
+// a right first narrows the principal to the usable posts: those with a role of the route's policy, and those that see the case.
+
+// assignment is a post with its place in the tree and what it sees by itself.
+type assignment struct {
+	post           record.Post
+	district, area string
+	disabled       bool
+	scope          record.Scope
+}
+
+// using returns a copy of the principal with the given usable posts. The first becomes the active one.
+func (p *Principal) using(usable []assignment) *Principal {
+	q, first := *p, usable[0]
+	q.usable, q.Active, q.District, q.Area, q.Disabled = usable, first.post, first.district, first.area, first.disabled
+	return &q
+}
+
+// Usable returns the posts whose rights apply to the request, the active one first.
+func (p *Principal) Usable() []record.Post {
+	posts := []record.Post{p.Active}
+	for _, a := range p.usable {
+		if a.post.ID != p.Active.ID {
+			posts = append(posts, a.post)
+		}
+	}
+	return posts
+}
+
+// InRole matches the posts that have one of the roles.
+func InRole(roles ...procedure.Role) func(record.Post) bool {
+	return func(p record.Post) bool { return slices.Contains(roles, p.Role) }
+}
+
+// Has reports whether a usable post has one of the roles. It says nothing about where: before it guards data, the principal must be
+// narrowed by a policy with roles or by Directory.ForCase.
+func (p *Principal) Has(roles ...procedure.Role) bool {
+	return slices.ContainsFunc(p.Usable(), InRole(roles...))
+}
+
+// Prefer returns the principal with the first usable post that matches as the active one, or unchanged if none does.
+func (p *Principal) Prefer(match func(record.Post) bool) *Principal {
+	i := slices.IndexFunc(p.usable, func(a assignment) bool { return match(a.post) })
+	if i <= 0 {
+		return p
+	}
+	return p.using(slices.Concat(p.usable[i:i+1], p.usable[:i], p.usable[i+1:]))
+}
+
+// InEachPost returns the principal once for each usable post, with that post as the active one.
+func (p *Principal) InEachPost() []*Principal {
+	var all []*Principal
+	for _, post := range p.Usable() {
+		all = append(all, p.Prefer(PostID(post.ID)))
+	}
+	return all
+}
+
+// InActivePost returns the principal without the rights and the scope of its other posts. It keeps nil.
+func (p *Principal) InActivePost() *Principal {
+	if p == nil {
+		return nil
+	}
+	return p.only(func(a assignment) bool { return a.post.ID == p.Active.ID })
+}
+
+// only narrows the usable posts to those that match, and the scope to what these posts see. It changes nothing if all match, or none.
+func (p *Principal) only(match func(assignment) bool) *Principal {
+	usable := slices.DeleteFunc(slices.Clone(p.usable), func(a assignment) bool { return !match(a) })
+	if len(usable) == 0 || len(usable) == len(p.usable) {
+		return p
+	}
+	q := p.using(usable)
+	q.Scope = nil
+	for _, a := range usable {
+		q.Scope = append(q.Scope, a.scope...)
+	}
+	return q
+}
+
+// ForCase narrows the usable posts to those that see a case. The scope stays. Where none does, the person sees the case by name or as a
+// deputy, if at all, and keeps the post with the fewest rights.
+func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
+	if len(p.usable) < 2 || p.kase.Number == number {
+		return p, nil
+	}
+	var usable []assignment
+	var kase record.Case
+	for _, a := range p.usable {
+		seen, err := dir.Reader.Case(ctx, a.scope, number)
+		switch {
+		case err == nil:
+			usable, kase = append(usable, a), seen
+		case procedure.AsError(err) == nil:
+			return nil, err
+		}
+	}
+	if len(usable) == 0 {
+		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int { return rank(a.post.Role) - rank(b.post.Role) }))
+	}
+	q := p.using(usable)
+	q.kase = kase
+	return q, nil
+}
+
+// rank orders roles by how much they may do in other people's cases.
+func rank(r procedure.Role) int {
+	switch {
+	case slices.Contains(DistrictRoles, r):
+		return 2
+	case r.Level() != procedure.Community:
+		return 1
+	}
+	return 0
+}
+
+// RoleNames returns the titles of the person's posts, for a refusal.
+func (p *Principal) RoleNames() string {
+	var names []string
+	for _, post := range append([]record.Post{p.Active}, p.Posts...) {
+		if name := post.Role.Title(); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, "、")
+}

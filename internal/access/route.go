@@ -1,0 +1,53 @@
+package access
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ForRoute chooses the posts in which an admitted principal calls a route. number and district are the parameters of its path, or empty.
+func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p rest.Policy, number, district string) (*Principal, error) {
+	if p.Who == rest.Public || len(who.usable) < 2 {
+		return who, nil
+	}
+	if p.Who == rest.InRole {
+		who = who.only(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
+	}
+	if i := slices.IndexFunc(who.usable, func(a assignment) bool { return district != "" && a.district == district }); i >= 0 {
+		who = who.Prefer(PostID(who.usable[i].post.ID))
+	}
+	if number != "" {
+		var err error
+		if who, err = dir.ForCase(ctx, who, number); err != nil {
+			return nil, err
+		}
+	} else if area := who.Area; p.Who == rest.InRole { // such a route works on one area
+		who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
+	}
+	for _, roles := range dir.rolesFor(p.Object, who.kase.Kind) {
+		if who.Has(roles...) {
+			return who.Prefer(InRole(roles...)), nil
+		}
+	}
+	return who, nil
+}
+
+// rolesFor returns the roles that pass an object rule, those with more rights first. The handler makes the check; the guard only
+// chooses the post that the audit log names.
+func (dir *Directory) rolesFor(rule rest.Object, kind procedure.Kind) [][]procedure.Role {
+	switch rule {
+	case rest.Buys, rest.OpensOffers:
+		return [][]procedure.Role{Buyers, {procedure.Auditor, procedure.Supervision}}
+	case rest.Organises, rest.Enters, rest.PollPeople:
+		for _, p := range dir.Catalog() {
+			if p.Kind == kind {
+				return [][]procedure.Role{p.Organisers, {procedure.StreetOffice}, p.Witnesses, {procedure.Auditor}}
+			}
+		}
+	}
+	return nil
+}

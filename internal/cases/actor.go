@@ -1,0 +1,63 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file chooses the post in which a person with several posts acts.
+
+// actor returns who performs a command: its own actor, or the person in another usable post if the command is forbidden to that one only.
+func (m Loaded) actor(c procedure.Command) procedure.Actor {
+	first := c.Actor
+	posts := m.who.InEachPost()
+	if len(posts) == 1 && first.For == "" {
+		return first
+	}
+	permitted := func(by procedure.Actor) bool {
+		c.Actor = by
+		no := m.snapshot.May(c)
+		return no == nil || no.Kind != procedure.Forbidden
+	}
+	if permitted(first) {
+		return first
+	}
+	for _, who := range posts {
+		if permitted(who.Actor()) {
+			return who.Actor()
+		}
+	}
+	return first
+}
+
+// actingAs returns a context whose principal has the actor's post as the active one.
+func (m Loaded) actingAs(ctx context.Context, by procedure.Actor) context.Context {
+	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role }))
+}
+
+// Starters returns the principal in each post that may start a procedure, the active post first. If there is none, it returns why.
+// posts reports which roles may.
+func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) ([]*access.Principal, *procedure.Error) {
+	var starters []*access.Principal
+	why := ErrNoProcedure
+	for _, in := range who.InEachPost() {
+		if p.District != "" && in.District != "" && p.District != in.District {
+			continue
+		}
+		sameUnit := func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }
+		switch no := MayStartKind(in, p, posts); {
+		case no == nil && !slices.ContainsFunc(starters, sameUnit):
+			starters = append(starters, in)
+		case no != nil && (why == ErrNoProcedure || posts(in.Active.Role)):
+			why = no
+		}
+	}
+	if len(starters) == 0 {
+		return nil, why
+	}
+	return starters, nil
+}

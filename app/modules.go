@@ -94,6 +94,7 @@ func (c *services) assemble(list []feature) error {
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock}).Module(),
 		admin.New(admin.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Clock: c.clock, Logger: c.log,
+			Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		messages,
 		c.ops.Module(),

@@ -102,6 +102,11 @@ type Actor struct {
 	Role    Role   `json:"role,omitempty"` // post acted in
 	For     string `json:"for,omitempty"`  // the user represented (代理)
 	ForName string `json:"for_name,omitempty"`
+	// Post is the title of the custom post that carries Role, such as 副主任; empty for a built-in post.
+	Post string `json:"post,omitempty"`
+	// Preparer is the user who prepared the filing or answer that User has submitted (代拟).
+	Preparer     string `json:"preparer,omitempty"`
+	PreparerName string `json:"preparer_name,omitempty"`
 }
 
 // The system's own actors.
@@ -120,12 +125,21 @@ func ResidentOf(unit string) Actor {
 // System reports whether the actor is the system rather than a person.
 func (a Actor) System() bool { return a.User == "" }
 
-// Title returns the actor's display name: «李某 代 王某».
+// Title returns the actor's display name: «李某 代 王某», «李某（副主任，赵某 代拟）».
 func (a Actor) Title() string {
+	name := a.Name
 	if a.For != "" {
-		return a.Name + " 代 " + a.ForName
+		name += " 代 " + a.ForName
 	}
-	return a.Name
+	switch {
+	case a.Post != "" && a.Preparer != "":
+		return name + "（" + a.Post + "，" + a.PreparerName + " 代拟）"
+	case a.Post != "":
+		return name + "（" + a.Post + "）"
+	case a.Preparer != "":
+		return name + "（" + a.PreparerName + " 代拟）"
+	}
+	return name
 }
 
 // Holder is a task's assignee: a post in a unit, or one named person.

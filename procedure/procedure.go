@@ -55,6 +55,8 @@ type Procedure struct {
 	Also []Role `json:"also,omitempty"`
 	// Within are further posts in whose name another case may open it: a street has the Party organisations of its communities elect.
 	Within []Role `json:"-"`
+	// Children are the procedures of the cases that it opens for each community. Its check of vacant posts includes theirs.
+	Children []Kind `json:"-"`
 	// ExOfficio are the posts that file it as a duty and apply for nothing: a street deploys an election. They recuse themselves from no stage.
 	ExOfficio []Role `json:"-"`
 	// Child: nobody starts it by hand, another case opens it.

@@ -28,6 +28,14 @@ const (
 	Auditor           Role = "auditor"            // 审计
 )
 
+// The roles that no stage is assigned to. They can be held in a unit of any level.
+const (
+	Assistant      Role = "assistant"       // 代拟: prepares filings and answers, which a colleague of the unit submits
+	UnitReader     Role = "unit.reader"     // 本单位查阅: reads the cases and reports of the unit and those below it
+	DistrictReader Role = "district.reader" // 全区查阅: reads the cases and reports of the district
+	Member         Role = "member"          // the role of a custom post without duties: it has only the tasks given to the person by name
+)
+
 // Resident is the role of a resident, who holds no post: see ResidentOf.
 const Resident Role = "resident"
 
@@ -39,6 +47,7 @@ var roleTitles = map[Role]string{
 	PartySecretary: "社区党组织书记", OwnersCommittee: "业委会主任", Witness: "居务监督委员会主任", ElectionCommittee: "选举委员会主任",
 	GridWorker: "网格员", StreetParty: "街道党建办", Organisation: "区委组织部", Hotline: "区城运中心", Resident: "居民", Supplier: "供应商",
 	Operator: "运行监控", Admin: "系统管理", Auditor: "审计",
+	Assistant: "代拟", UnitReader: "本单位查阅", DistrictReader: "全区查阅", Member: "工作人员",
 }
 
 // Separated returns the posts of which nobody may hold two (三员分立): system administrator, security officer and auditor. 运行监控 is the security
@@ -53,7 +62,13 @@ func (r Role) Title() string {
 	return string(r)
 }
 
-// Roles lists every role there is.
+// Duties lists the roles that an administrator can give: Roles, and those that prepare or read.
+func Duties() []Role { return append(Roles(), Assistant, UnitReader, DistrictReader) }
+
+// ReadOnly reports whether a role reads cases and never acts on them.
+func (r Role) ReadOnly() bool { return r == UnitReader || r == DistrictReader }
+
+// Roles lists the roles to which a stage, a task or a policy can be assigned.
 func Roles() []Role {
 	return []Role{DepartmentClerk, DepartmentHead, AdmissionOffice, AdmissionMember, JointMeeting, Supervision,
 		GovernmentOffice, StreetOffice, StreetHead, StreetCounsel, PurchaseReview, PurchaseOffice, CommunityDirector, PartySecretary, OwnersCommittee,

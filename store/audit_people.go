@@ -105,6 +105,12 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 		d.Thing, d.Name = who.ID, who.Name
 	}
 	post := unit.Name + "·" + procedure.Role(now.Role).Title()
+	if now.Custom != "" {
+		post = unit.Name + "·" + now.RoleName
+		if old.ID == "" && now.Role != string(procedure.Member) {
+			post += "（职责：" + procedure.Role(now.Role).Title() + "）"
+		}
+	}
 	if old.ID == "" {
 		d.Changes = differing(nil, "岗位", "", post)
 	} else {

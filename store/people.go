@@ -60,6 +60,7 @@ type postRow struct {
 	Unit     string
 	Role     string
 	RoleName string
+	Custom   string
 	FromDay  string
 	ToDay    string
 	UnitName string `gorm:"->"` // joined when read
@@ -70,7 +71,7 @@ func (postRow) TableName() string { return "posts" }
 
 func (r postRow) post() (record.Post, error) {
 	p := record.Post{
-		ID: r.ID, Unit: r.Unit, UnitName: r.UnitName, Role: procedure.Role(r.Role), RoleName: r.RoleName,
+		ID: r.ID, Unit: r.Unit, UnitName: r.UnitName, Role: procedure.Role(r.Role), RoleName: r.RoleName, Custom: r.Custom,
 		From: r.FromDay, To: r.ToDay,
 	}
 	if r.UserID != nil {

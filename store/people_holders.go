@@ -19,15 +19,17 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if err != nil || len(units) == 0 {
 		return nil, err
 	}
-	var roleName string
-	err = r.db.Read(ctx).Table("posts").Select("role_name").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).
-		Scan(&roleName).Error
+	var named postRow
+	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the name of the post: %w", err)
 	}
+	if named.Custom != "" { // a task goes to the duty, whatever its holders are called
+		named.RoleName = q.Seat.Role.Title()
+	}
 	holders := make([]procedure.Holder, len(units))
 	for i, u := range units {
-		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: roleName}
+		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
 	}
 	return holders, nil
 }

@@ -27,7 +27,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
 	}
-	row := postRow{ID: newID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, FromDay: p.From, ToDay: p.To}
+	row := postRow{ID: newID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, Custom: p.Custom, FromDay: p.From, ToDay: p.To}
 	if p.User != "" {
 		row.UserID = &p.User
 		if err := mustExist(tx, &userRow{}, "id", p.User, CodeUser, "账号"); err != nil {
@@ -35,6 +35,9 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		}
 	}
 	if err := mustExist(tx, &unitRow{}, "code", p.Unit, CodeUnit, "单位"); err != nil {
+		return err
+	}
+	if err := checkCustomDuty(tx, p); err != nil {
 		return err
 	}
 	var old postRow
@@ -90,7 +93,7 @@ func checkTerm(from, to string) error {
 	return nil
 }
 
-// EndPost makes day the last day of a post.
+// EndPost makes day the last day of a post. All duties of an appointment to a custom post end together.
 func (s *Store) EndPost(ctx context.Context, id, day string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
 }
@@ -113,7 +116,14 @@ func endPost(tx *gorm.DB, id, day string) error {
 	}
 	now := old
 	now.ToDay = day
-	if err := tx.Model(&postRow{}).Where("id = ?", id).Update("to_day", day).Error; err != nil {
+	rows := tx.Model(&postRow{}).Where("id = ?", id)
+	if old.Custom != "" {
+		if old.ToDay == day {
+			return nil
+		}
+		rows = tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?", old.Custom, old.UserID, old.Unit, old.ToDay)
+	}
+	if err := rows.Update("to_day", day).Error; err != nil {
 		return fmt.Errorf("end the post: %w", err)
 	}
 	next := last.AddDays(1).String()
@@ -160,4 +170,4 @@ func (r *Reader) PostsOf(ctx context.Context, user, day string) ([]record.Post, 
 	return r.posts(valid(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
 }
 
-const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.from_day, posts.to_day`
+const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.custom, posts.from_day, posts.to_day`

@@ -23,6 +23,11 @@ func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
 				return err
 			}
 		}
+		for _, custom := range c.Custom {
+			if err := addCustomPost(tx, custom); err != nil {
+				return err
+			}
+		}
 		for _, u := range c.Users {
 			if err := s.createUser(tx, u, c.Hashes[u.ID]); err != nil {
 				return err
@@ -30,7 +35,7 @@ func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
 		}
 		for _, p := range c.Posts {
 			var has int64
-			err := tx.Model(&postRow{}).Where("user_id = ? AND unit = ? AND role = ? AND from_day <= ?", p.User, p.Unit, string(p.Role), p.From).
+			err := tx.Model(&postRow{}).Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?", p.User, p.Unit, string(p.Role), p.Custom, p.From).
 				Where("to_day = '' OR (? <> '' AND to_day >= ?)", p.To, p.To).Count(&has).Error
 			if err != nil {
 				return fmt.Errorf("look for the post: %w", err)

@@ -71,10 +71,11 @@ type Seat struct {
 	Actor procedure.Actor
 }
 
-// Follows reports whether a role takes part in the votes or elections of a board: it starts them, enters ballots, or
-// sees the whole district.
+// Follows reports whether a role takes part in the votes or elections of a board: it starts them, enters ballots, leads
+// a street, or reads a unit or the whole district.
 func (dir *Directory) Follows(role procedure.Role, board string) bool {
-	return slices.Contains(DistrictRoles, role) || slices.ContainsFunc(dir.Catalog(), func(p procedure.Procedure) bool {
+	reads := slices.Contains(DistrictRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader
+	return reads || slices.ContainsFunc(dir.Catalog(), func(p procedure.Procedure) bool {
 		return p.Board == board && (p.Starts(role) || slices.Contains(Enterers(p), role))
 	})
 }

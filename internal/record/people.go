@@ -14,6 +14,7 @@ type Post struct {
 	UnitName string         `json:"unit_name"`
 	Role     procedure.Role `json:"role"`
 	RoleName string         `json:"role_name"`
+	Custom   string         `json:"custom,omitempty" doc:"the custom post of which this is one duty; role_name is its title"`
 	From     string         `json:"from"`         // civil day
 	To       string         `json:"to,omitempty"` // civil day, inclusive; empty: open
 	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`

@@ -5,6 +5,7 @@ type Staffing struct {
 	Units  []Unit            // new ones, parents first
 	Users  []User            // new ones
 	Hashes map[string]string // of their passwords, by login
+	Custom []CustomPost      // new ones
 	Posts  []Post            // new ones
 	Ends   map[string]string // the last days of posts, by their ids
 }

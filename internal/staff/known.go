@@ -8,15 +8,17 @@ import (
 
 // Known holds the existing units and users against which an import is checked.
 type Known struct {
-	Units map[string]record.Unit // all, by code
-	Users map[string]record.User // all, by login, with their posts
-	Area  string                 // path of the units that the administrator governs
-	Own   map[string]bool        // the logins that he governs
-	Today string
+	Units  map[string]record.Unit // all, by code
+	Users  map[string]record.User // all, by login, with their posts
+	Custom []record.CustomPost    // all
+	Area   string                 // path of the units that the administrator governs
+	Own    map[string]bool        // the logins that he governs
+	Today  string
 }
 
 // Directory lists units and users.
 type Directory interface {
+	CustomPosts(context.Context) ([]record.CustomPost, error)
 	Units(context.Context) ([]record.Unit, error)
 	Users(context.Context, record.UserFilter) ([]record.User, error)
 }
@@ -30,6 +32,9 @@ func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
 	}
 	for _, u := range units {
 		k.Units[u.Code] = u
+	}
+	if k.Custom, err = d.CustomPosts(ctx); err != nil {
+		return k, err
 	}
 	for _, area := range []string{"", k.Area} {
 		for f := (record.UserFilter{Area: area, Day: k.Today, Limit: 5000}); ; {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
+	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 )
 
@@ -28,7 +29,9 @@ type StaffFault struct {
 // Report is what importing a table would add.
 type Report struct {
 	record.Staffing
-	Same      int // posts that are there already
+	Added     int          // appointments: one to a custom post may have several rows in Posts
+	Misplaced []StaffFault // posts in units where no procedure looks for them; they do not prevent the import
+	Same      int          // posts that are there already
 	Bad       []StaffFault
 	Unused    []string
 	Notes     []table.Note
@@ -36,10 +39,17 @@ type Report struct {
 }
 
 type reader struct {
-	known  Known
-	heads  []string
-	byName map[string][]record.Unit // those that are governed
+	known    Known
+	heads    []string
+	byName   map[string][]record.Unit // those that are governed
+	meanings map[string]string        // the answers about unknown titles, by title
 	Report
+}
+
+// placedRow is a row with the unit that it names.
+type placedRow struct {
+	table.Row
+	unit record.Unit
 }
 
 // Read parses and validates a file. answers resolve the questions of an earlier
@@ -55,13 +65,22 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		r.heads = append(r.heads, c.Head)
 	}
 	t.CopyDown(t.Rows, r.heads)
-	r.Unused, r.Notes, r.Questions = t.Unused, t.Notes, t.Questions
+	r.Unused, r.Notes = t.Unused, t.Notes
 	rows := slices.DeleteFunc(t.Rows, r.unfit)
 	r.addUnits(rows)
+	var placed []placedRow
 	for _, row := range rows {
-		if unit, found := r.unit(row); found {
-			r.person(row, unit)
+		if len(placed) > 0 && !r.askNamesake(row, placed[len(placed)-1], &t.Interview) {
+			continue
 		}
+		if unit, found := r.unit(row); found {
+			placed = append(placed, placedRow{row, unit})
+		}
+	}
+	r.askTitles(placed, &t.Interview)
+	r.Questions = t.Questions
+	for _, row := range placed {
+		r.person(row.Row, row.unit)
 	}
 	slices.SortStableFunc(r.Bad, func(a, b StaffFault) int { return cmp.Or(cmp.Compare(a.Sheet, b.Sheet), cmp.Compare(a.Row, b.Row)) })
 	return r.Report, nil
@@ -130,22 +149,25 @@ func (r *reader) posts(row table.Row, unit record.Unit, u record.User, titles []
 		r.fault(row, postTo, "早于任职日期，或者已经过去")
 	}
 	for _, title := range titles {
-		i := slices.IndexFunc(procedure.Roles(), func(role procedure.Role) bool { return identity.SameName(role.Title(), title) })
-		if i < 0 {
-			r.fault(row, postRoles, "没有「%s」这种岗位，请照模板里列出的写", table.Shorten(title))
-			continue
-		}
-		role := procedure.Roles()[i]
+		rows, why := r.appointment(title, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to})
 		switch {
+		case why != "":
+			r.fault(row, postRoles, "%s", why)
+		case len(rows) == 0:
 		case slices.ContainsFunc(u.Posts, func(p record.Post) bool {
-			return p.Unit == unit.Code && p.Role == role && (p.To == "" || p.To >= max(from, r.known.Today))
+			return p.Unit == unit.Code && p.Role == rows[0].Role && p.Custom == rows[0].Custom && (p.To == "" || p.To >= max(from, r.known.Today))
 		}):
 			r.Same++
-		case slices.Contains(procedure.Separated(), role):
-			r.fault(row, postRoles, "%s要在账号里单独任命，由另一人复核", role.Title())
+		case slices.Contains(procedure.Separated(), rows[0].Role):
+			r.fault(row, postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
 		default:
-			p := record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, Role: role, RoleName: role.Title(), From: from, To: to}
-			r.Posts, u.Posts = append(r.Posts, p), append(slices.Clip(u.Posts), p)
+			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
+			r.Added++
+			for _, p := range rows {
+				if why := vacancy.Misplaced(p.Role, unit); why != "" {
+					r.Misplaced = append(r.Misplaced, StaffFault{row.Sheet, row.Number, r.heads[postRoles], table.Shorten(title), why})
+				}
+			}
 		}
 	}
 	r.known.Users[u.ID] = u

@@ -3,7 +3,8 @@
 package staff
 
 import (
-	"slices"
+	"strings"
+	"unicode/utf16"
 
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
@@ -44,12 +45,18 @@ var levels = map[string]procedure.Level{
 	"街道": procedure.Street, "镇": procedure.Street, "社区": procedure.Community,
 }
 
-// Template returns the empty table to fill in.
-func Template() ([]byte, error) {
+// maxDropList is how many characters a drop-down list of a spreadsheet holds.
+const maxDropList = 255
+
+// Template returns the empty table to fill in. It lists the built-in posts and the given custom ones; any other title may be typed.
+func Template(custom ...string) ([]byte, error) {
 	var roles []string
-	for _, r := range procedure.Roles() {
-		if !slices.Contains(procedure.Separated(), r) {
-			roles = append(roles, r.Title())
+	for _, r := range CustomDuties() {
+		roles = append(roles, r.Title())
+	}
+	for _, title := range custom {
+		if longer := append(roles, title); len(utf16.Encode([]rune(strings.Join(longer, ",")))) <= maxDropList {
+			roles = longer
 		}
 	}
 	return table.Template(spec(), []table.Guide{
@@ -59,7 +66,7 @@ func Template() ([]byte, error) {
 		{Head: "上级单位", Note: "新单位要写：名称或者代码，可以是这张表里的新单位。", Example: "梧桐里街道"},
 		{Head: "姓名", Note: "已有账号的，要和账号上的一样。", Example: "示例-林杏"},
 		{Head: "账号", Note: "小写字母、数字、点和短横。初始密码由系统生成。", Example: "sq0104.lin"},
-		{Head: "岗位", Choices: roles, Note: "一人几个岗位的，分几行写。系统管理、运行监控、审计不能导入。", Example: "社区主任"},
+		{Head: "岗位", Choices: roles, Note: "一人几个岗位的，分几行写。列出的以外的岗位照实写，导入时会问它承担什么职责。系统管理、运行监控、审计不能导入。", Example: "社区主任"},
 		{Head: "任职日期", Note: "不写就是今天。", Example: "2026-09-01"},
 		{Head: "任期至", Note: "不写就是长期。", Example: "2031-08-31"},
 	}, "xlsx")

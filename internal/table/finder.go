@@ -35,7 +35,7 @@ func (f *finder) find(sheets []sheet) error {
 		}
 		if at := f.headings(s); at != nil {
 			all = append(all, at)
-		} else if len(sheets) > 1 {
+		} else if len(sheets) > 1 && s.name != helpSheet { // the instructions of a template are no table
 			f.note(s.name, 0, "没有表头，没有读")
 		}
 	}

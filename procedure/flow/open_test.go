@@ -96,9 +96,9 @@ func TestATitleBecomesItsCode(t *testing.T) {
 
 func TestWarnings(t *testing.T) {
 	t.Parallel()
-	director := []procedure.Role{procedure.CommunityDirector, procedure.GridWorker}
-	staff := Staffing{procedure.Street: {{procedure.StreetOffice}},
-		procedure.Community: {append(director, procedure.OwnersCommittee), director, director[:1]}}
+	staff := func(s procedure.Seat) (all, vacant int) {
+		return 3, map[procedure.Role]int{procedure.OwnersCommittee: 2, procedure.GridWorker: 1}[s.Role]
+	}
 	lapsing := func(d *Definition) {
 		d.Clocks = []Clock{{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"}}
 	}

@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Staffing lists, by level, the posts held in each active unit of a district.
-type Staffing map[procedure.Level][][]procedure.Role
+// Staffing counts the units of a district in which a seat is looked up, and those among them where it is vacant.
+type Staffing func(procedure.Seat) (all, vacant int)
 
 // Warnings returns likely mistakes in a valid definition. They do not block its publication.
 func (d *Definition) Warnings(staff Staffing) []Flaw {
@@ -60,16 +60,7 @@ func (c *checker) rarePost(w Who, staff Staffing) {
 	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
 		return
 	}
-	all, lacking := 0, 0
-	for _, posts := range staff[w.Role.Level()] {
-		files := c.d.Public || slices.ContainsFunc(posts, func(r procedure.Role) bool { return slices.Contains(c.d.Starts, r) })
-		if procedure.Where(w.At) == procedure.AtInitiator && !files {
-			continue
-		}
-		if all++; !slices.Contains(posts, w.Role) {
-			lacking++
-		}
-	}
+	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all {
 		c.warn("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, w.Role.Title())
 	}

@@ -10,8 +10,10 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
 	"gongzhi/server/auth"
 )
 
@@ -24,6 +26,8 @@ type Deps struct {
 	People    People
 	Audit     AuditLog
 	Proposals Proposals
+	Channels  []notify.Channel // the external notification channels that are configured; may be empty
+	PublicURL string           // may be empty
 	Clock     clock.Clock
 	Logger    *slog.Logger
 }
@@ -48,8 +52,12 @@ type Reader interface {
 	// Calendar returns the calendar of a version; the empty version is the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	CustomPosts(ctx context.Context) ([]record.CustomPost, error)
 	// FindPeople searches for users who can be given a task, and returns how many more match.
 	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
+	// Lists returns the versions of a district's list without their items, newest first.
+	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
+	vacancy.Posts
 	Post(ctx context.Context, id string) (record.Post, error)
 	// RunningDeadlines returns the running deadlines of the open cases in a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
@@ -64,9 +72,11 @@ type Reader interface {
 // People writes accounts, posts, units and calendars. The caller supplies the IDs of posts.
 type People interface {
 	AddUnit(ctx context.Context, u record.Unit) error
+	ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error
 	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
 	ChangeUser(ctx context.Context, id string, c record.UserChange) error
 	CreateUser(ctx context.Context, u record.User, passwordHash string) error
+	DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error
 	EndPost(ctx context.Context, id, lastDay string) error
 	SaveCalendarYear(ctx context.Context, table calendar.YearTable) error
 	SavePost(ctx context.Context, p record.Post) error

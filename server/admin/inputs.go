@@ -46,11 +46,12 @@ type userChangeInput struct {
 
 // NewPost is the body that gives a user a post for a term.
 type NewPost struct {
-	User string         `json:"user" minLength:"1" maxLength:"64"`
-	Unit string         `json:"unit" minLength:"1" maxLength:"32"`
-	Role procedure.Role `json:"role" minLength:"1" maxLength:"64"`
-	From string         `json:"from" format:"date"`
-	To   string         `json:"to,omitempty" format:"date"`
+	User   string         `json:"user" minLength:"1" maxLength:"64"`
+	Unit   string         `json:"unit" minLength:"1" maxLength:"32"`
+	Role   procedure.Role `json:"role,omitempty" maxLength:"64" doc:"a built-in post; either this or custom"`
+	Custom string         `json:"custom,omitempty" maxLength:"64" doc:"the id of a custom post; the response is the row of its first duty"`
+	From   string         `json:"from" format:"date"`
+	To     string         `json:"to,omitempty" format:"date"`
 }
 
 // NewUnit is the body that adds a unit to the tree.

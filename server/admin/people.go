@@ -163,7 +163,10 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 }
 
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
-	if !slices.Contains(procedure.Roles(), in.Body.Role) {
+	if (in.Body.Role == "") == (in.Body.Custom == "") {
+		return nil, rest.Invalid("post.role", "请选择一个岗位：内置的，或者自设的。")
+	}
+	if in.Body.Custom == "" && !slices.Contains(procedure.Duties(), in.Body.Role) {
 		return nil, rest.Invalid("post.role", "没有「%s」这种岗位。", in.Body.Role)
 	}
 	if in.Body.To != "" && in.Body.To < in.Body.From {
@@ -186,6 +189,9 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	p := record.Post{
 		ID: rest.NewID(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
+	}
+	if in.Body.Custom != "" {
+		return s.appointToCustomPost(ctx, in.Body.Custom, unit, p)
 	}
 	if waits, err := s.needsApproval(ctx, p); err != nil || waits {
 		if err == nil {

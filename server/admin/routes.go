@@ -32,7 +32,16 @@ func (s *Service) routes() []rest.Route {
 			Described("系统管理、运行监控、审计在本区都任命过以后，再任命其中一个要第二个人复核：waits 为真，出现在待复核的事项里。" +
 				"一个人不能同时担任两个，409 post.apart。"),
 		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
-			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。"),
+			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。"),
+		rest.Get("/post-types", "postTypes", access.Administers, "内置岗位和自设岗位", rest.Bind(s.postTypes)),
+		rest.Post("/post-types", "createCustomPost", access.Administers, "新设岗位", rest.Once(s.createCustomPost)).
+			Described("系统管理、运行监控、审计不能作为职责，422 custom_post.separated。"),
+		rest.Put("/post-types/{id}", "changeCustomPost", access.Administers, "修改自设岗位", rest.Once(s.changeCustomPost)).
+			Described("对在任的人马上生效。要去掉的职责还有待办的，409 custom_post.open_tasks。"),
+		rest.Delete("/post-types/{id}", "deleteCustomPost", access.Administers, "删除自设岗位", rest.Once(s.deleteCustomPost)).
+			Described("在任的人随之免去。还有待办的，409 custom_post.open_tasks。"),
+		rest.Get("/setup", "setup", access.Administers, "启用检查", rest.Bind(s.setup)).
+			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
 
 		rest.Get("/officers", "officers", rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}, "三员分立的情况", rest.Bind(s.officers)).
 			Described("notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。"),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -12,20 +13,31 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/table"
+	"gongzhi/internal/vacancy"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
 
 // StaffReport is what a spreadsheet of units, people and posts would add.
 type StaffReport struct {
-	Units       []record.Unit      `json:"units"`
-	People      []StaffPerson      `json:"people" doc:"who gets a post"`
-	Same        int                `json:"same" doc:"posts that are there already"`
-	Bad         []staff.StaffFault `json:"bad" doc:"what must be mended first, at most 500"`
-	Unused      []string           `json:"unused" doc:"headings of which nothing is taken"`
-	Notes       []table.Note       `json:"notes"`
-	Questions   []table.Question   `json:"questions"`
-	Fingerprint string             `json:"fingerprint" doc:"of what would be added; the import names it"`
+	Units       []record.Unit       `json:"units"`
+	People      []StaffPerson       `json:"people" doc:"who gets a post"`
+	Custom      []record.CustomPost `json:"custom" doc:"new custom posts, from the answers about unknown titles"`
+	Added       int                 `json:"added" doc:"appointments; one to a custom post is listed once for each of its duties"`
+	Misplaced   []staff.StaffFault  `json:"misplaced" doc:"posts in units where no procedure looks for them, at most 500; they can be imported"`
+	Vacancies   []DistrictVacancies `json:"vacancies" doc:"posts that procedures need and that would still be vacant"`
+	Same        int                 `json:"same" doc:"posts that are there already"`
+	Bad         []staff.StaffFault  `json:"bad" doc:"what must be mended first, at most 500"`
+	Unused      []string            `json:"unused" doc:"headings of which nothing is taken"`
+	Notes       []table.Note        `json:"notes"`
+	Questions   []table.Question    `json:"questions"`
+	Fingerprint string              `json:"fingerprint" doc:"of what would be added; the import names it"`
+}
+
+// DistrictVacancies are the vacant posts of one district.
+type DistrictVacancies struct {
+	District string             `json:"district" doc:"its name"`
+	Needs    []vacancy.PostNeed `json:"needs"`
 }
 
 // StaffPerson is a user with the posts that the import adds.
@@ -45,8 +57,16 @@ type staffInput struct {
 	}]
 }
 
-func (s *Service) staffTable(context.Context, *rest.None) (*rest.Stream, error) {
-	content, err := staff.Template()
+func (s *Service) staffTable(ctx context.Context, _ *rest.None) (*rest.Stream, error) {
+	custom, err := s.customPosts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var titles []string
+	for _, c := range custom {
+		titles = append(titles, c.Title)
+	}
+	content, err := staff.Template(slices.Compact(titles)...)
 	return rest.File("单位人员岗位表.xlsx", rest.XLSX, content), err
 }
 
@@ -113,7 +133,11 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		return v, change, err
 	}
 	r, err := staff.Read(form.File.Filename, content, answers, known)
+	if err != nil {
+		return v, change, err
+	}
 	v = StaffReport{Units: r.Units, Same: r.Same, Bad: r.Bad[:min(len(r.Bad), maxReported)], Unused: r.Unused, Notes: r.Notes, Questions: r.Questions,
+		Custom: r.Custom, Added: r.Added, Misplaced: r.Misplaced[:min(len(r.Misplaced), maxReported)],
 		Fingerprint: rest.Digest(fmt.Sprint(r.Staffing))}
 	at := map[string]int{}
 	for _, u := range r.Users {
@@ -125,7 +149,13 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		}
 		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
 	}
-	return v, r.Staffing, err
+	for _, d := range r.Rosters(known) {
+		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.offered(d.District.Code)), func(n vacancy.PostNeed) bool { return !n.Missing() })
+		if len(needs) > 0 {
+			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
+		}
+	}
+	return v, r.Staffing, nil
 }
 
 // maxReported is how many bad rows a report lists.

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
@@ -124,13 +125,13 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	if len(proof.Flaws) > 0 {
 		return findings{flaws: proof.Flaws}, nil
 	}
-	posts, staff, err := s.staffing(ctx, d.District)
+	roster, err := s.roster(ctx, d.District)
 	if err != nil {
 		return findings{}, err
 	}
-	found := findings{ways: proof.Ways, warnings: d.text.Warnings(staff), flaws: d.text.Unheld(func(r procedure.Role) bool {
-		return slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role == r })
-	})}
+	drafted := d.text.Procedure()
+	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(drafted, seat) }
+	found := findings{ways: proof.Ways, warnings: d.text.Warnings(count), flaws: d.text.Unheld(roster.Held)}
 	if len(found.flaws) > 0 {
 		found.ways = nil // nobody is there to play them
 	}
@@ -142,32 +143,18 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
 		}
 	}
-	flaws, warnings, err := s.linkFindings(ctx, d, posts)
+	flaws, warnings, err := s.linkFindings(ctx, d, roster.Posts())
 	found.flaws, found.warnings = append(found.flaws, flaws...), append(found.warnings, warnings...)
 	return found, err
 }
 
-// staffing are the posts that are held in a district today: all of them, and unit by unit.
-func (s *Service) staffing(ctx context.Context, district string) ([]record.Post, flow.Staffing, error) {
-	posts, err := s.Reader.Officers(ctx, s.Clock.Today(), procedure.Roles()...)
-	if err != nil {
-		return nil, nil, err
-	}
+// roster returns who holds which post in a district today.
+func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	posts = slices.DeleteFunc(posts, func(p record.Post) bool { return access.DistrictOf(p.Unit, units) != district })
-	held, staff := map[string][]procedure.Role{}, flow.Staffing{}
-	for _, p := range posts {
-		held[p.Unit] = append(held[p.Unit], p.Role)
-	}
-	for code, u := range units {
-		if !u.Disabled && access.DistrictOf(code, units) == district {
-			staff[u.Level] = append(staff[u.Level], held[code])
-		}
-	}
-	return posts, staff, nil
+	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
 // provenDraft refuses a draft that has a flaw, or a path that cannot be simulated.

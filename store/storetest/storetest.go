@@ -123,6 +123,8 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Fold/Cards":              testFoldCards,
 		"Fold/Completion":         testFoldCompletion,
 		"Family":                  testFamily,
+		"People/CustomPosts":      testCustomPosts,
+		"People/Preparations":     testPreparations,
 		"People/Staffing":         testStaffing,
 		"Page/Standings":          testStandings,
 		"TableAnswers":            testTableAnswers,

@@ -19,7 +19,7 @@ const (
 
 var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
-	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity"}
+	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/vacancy"}
 	// services are what every handler builds on.
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
@@ -51,6 +51,7 @@ var Table = []Rule{
 
 	// The API and the command line parse a list's table with the same code.
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
+	{Folder: "internal/vacancy", Ours: []string{"procedure", "internal/record"}, Never: join(frameworks, effects)},
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/notify"}), Never: []string{gin, gorm, server}},
@@ -117,7 +118,7 @@ var Table = []Rule{
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
 	// No area imports another.
 	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso"}), Never: []string{temporal, gorm}},
-	{Folder: "server/admin", Ours: join(services, []string{"internal/ops", "internal/staff"}), Never: frameworks},
+	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},

@@ -85,7 +85,13 @@ func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none 
 	if len(r.Unused) > 0 {
 		fmt.Fprintln(out, "没有用到的栏："+strings.Join(r.Unused, "、"))
 	}
-	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), len(r.Posts), r.Same)
+	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)
+	for _, m := range r.Misplaced {
+		fmt.Fprintf(out, "请留意 %s：%s\n", table.Row{Sheet: m.Sheet, Number: m.Row}.At(), m.Why)
+	}
+	for _, c := range r.Custom {
+		fmt.Fprintf(out, "  新设岗位 %s\n", c.Title)
+	}
 	for _, u := range r.Units {
 		fmt.Fprintf(out, "  单位 %s %s，上级 %s\n", u.Code, u.Name, u.Parent)
 	}

@@ -52,7 +52,8 @@ func Procedure() procedure.Procedure {
 		Duration: "选举日前约 60 日部署，选举日后 15 日内办结", Prepare: []string{"哪些社区", "党员大会日期和选举日", "本届各是第几届"},
 		Decides: []string{"各社区分别选举", "街道汇总"},
 		Prefix:  "HJ", Pack: election.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
-		Start: "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Segments: []string{Elections, "总结"},
+		Children: []procedure.Kind{party.Kind, election.Kind},
+		Start:    "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Segments: []string{Elections, "总结"},
 		Schema: schema, UI: ui,
 	}
 }

@@ -57,7 +57,7 @@ func (s *Service) Module() module.Module {
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract"}},
 		Cases:   &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Detail: s.purchaseDetail, Archive: s.purchaseArchive},
 		Menu: func(role procedure.Role) []string {
-			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || slices.Contains(access.DistrictRoles, role))
+			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
 		},
 	}
 }

@@ -1,0 +1,54 @@
+package record
+
+import (
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// CustomPost is a post that a district defines (自设岗位): a title, and the built-in duties that it carries. An appointment to it is stored
+// as one Post per duty, so that seats, policies and notifications need to know only built-in roles.
+type CustomPost struct {
+	ID      string           `json:"id"`
+	Owner   string           `json:"owner" doc:"code of the district or city in whose units it can be held"`
+	Title   string           `json:"title"`
+	Duties  []procedure.Role `json:"duties"`
+	Version int64            `json:"version" doc:"grows with each change"`
+}
+
+// AppliesTo reports whether the post can be held in a unit.
+func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
+
+// Roles returns the roles of an appointment's rows: the duties, or procedure.Member if there are none.
+func (c CustomPost) Roles() []procedure.Role {
+	if len(c.Duties) == 0 {
+		return []procedure.Role{procedure.Member}
+	}
+	return c.Duties
+}
+
+// Appoint returns the rows of an appointment with the user, unit and term of p.
+func (c CustomPost) Appoint(p Post) []Post {
+	var rows []Post
+	for _, role := range c.Roles() {
+		p.Role, p.RoleName, p.Custom = role, c.Title, c.ID
+		rows = append(rows, p)
+	}
+	return rows
+}
+
+// Title returns the display name of the post: that of its custom post, or else of its role.
+func (p Post) Title() string {
+	if p.Custom != "" {
+		return p.RoleName
+	}
+	return p.Role.Title()
+}
+
+// CustomTitle returns the value of procedure.Actor.Post for somebody who acts in the post.
+func (p Post) CustomTitle() string {
+	if p.Custom == "" {
+		return ""
+	}
+	return p.RoleName
+}

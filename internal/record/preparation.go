@@ -1,0 +1,51 @@
+package record
+
+import (
+	"encoding/json"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// PreparationState is how far a Preparation has got.
+type PreparationState string
+
+// The states of a preparation.
+const (
+	PreparationWaiting   PreparationState = "waiting"
+	PreparationReturned  PreparationState = "returned"
+	PreparationSubmitted PreparationState = "submitted"
+)
+
+// Preparation is a filing or an answer that an assistant has written for a post of the same unit to submit (代拟). It is no part of a
+// case until then.
+type Preparation struct {
+	ID      string           `json:"id"`
+	Version int64            `json:"version" doc:"grows with each change"`
+	State   PreparationState `json:"state" enum:"waiting,returned,submitted"`
+	Unit    string           `json:"unit"`
+	Role    procedure.Role   `json:"role" doc:"the post that is to submit it"`
+	Kind    procedure.Kind   `json:"kind"`
+	Title   string           `json:"title"`
+	Case    string           `json:"case,omitempty" doc:"of the task, or the case that the filing has become"`
+	Task    string           `json:"task,omitempty" doc:"empty: it is a filing"`
+	By      string           `json:"by"`
+	ByName  string           `json:"by_name"`
+	At      time.Time        `json:"at" doc:"of the last change"`
+	Signer  string           `json:"signer,omitempty" doc:"name of whoever has submitted or returned it"`
+	Reason  string           `json:"reason,omitempty" doc:"why it was returned"`
+	Content PreparedContent  `json:"content" doc:"empty once it is submitted"`
+}
+
+// PreparedContent is what an assistant has entered.
+type PreparedContent struct {
+	Form     json.RawMessage      `json:"form,omitempty"`
+	Files    []string             `json:"files,omitempty"`
+	Answer   procedure.Answer     `json:"answer,omitempty"`
+	Opinion  string               `json:"opinion,omitempty"`
+	Target   *procedure.Holder    `json:"target,omitempty"`
+	ReturnTo string               `json:"return_to,omitempty"`
+	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
+	Disputed []string             `json:"disputed,omitempty"`
+	Hidden   []string             `json:"hidden,omitempty" doc:"fields of the form that the assistant could not read"`
+}

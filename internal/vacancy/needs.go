@@ -1,0 +1,211 @@
+package vacancy
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// PostNeed is a post that procedures need, with the units in which it is vacant.
+type PostNeed struct {
+	Role     procedure.Role `json:"role"`
+	RoleName string         `json:"role_name"`
+	For      []string       `json:"for" doc:"the stages, or the procedures, that need it"`
+	Filled   bool           `json:"filled"`
+	Later    bool           `json:"later,omitempty" doc:"it is appointed while a case runs, so a vacancy is normal"`
+	Text     string         `json:"text" doc:"where it is vacant, as a sentence"`
+	Vacant   []VacantUnits  `json:"vacant" doc:"by parent unit; empty if it is filled, or if no unit has it"`
+}
+
+// Missing reports whether somebody should be appointed now.
+func (n PostNeed) Missing() bool { return !n.Filled && !n.Later }
+
+// VacantUnits are the units below one parent in which a post is vacant.
+type VacantUnits struct {
+	Parent string       `json:"parent" doc:"its name"`
+	Units  []VacantUnit `json:"units"`
+}
+
+// VacantUnit names a unit.
+type VacantUnit struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// demand collects where one role is needed, and for what.
+type demand struct {
+	role    procedure.Role
+	reasons []string
+	in      map[string]bool
+}
+
+type demands []*demand
+
+func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
+	i := slices.IndexFunc(*list, func(d *demand) bool { return d.role == role })
+	if i < 0 {
+		i, *list = len(*list), append(*list, &demand{role: role, in: map[string]bool{}})
+	}
+	d := (*list)[i]
+	if !slices.Contains(d.reasons, reason) {
+		d.reasons = append(d.reasons, reason)
+	}
+	for _, u := range in {
+		d.in[u.Code] = true
+	}
+}
+
+// stages returns the stages that a case of a procedure waits for, with those of the cases that it opens.
+func stages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
+	all := slices.Clone(p.Stages)
+	for _, child := range catalog {
+		if slices.Contains(p.Children, child.Kind) {
+			all = append(all, child.Stages...)
+		}
+	}
+	return slices.DeleteFunc(all, func(s procedure.Stage) bool { return s.Optional || s.Amends != nil || s.Seat.Role == "" })
+}
+
+// collect adds what a procedure needs anywhere in the district: to be filed, to be handled, and to report delays to. An empty reason stands
+// for the stage.
+func (r *Roster) collect(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
+	add := func(role procedure.Role, stage string, in []record.Unit) {
+		if reason != "" {
+			stage = reason
+		}
+		list.add(role, stage, in)
+	}
+	if !p.Child {
+		level := p.Initiator.Level()
+		add(p.Initiator, "发起", r.where(func(u record.Unit) bool {
+			return r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level) ||
+				level != procedure.Department && u.Level == level && !r.files(p, u)
+		}))
+	}
+	waited := stages(p, catalog)
+	for _, s := range waited {
+		add(s.Seat.Role, s.Title, r.lookups(p, s.Seat))
+	}
+	for _, s := range waited {
+		if s.EscalateTo.Role != "" {
+			add(s.EscalateTo.Role, "接收超期上报", r.lookups(p, s.EscalateTo))
+		}
+	}
+}
+
+// Needs returns the posts that one procedure of a catalogue needs, in the order of its stages.
+func (r *Roster) Needs(p procedure.Procedure, catalog []procedure.Procedure) []PostNeed {
+	var list demands
+	r.collect(&list, p, catalog, "")
+	return r.describe(list)
+}
+
+// AllNeeds returns the posts that the procedures of a catalogue need, each once.
+func (r *Roster) AllNeeds(catalog []procedure.Procedure) []PostNeed {
+	var list demands
+	for _, p := range catalog {
+		r.collect(&list, p, catalog, p.Name)
+	}
+	return r.describe(list)
+}
+
+// Filing returns a warning for each vacant post at which a case would stop. The case is filed in a unit, and concerns that unit and those
+// that its form names.
+func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage) procedure.Findings {
+	named := map[string]bool{}
+	var value any
+	if json.Unmarshal(form, &value) == nil {
+		texts(value, named)
+	}
+	concerned := r.where(func(u record.Unit) bool { return u.Code == unit || named[u.Code] })
+	var list demands
+	for _, s := range stages(p, catalog) {
+		in := r.where(func(u record.Unit) bool {
+			if s.Seat.Where == procedure.AtInitiator {
+				return u.Code == unit
+			}
+			return u.Level == s.Seat.Role.Level() && slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })
+		})
+		switch {
+		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
+			list.add(s.Seat.Role, s.Title, r.lookups(p, s.Seat))
+		case len(in) > 0:
+			list.add(s.Seat.Role, s.Title, in)
+		}
+	}
+	var found procedure.Findings
+	for _, n := range r.describe(list) {
+		switch {
+		case n.Filled:
+		case n.Later:
+			found.Fine("seat.later", "", "选举委员会推选产生以后，请系统管理员任命%s，「%s」由他办理", n.RoleName, n.For[0])
+		default:
+			found.Warn("seat.vacant", "", "%s。可以提交，但办到「%s」会停下，请系统管理员先任命", n.Text, n.For[0])
+		}
+	}
+	return found
+}
+
+// texts collects the strings of a JSON value.
+func texts(value any, into map[string]bool) {
+	switch v := value.(type) {
+	case string:
+		into[v] = true
+	case []any:
+		for _, item := range v {
+			texts(item, into)
+		}
+	case map[string]any:
+		for _, item := range v {
+			texts(item, into)
+		}
+	}
+}
+
+func (r *Roster) describe(list demands) []PostNeed {
+	needs := make([]PostNeed, len(list))
+	for i, d := range list {
+		in := r.where(func(u record.Unit) bool { return d.in[u.Code] })
+		vacant := r.vacant(d.role, in)
+		n := PostNeed{Role: d.role, RoleName: d.role.Title(), For: d.reasons, Filled: len(in) > 0 && len(vacant) == 0,
+			Later: d.role == procedure.ElectionCommittee, Vacant: []VacantUnits{}}
+		for j, u := range vacant {
+			if j == 0 || vacant[j-1].Parent != u.Parent {
+				n.Vacant = append(n.Vacant, VacantUnits{Parent: r.all[u.Parent].Name})
+			}
+			group := &n.Vacant[len(n.Vacant)-1]
+			group.Units = append(group.Units, VacantUnit{u.Code, u.Name})
+		}
+		n.Text = r.sentence(n, in, vacant)
+		needs[i] = n
+	}
+	return needs
+}
+
+// sentence says where a post is vacant. It names at most three units.
+func (r *Roster) sentence(n PostNeed, in, vacant []record.Unit) string {
+	kind := "单位"
+	if level := n.Role.Level(); level != procedure.Department {
+		kind = level.Title()
+	}
+	var names []string
+	for _, u := range vacant[:min(3, len(vacant))] {
+		if len(r.where(func(o record.Unit) bool { return o.Name == u.Name })) > 1 {
+			u.Name += "（" + r.all[u.Parent].Name + "）"
+		}
+		names = append(names, u.Name)
+	}
+	switch {
+	case n.Filled:
+		return fmt.Sprintf("%d 个%s已任命%s", len(in), kind, n.RoleName)
+	case len(in) == 0:
+		return "本区还没有人担任" + n.RoleName
+	case len(vacant) <= 3:
+		return strings.Join(names, "、") + "还没有" + n.RoleName
+	}
+	return fmt.Sprintf("%s等 %d 个%s还没有%s", strings.Join(names, "、"), len(vacant), kind, n.RoleName)
+}

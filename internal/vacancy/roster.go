@@ -1,0 +1,124 @@
+// Package vacancy finds the posts that a district's procedures need and nobody holds. The setup page, the staff import, the check before
+// filing and the check of a definition all ask the same Roster.
+package vacancy
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Roster says which roles are held in the active units of one district.
+type Roster struct {
+	all   map[string]record.Unit
+	units []record.Unit // of the district, in the order of their paths
+	held  map[seat]bool // today, by an enabled account
+	had   map[seat]bool // at any time
+	posts []record.Post // held today in the district
+}
+
+type seat struct {
+	unit string
+	role procedure.Role
+}
+
+// Posts reads appointments.
+type Posts interface {
+	// Officers returns the posts in the given roles that enabled accounts hold on a day; without a day, all that were ever held.
+	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
+}
+
+// Load reads the roster of a district on a day. units are all units, by code.
+func Load(ctx context.Context, from Posts, units map[string]record.Unit, district, day string) (*Roster, error) {
+	held, err := from.Officers(ctx, day, procedure.Roles()...)
+	if err != nil {
+		return nil, err
+	}
+	ever, err := from.Officers(ctx, "", procedure.Roles()...)
+	return New(units, district, held, ever), err
+}
+
+// New returns the roster of a district. held are the posts in force; ever also includes past and future ones.
+func New(units map[string]record.Unit, district string, held, ever []record.Post) *Roster {
+	r := &Roster{all: units, held: map[seat]bool{}, had: map[seat]bool{}}
+	for _, u := range units {
+		if !u.Disabled && (u.Code == district || u.District == district) {
+			r.units = append(r.units, u)
+		}
+	}
+	slices.SortFunc(r.units, func(a, b record.Unit) int { return cmp.Compare(a.Path, b.Path) })
+	for _, p := range held {
+		r.held[seat{p.Unit, p.Role}], r.had[seat{p.Unit, p.Role}] = true, true
+	}
+	for _, p := range held {
+		if u := units[p.Unit]; u.Code == district || u.District == district {
+			r.posts = append(r.posts, p)
+		}
+	}
+	for _, p := range ever {
+		r.had[seat{p.Unit, p.Role}] = true
+	}
+	return r
+}
+
+// Posts returns the posts that are held in the district.
+func (r *Roster) Posts() []record.Post { return r.posts }
+
+// Held reports whether somebody holds a role anywhere in the district.
+func (r *Roster) Held(role procedure.Role) bool {
+	return slices.ContainsFunc(r.units, func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
+}
+
+// Units returns the active units of a level.
+func (r *Roster) Units(level procedure.Level) []record.Unit {
+	return r.where(func(u record.Unit) bool { return u.Level == level })
+}
+
+func (r *Roster) where(match func(record.Unit) bool) []record.Unit {
+	return slices.DeleteFunc(slices.Clone(r.units), func(u record.Unit) bool { return !match(u) })
+}
+
+// files reports whether somebody can file a procedure in a unit.
+func (r *Roster) files(p procedure.Procedure, u record.Unit) bool {
+	return p.Public && u.Level == procedure.Community ||
+		r.held[seat{u.Code, p.Initiator}] || slices.ContainsFunc(p.Also, func(role procedure.Role) bool { return r.held[seat{u.Code, role}] })
+}
+
+// lookups returns the units in which some case of a procedure may look for a seat.
+func (r *Roster) lookups(p procedure.Procedure, s procedure.Seat) []record.Unit {
+	level := s.Role.Level()
+	switch {
+	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post is asked
+		return r.where(func(u record.Unit) bool { return r.had[seat{u.Code, s.Role}] })
+	case s.Where == procedure.AtInitiator:
+		filers := r.where(func(u record.Unit) bool { return r.files(p, u) && (level == procedure.Department || u.Level == level) })
+		if len(filers) > 0 || level == procedure.Department {
+			return filers
+		}
+	case level == procedure.Department: // the case names one of the units that have it
+		return r.where(func(u record.Unit) bool { return r.held[seat{u.Code, s.Role}] })
+	}
+	return r.Units(level)
+}
+
+func (r *Roster) vacant(role procedure.Role, in []record.Unit) []record.Unit {
+	return slices.DeleteFunc(slices.Clone(in), func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
+}
+
+// Count returns in how many units a procedure may look for a seat, and in how many of them it is vacant.
+func (r *Roster) Count(p procedure.Procedure, s procedure.Seat) (all, vacant int) {
+	in := r.lookups(p, s)
+	return len(in), len(r.vacant(s.Role, in))
+}
+
+// Misplaced returns why no procedure finds the holder of a role in a unit, or "" if they do. The roles of a district are found in any unit.
+func Misplaced(role procedure.Role, u record.Unit) string {
+	level := role.Level()
+	if level == procedure.Department || level == u.Level {
+		return ""
+	}
+	return "事项只在" + level.Title() + "里找" + role.Title() + "，任在「" + u.Name + "」的收不到待办。请到每个需要的" + level.Title() + "任职"
+}

@@ -1,0 +1,188 @@
+package admin
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// PostTypes are the posts to which an administrator can appoint.
+type PostTypes struct {
+	BuiltIn []BuiltInPost    `json:"built_in"`
+	Custom  []CustomPostView `json:"custom"`
+}
+
+// BuiltInPost describes a built-in role.
+type BuiltInPost struct {
+	Role      procedure.Role  `json:"role"`
+	Name      string          `json:"name"`
+	Does      string          `json:"does"`
+	Level     procedure.Level `json:"level,omitempty" enum:"street,community" doc:"procedures look for it only in units of this level"`
+	Where     string          `json:"where" doc:"in which unit it belongs, in words"`
+	Separated bool            `json:"separated,omitempty" doc:"one of the three officers: no custom post can carry it"`
+}
+
+// CustomPostView is a custom post with the number of its appointments.
+type CustomPostView struct {
+	record.CustomPost
+	OwnerName string `json:"owner_name"`
+	Holders   int    `json:"holders" doc:"people who hold it today"`
+	MayChange bool   `json:"may_change"`
+}
+
+// CustomPostInput is the body that creates or changes a custom post.
+type CustomPostInput struct {
+	Title   string           `json:"title" maxLength:"80"`
+	Duties  []procedure.Role `json:"duties" maxItems:"40" required:"false"`
+	Version int64            `json:"version,omitempty" doc:"of a change: the version that was read"`
+}
+
+type customPostChangeInput struct {
+	rest.IDPath
+	Body CustomPostInput
+}
+
+// customPosts returns the custom posts that can be held in the administrator's area.
+func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
+	all, err := s.Reader.CustomPosts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	area, views := access.From(ctx).Area, []CustomPostView{}
+	for _, c := range all {
+		owner := units[c.Owner]
+		if own := access.InArea(owner, area); own || owner.Path != "" && strings.HasPrefix(area, owner.Path) {
+			views = append(views, CustomPostView{CustomPost: c, OwnerName: owner.Name, MayChange: own})
+		}
+	}
+	return views, err
+}
+
+func (s *Service) customPost(ctx context.Context, id string) (CustomPostView, error) {
+	all, err := s.customPosts(ctx)
+	if err != nil {
+		return CustomPostView{}, err
+	}
+	i := slices.IndexFunc(all, func(c CustomPostView) bool { return c.ID == id })
+	if i < 0 {
+		return CustomPostView{}, procedure.Errorf(procedure.NotFound, "custom_post.not_found", "没有这个自设岗位，或者它不归您管。")
+	}
+	return all[i], nil
+}
+
+func (s *Service) changeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
+	c, err := s.customPost(ctx, id)
+	if err == nil && !c.MayChange {
+		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设的岗位，由那里的系统管理员修改。", c.Title, c.OwnerName)
+	}
+	return c.CustomPost, err
+}
+
+func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[PostTypes], error) {
+	custom, err := s.customPosts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.Duties(), procedure.Member)...)
+	for i, c := range custom {
+		people := map[string]bool{}
+		for _, p := range held {
+			if p.Custom == c.ID {
+				people[p.User] = true
+			}
+		}
+		custom[i].Holders = len(people)
+	}
+	v := PostTypes{Custom: custom}
+	for _, role := range procedure.Duties() {
+		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.Separated(), role)}
+		if b.Where, b.Does = staff.Describe(role); role.Level() != procedure.Department {
+			b.Level = role.Level()
+		}
+		v.BuiltIn = append(v.BuiltIn, b)
+	}
+	return rest.Answer(v), err
+}
+
+// checkedCustomPost validates a custom post. Its title must differ from those of the others that can be held in the same units.
+func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
+	c, invalid := staff.CheckCustomPost(c)
+	if invalid != nil {
+		return c, invalid
+	}
+	others, err := s.customPosts(ctx)
+	for _, o := range others {
+		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
+			return c, rest.Conflict("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
+		}
+	}
+	return c, err
+}
+
+func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
+	c, err := s.checkedCustomPost(ctx, record.CustomPost{
+		ID: rest.NewID(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Version: 1,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(c), s.People.Staff(ctx, record.Staffing{Custom: []record.CustomPost{c}})
+}
+
+func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInput) (*rest.Reply[record.CustomPost], error) {
+	c, err := s.changeableCustomPost(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
+	if c, err = s.checkedCustomPost(ctx, c); err != nil {
+		return nil, err
+	}
+	defer s.Cases.StaffChanged(ctx)
+	err = s.People.ChangeCustomPost(ctx, c, s.Clock.Today())
+	c.Version++
+	return rest.Answer(c), err
+}
+
+func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	if _, err := s.changeableCustomPost(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	defer s.Cases.StaffChanged(ctx)
+	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
+}
+
+// appointToCustomPost gives the user of p all duties of a custom post, and returns the first.
+func (s *Service) appointToCustomPost(ctx context.Context, id string, unit record.Unit, p record.Post) (*rest.Reply[record.Post], error) {
+	c, err := s.customPost(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if !c.AppliesTo(unit) {
+		return nil, rest.Invalid("custom_post.elsewhere", "「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
+	}
+	u, err := s.userInArea(ctx, p.User)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
+		return o.Custom == id && o.Unit == p.Unit && (o.To == "" || o.To >= max(p.From, s.Clock.Today())) && (p.To == "" || o.From <= p.To)
+	}) {
+		return nil, rest.Conflict("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Name, unit.Name, c.Title)
+	}
+	rows := c.Appoint(p)
+	for i := range rows {
+		rows[i].ID = rest.NewID()
+	}
+	return rest.Answer(rows[0]), s.People.Staff(ctx, record.Staffing{Posts: rows})
+}

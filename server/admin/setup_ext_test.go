@@ -1,0 +1,88 @@
+package admin_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
+	"gongzhi/procedure"
+	"gongzhi/server/admin"
+	"gongzhi/server/servertest"
+)
+
+func missing(needs []vacancy.PostNeed) (texts []string) {
+	for _, n := range needs {
+		if n.Missing() {
+			texts = append(texts, n.Text)
+		}
+	}
+	return texts
+}
+
+// TestFirstDay imports a district of 130 communities from a table with titles that are not built in.
+func TestFirstDay(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	require.NoError(t, w.AddUnit(t.Context(), record.Unit{Code: "LH", Name: "临河区", Level: procedure.District, Parent: "YT", Path: "/YT/LH/", District: "LH"}))
+	w.Hires("first", "示例-首任", "LH", procedure.Admin)
+	administrator := w.As("first")
+	setup := func() (v admin.Setup, states map[string]string) {
+		v, states = servertest.Read[admin.Setup](t, administrator.Do(http.MethodGet, "/setup", nil)), map[string]string{}
+		for _, item := range v.Items {
+			states[item.Key] = item.State
+		}
+		return v, states
+	}
+	empty, states := setup()
+	require.Subset(t, states, map[string]string{"units": "missing", "accounts": "missing", "officers": "missing", "calendar": "done", "channels": "advised", "address": "done"})
+	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
+	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
+
+	file, err := os.ReadFile("testdata/staff-as-first-written.xlsx")
+	require.NoError(t, err)
+	fields := map[string]string{}
+	check := func() admin.StaffReport {
+		r := servertest.Read[admin.StaffReport](t, administrator.Roll("/staff/check", "人员.xlsx", file, fields))
+		fields["fingerprint"] = r.Fingerprint
+		return r
+	}
+	asked := check()
+	require.Empty(t, asked.Bad)
+	require.Empty(t, asked.Notes, "the sheet of instructions is no fault")
+	servertest.RefusedWith(t, administrator.Roll("/staff", "人员.xlsx", file, fields), 422, "staff.bad_lines")
+	answers := map[string]string{}
+	var suggested []string
+	for _, q := range asked.Questions {
+		require.Empty(t, q.Answer, "a suggestion is no answer")
+		answers[q.ID], suggested = q.Choices[0].Value, append(suggested, q.Choices[0].Value)
+	}
+	require.Equal(t, []string{"same", "same", "new:unit.reader", "new:assistant"}, suggested)
+	raw, err := json.Marshal(answers)
+	require.NoError(t, err)
+	fields["answers"] = string(raw)
+
+	seen := check()
+	require.Equal(t, []int{160, 614, 2, 1}, []int{len(seen.Units), seen.Added, len(seen.Custom), len(seen.Misplaced)})
+	require.Contains(t, seen.Misplaced[0].Why, "只在街道里找法律顾问")
+	done := administrator.Roll("/staff", "人员.xlsx", file, fields)
+	require.Equal(t, 200, done.Code, done.Body.String())
+
+	filled, states := setup()
+	require.Subset(t, states, map[string]string{"units": "done", "accounts": "done"})
+	require.Len(t, missing(filled.Posts), 1)
+	require.Contains(t, missing(filled.Posts)[0], "等 5 个街道还没有法律顾问")
+	require.Equal(t, missing(filled.Posts), missing(seen.Vacancies[0].Needs), "the import has said the same")
+	require.Len(t, filled.Misplaced, 1)
+	blocked := slices.DeleteFunc(filled.Procedures, func(p admin.ProcedureNeeds) bool { return missing(p.Needs) == nil })
+	require.Len(t, blocked, 1)
+	require.EqualValues(t, "purchase", blocked[0].Kind)
+
+	again := check()
+	require.Equal(t, []int{2, 0, 614}, []int{len(again.Questions), again.Added, again.Same}, "the titles are known now; only the namesakes are asked about")
+}

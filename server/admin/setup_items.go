@@ -1,0 +1,190 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
+	"gongzhi/procedure"
+)
+
+// The states of a SetupItem.
+const (
+	setupDone    = "done"
+	setupMissing = "missing"
+	setupAdvised = "advised"
+)
+
+// SetupItem is one thing to set up.
+type SetupItem struct {
+	Key   string    `json:"key" enum:"units,accounts,officers,calendar,list,rules,channels,address"`
+	Title string    `json:"title"`
+	State string    `json:"state" enum:"done,missing,advised" doc:"advised: cases can run without it"`
+	Text  string    `json:"text"`
+	Link  SetupLink `json:"link"`
+	Steps []string  `json:"steps,omitempty" doc:"what to do on the server, where no page does it"`
+}
+
+// SetupLink is the button of a SetupItem.
+type SetupLink struct {
+	Label string `json:"label"`
+	To    string `json:"to,omitempty" doc:"a path of the console; empty: the button shows the steps"`
+}
+
+var linkImport = SetupLink{"批量导入", "/admin/staff"}
+
+func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *vacancy.Roster) ([]SetupItem, error) {
+	today := calendar.DateOf(s.Clock.Now())
+	users, err := s.Reader.Users(ctx, record.UserFilter{Area: district.Path, Day: today.String(), InUse: true})
+	if err != nil {
+		return nil, err
+	}
+	officers, err := s.Access.OfficersOf(ctx, district.Path, today.String())
+	if err != nil {
+		return nil, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	lists, err := s.Reader.Lists(ctx, district.Code)
+	if err != nil {
+		return nil, err
+	}
+	packs, err := s.rulesItem(ctx, district)
+	return []SetupItem{unitsItem(roster), accountsItem(users, today.String()), officersItem(officers), calendarItem(cal, today),
+		listItem(lists, roster), packs, s.channelsItem(), addressItem(s.PublicURL)}, err
+}
+
+func unitsItem(r *vacancy.Roster) SetupItem {
+	communities := len(r.Units(procedure.Community))
+	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"},
+		Text: fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区。", len(r.Units(procedure.Department)), len(r.Units(procedure.Street)), communities)}
+	if communities == 0 {
+		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
+	}
+	return item
+}
+
+func accountsItem(users []record.User, today string) SetupItem {
+	item := SetupItem{Key: "accounts", Title: "账号", State: setupDone, Link: SetupLink{"查看账号", "/admin/users"}, Text: fmt.Sprintf("%d 个在用的账号。", len(users))}
+	var idle []string
+	working := false
+	for _, u := range users {
+		posts := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.To != "" && p.To < today })
+		if len(posts) == 0 {
+			idle = append(idle, u.Name)
+		}
+		working = working || slices.ContainsFunc(posts, func(p record.Post) bool { return !slices.Contains(procedure.Separated(), p.Role) })
+	}
+	switch {
+	case !working:
+		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有办理业务的人。"
+	case len(idle) > 0:
+		item.State = setupAdvised
+		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。", len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
+	}
+	return item
+}
+
+func officersItem(posts []record.Post) SetupItem {
+	item := SetupItem{Key: "officers", Title: "管理员和复核人", State: setupDone, Link: SetupLink{"去任命", "/admin/users"}}
+	people := map[procedure.Role][]string{}
+	for _, p := range posts {
+		if !slices.Contains(people[p.Role], p.User) {
+			people[p.Role] = append(people[p.Role], p.User)
+		}
+	}
+	if len(people[procedure.Operator]) == 0 {
+		item.State, item.Text = setupMissing, "还没有运行监控：停滞的办件没有人处置，要第二个人复核的事没有人复核。"
+	}
+	if len(people[procedure.Auditor]) == 0 {
+		item.State, item.Text = setupMissing, item.Text+"还没有审计：没有人查看管理记录。"
+	}
+	if len(people[procedure.Admin]) < 2 {
+		if item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"; item.State == setupDone {
+			item.State = setupAdvised
+		}
+	}
+	if item.State == setupDone {
+		item.Link.Label = "查看账号"
+		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
+	}
+	return item
+}
+
+func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
+	item := SetupItem{Key: "calendar", Title: "工作日历", State: setupDone, Link: SetupLink{"工作日历", "/admin/calendars"},
+		Text: fmt.Sprintf("已有 %d 年的放假安排。", today.Year)}
+	switch {
+	case !cal.Loaded(today.Year):
+		item.State, item.Text = setupMissing, fmt.Sprintf("还没有 %d 年的放假安排，期限都是暂定的。", today.Year)
+	case today.Month >= time.November && !cal.Loaded(today.Year+1):
+		item.State = setupAdvised
+		item.Text += fmt.Sprintf("%d 年的公布以后请载入，在那以前跨年的期限是暂定的。", today.Year+1)
+	}
+	return item
+}
+
+func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
+	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
+		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用入门清单，或者导入本区的。"}
+	switch {
+	case len(versions) > 0:
+		item.State, item.Text = setupDone, "现行清单是 "+versions[0].Version+" 版。"
+	case !r.Held(procedure.AdmissionOffice):
+		item.Text += "本区还没有人担任准入办，请先任命。"
+	}
+	return item
+}
+
+func (s *Service) rulesItem(_ context.Context, _ record.Unit) (SetupItem, error) {
+	return SetupItem{Key: "rules", Title: "规则包", State: setupAdvised, Link: SetupLink{"规则包", "/admin/rules"},
+		Text: "请对照本地文件核对各项期限和限额。"}, nil
+}
+
+func (s *Service) channelsItem() SetupItem {
+	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
+		Text: "只有站内消息：不登录的人收不到提醒。", Steps: channelSteps()}
+	if len(s.Channels) > 0 {
+		var titles []string
+		for _, c := range s.Channels {
+			titles = append(titles, c.Title())
+		}
+		item.State, item.Text = setupDone, "站内消息以外，还可以发"+strings.Join(titles, "、")+"。"
+	}
+	return item
+}
+
+func channelSteps() []string {
+	return []string{
+		"请运维人员在服务器上设置邮件、短信或者群机器人，再重启服务。要填的几项见手册《通知》。",
+		"每个人点右上角的名字，在「通知设置」里选渠道、填地址。",
+	}
+}
+
+func addressItem(public string) SetupItem {
+	item := SetupItem{Key: "address", Title: "居民访问的地址", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
+		Text: "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",
+		Steps: []string{
+			"请运维人员把 GONGZHI_PUBLIC_URL 设成居民在手机上能打开的地址，再重启服务。见手册《设置》。",
+			"印发二维码以前，用一部不连单位网络的手机扫一次。",
+		}}
+	u, err := url.Parse(public)
+	if public == "" || err != nil {
+		return item
+	}
+	if ip, _ := netip.ParseAddr(u.Hostname()); u.Hostname() == "localhost" || ip.IsLoopback() || ip.IsPrivate() || ip.IsUnspecified() {
+		item.Text = public + " 只在本机或者内网打得开，居民的手机打不开。"
+		return item
+	}
+	item.State, item.Text = setupDone, "二维码和公告用 "+public+"。"
+	return item
+}

@@ -1,0 +1,67 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// CodePreparationStale is the refusal of a change to a preparation that somebody else has changed first.
+const CodePreparationStale = "preparation.stale"
+
+type preparationRow struct {
+	ID      string `gorm:"primaryKey"`
+	Unit    string
+	Version int64
+	At      int64
+	State   string
+	Body    string
+}
+
+func (preparationRow) TableName() string { return "preparations" }
+
+// SavePreparation stores a preparation and returns it with its new version. Version 0 adds one; any other must be the version last saved.
+func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (record.Preparation, error) {
+	read := p.Version
+	p.Version, p.At = read+1, db.Clean(p.At)
+	body, err := db.Encode(p)
+	if err != nil {
+		return p, err
+	}
+	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}
+	result := s.db.Write(ctx)
+	if read == 0 {
+		result = db.Once(result, "id").Create(&row)
+	} else {
+		result = result.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
+	}
+	if result.Error != nil {
+		return p, fmt.Errorf("save the preparation: %w", result.Error)
+	}
+	if result.RowsAffected == 0 {
+		return p, db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")
+	}
+	return p, nil
+}
+
+// DeletePreparation removes a preparation. Removing one that is gone is no error.
+func (s *Store) DeletePreparation(ctx context.Context, id string) error {
+	if err := s.db.Write(ctx).Where("id = ?", id).Delete(&preparationRow{}).Error; err != nil {
+		return fmt.Errorf("delete the preparation: %w", err)
+	}
+	return nil
+}
+
+// Preparations returns the preparations of some units, newest first. Those submitted before since are left out.
+func (r *Reader) Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error) {
+	var rows []preparationRow
+	err := r.db.Read(ctx).Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
+		Order("at DESC, id").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read preparations: %w", err)
+	}
+	return db.Convert(rows, func(r preparationRow) (record.Preparation, error) { return db.Decode[record.Preparation](r.Body) })
+}

@@ -37,7 +37,7 @@ func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.AuditAc
 
 // audited names the principal and its active post in an actor of the audit log.
 func (p *Principal) audited(d record.AuditActor) record.AuditActor {
-	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Role.Title(), p.Area
+	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
 	return d
 }
 

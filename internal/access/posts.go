@@ -129,7 +129,7 @@ func rank(r procedure.Role) int {
 func (p *Principal) RoleNames() string {
 	var names []string
 	for _, post := range append([]record.Post{p.Active}, p.Posts...) {
-		if name := post.Role.Title(); !slices.Contains(names, name) {
+		if name := post.Title(); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

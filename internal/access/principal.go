@@ -42,7 +42,7 @@ func holder(p record.Post) procedure.Holder {
 
 // Actor returns the user as an actor in the active post.
 func (p *Principal) Actor() procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: p.Active.Unit, Role: p.Active.Role}
+	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
 }
 
 // as is the person in a post of somebody whom the person represents.
@@ -135,6 +135,9 @@ func Widen(g record.Grant, post record.Post, user, name string, units map[string
 	g.Holders = append(g.Holders, holder(post))
 	if user != "" {
 		g.Holders = append(g.Holders, procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name})
+	}
+	if post.Role == procedure.Member { // it reads only what is given to the person
+		return g
 	}
 	code := post.Unit
 	if slices.Contains(DistrictRoles, post.Role) {

@@ -35,10 +35,17 @@ type Prepared struct {
 // ActOnTask checks an action on a task, stores it and sends it to the workflow.
 func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
+	var prepared record.Preparation
+	if err == nil && action.Preparation != nil {
+		prepared, err = s.creditPreparer(ctx, &a.Command, *action.Preparation)
+	}
 	if err != nil {
 		return s.refuseOrReplay(ctx, a, err)
 	}
 	out, err := s.submit(ctx, a.Case, a.Task, a.Command, a.Input)
+	if err == nil && action.Preparation != nil {
+		s.markSubmitted(ctx, prepared, a.Case.Number)
+	}
 	if err == nil && out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
 		s.dropDraft(ctx, record.OpinionDraftID(access.From(ctx).User.ID, a.Task.ID))
 	}
@@ -325,6 +332,9 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	}
 	if user.Disabled || !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code }) {
 		return nil, rest.Invalid("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
+	}
+	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.ReadOnly() }) {
+		return nil, rest.Invalid("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
 	}
 	h.User, h.UserName = user.ID, user.Name
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {

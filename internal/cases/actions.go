@@ -31,6 +31,9 @@ func (o Action) refuse(err *procedure.Error) Action {
 func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
 	c.Actor = m.actor(c)
+	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && m.who.ReadsOnly() { // all other actions need a task or a role
+		o = o.refuse(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
+	}
 	return o.refuse(m.snapshot.May(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
 }
 

@@ -86,7 +86,7 @@ var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found",
 
 // CheckFiling validates an application before it is filed. It never writes.
 func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
-	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.Starts)
+	intake, who, err := s.IntakeForCheck(ctx, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -94,6 +94,11 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	if err != nil {
 		return nil, err
 	}
+	vacant, err := s.vacancies(ctx, kind, who, form)
+	if err != nil {
+		return nil, err
+	}
+	c.Findings = append(c.Findings, vacant...)
 	c.OK = !slices.ContainsFunc(c.Findings, IsBlocking)
 	return &c, nil
 }

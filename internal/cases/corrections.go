@@ -17,6 +17,12 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	if err != nil {
 		return nil, err
 	}
+	if signer := m.signerOf(t); signer != nil {
+		if form, err = s.withStoredHidden(ctx, m, form); err != nil {
+			return nil, err
+		}
+		m.who = signer
+	}
 	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
 		return nil, no
 	}

@@ -6,11 +6,13 @@ import (
 	"context"
 	"io"
 	"log/slog"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -41,6 +43,7 @@ type Service struct {
 // only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
 	procedure.Staffing
+	vacancy.Posts
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
@@ -65,6 +68,8 @@ type Reader interface {
 	OpenDesks(ctx context.Context) ([]record.Desk, error)
 	// OpenWaits returns the open waits of the cases.
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
+	// Preparations returns the preparations of some units, newest first, without those submitted before since.
+	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
@@ -117,6 +122,9 @@ type Drafts interface {
 	// KeepOpinion saves the text of a refused action as a draft, replacing the earlier draft for the same task.
 	KeepOpinion(ctx context.Context, c record.Command) error
 	DeleteDraft(ctx context.Context, user, id string) error
+	// SavePreparation is versioned like SaveDraft, and fails with preparation.stale.
+	SavePreparation(ctx context.Context, p record.Preparation) (record.Preparation, error)
+	DeletePreparation(ctx context.Context, id string) error
 }
 
 // Files stores the metadata of attachments. Their content is in Blobs.

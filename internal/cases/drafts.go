@@ -82,6 +82,9 @@ func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, err
 // withForm adds to the view of a task with which form the session answers it, and what it has typed there before.
 func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
+	if err == nil && v.My && v.Unfinished() {
+		v.Preparation, err = s.preparedAnswer(ctx, m, v.Task)
+	}
 	if err != nil || !m.fills(v.Task) {
 		return v, err
 	}

@@ -34,7 +34,7 @@ func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byt
 }
 
 // UsableFiles returns the attachments, or an error unless each exists and was
-// uploaded by the session's user.
+// uploaded by the session's user, or handed to that user with a preparation.
 func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -46,7 +46,12 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	}
 	who := access.From(ctx)
 	for _, id := range ids {
-		if !slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
+		if slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
+			continue
+		}
+		if handed, err := s.HandedFile(ctx, id); err != nil {
+			return nil, err
+		} else if !handed {
 			return nil, unknown
 		}
 	}

@@ -40,6 +40,9 @@ func withRefused(check procedure.Check, err error, refused []procedure.Finding) 
 
 // Start files a case. It repeats the validation that the form showed, and refuses on a blocking finding.
 func (s *Service) Start(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+	if in.Preparation != nil {
+		return s.startPrepared(ctx, in)
+	}
 	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
 	if err != nil {
 		return nil, err
@@ -57,6 +60,11 @@ func (s *Service) file(ctx context.Context, in CaseInput, parent *procedure.Pare
 	if err != nil {
 		return nil, err
 	}
+	return s.fileAs(ctx, intake, in, who, parent)
+}
+
+// fileAs is file for a filer who may start the procedure.
+func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
 	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}

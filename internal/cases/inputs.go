@@ -8,10 +8,11 @@ import (
 
 // CaseInput is a request to file a case.
 type CaseInput struct {
-	Kind  procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
-	Form  json.RawMessage `json:"form"`
-	Files []string        `json:"files" maxItems:"50" required:"false"`
-	Draft string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, removed when the case is filed"`
+	Kind        procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
+	Form        json.RawMessage `json:"form"`
+	Files       []string        `json:"files" maxItems:"50" required:"false"`
+	Draft       string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, removed when the case is filed"`
+	Preparation *PreparationRef `json:"preparation,omitempty" doc:"the assistant's filing that this one submits; the record names both"`
 }
 
 // Target is the recipient of an action: a role in a unit, or a person in a
@@ -36,16 +37,17 @@ type CaseAction struct {
 
 // TaskAction is a request for an action on a task.
 type TaskAction struct {
-	Action   procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back"`
-	Answer   procedure.Answer     `json:"answer,omitempty" maxLength:"32"`
-	Opinion  string               `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
-	Files    []string             `json:"files,omitempty" maxItems:"50"`
-	Fields   json.RawMessage      `json:"fields,omitempty"`
-	Form     json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
-	Disputed []string             `json:"disputed,omitempty" maxItems:"100" doc:"fields of the application that must be corrected, where needs.disputed is set"`
-	Target   *Target              `json:"target,omitempty"`
-	ReturnTo string               `json:"return_to,omitempty" maxLength:"64"`
-	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
-	Removed  string               `json:"removed,omitempty" maxLength:"80"`
-	Days     int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
+	Action      procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back"`
+	Answer      procedure.Answer     `json:"answer,omitempty" maxLength:"32"`
+	Opinion     string               `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
+	Files       []string             `json:"files,omitempty" maxItems:"50"`
+	Fields      json.RawMessage      `json:"fields,omitempty"`
+	Form        json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
+	Preparation *PreparationRef      `json:"preparation,omitempty" doc:"the assistant's answer that this one submits; the record names both"`
+	Disputed    []string             `json:"disputed,omitempty" maxItems:"100" doc:"fields of the application that must be corrected, where needs.disputed is set"`
+	Target      *Target              `json:"target,omitempty"`
+	ReturnTo    string               `json:"return_to,omitempty" maxLength:"64"`
+	Mode        procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
+	Removed     string               `json:"removed,omitempty" maxLength:"80"`
+	Days        int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
 }

@@ -93,11 +93,19 @@ func (m Loaded) staysPrivate(t record.Task, action procedure.Action) string {
 // them out, nor learns from a refusal whether a guess was right.
 func (m Loaded) keepHidden(stored, sent json.RawMessage) (json.RawMessage, error) {
 	hidden, err := m.hidden()
-	var was, form map[string]json.RawMessage
-	if err != nil || len(hidden) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
-		return sent, err // Write refuses what is no form
+	if err != nil {
+		return sent, err
 	}
-	for _, field := range hidden {
+	return copyFields(stored, sent, hidden)
+}
+
+// copyFields gives a form that was sent the stored values of some fields.
+func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage, error) {
+	var was, form map[string]json.RawMessage
+	if len(fields) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
+		return sent, nil // Write refuses what is no form
+	}
+	for _, field := range fields {
 		if delete(form, field); was[field] != nil {
 			form[field] = was[field]
 		}

@@ -29,12 +29,13 @@ type ProcedureHead struct {
 // TaskView is a task, whether the session may act on it, and for whom.
 type TaskView struct {
 	record.Task
-	My    bool                `json:"my"`
-	For   string              `json:"for,omitempty" doc:"whom the session represents on it (代理): 示例-魏街（望潮街道办事处）"`
-	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
-	Asked *Asked              `json:"asked,omitempty"`
-	UI    json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
-	Kept  *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
+	My          bool                `json:"my"`
+	For         string              `json:"for,omitempty" doc:"whom the session represents on it (代理): 示例-魏街（望潮街道办事处）"`
+	Left        *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
+	Asked       *Asked              `json:"asked,omitempty"`
+	UI          json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
+	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
+	Preparation *PreparationView    `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
 }
 
 // Asked is who sent a task to its holder and with what message: the question of a 加签, or the reason for a return.

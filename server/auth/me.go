@@ -52,7 +52,7 @@ func (s *Service) menuOf(who *access.Principal) []string {
 // menu lists the console's menu entries for a role.
 func (s *Service) menu(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
-	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) {
+	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) || role == procedure.Assistant {
 		menu = append(menu, "launch")
 	}
 	menu = append(menu, "cases")
@@ -106,7 +106,7 @@ func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[
 			continue
 		}
 		post := u.Posts[0]
-		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Role.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
+		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
 		a.Busy = s.DemoBusy != nil && s.DemoBusy()
 		if a.Try != "" {
 			if a.Waiting, err = s.countOpenTasks(ctx, u.ID, post); err != nil {

@@ -1,6 +1,7 @@
 package caseapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -40,9 +41,10 @@ func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, 
 	}
 	if who := access.From(ctx); a.By != who.User.ID {
 		if a.Case == "" {
-			return nil, missing
-		}
-		if err := s.Cases.SeesFile(ctx, a); err != nil {
+			if handed, err := s.Cases.HandedFile(ctx, a.ID); !handed {
+				return nil, cmp.Or[error](err, missing)
+			}
+		} else if err := s.Cases.SeesFile(ctx, a); err != nil {
 			if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
 				return nil, missing
 			}

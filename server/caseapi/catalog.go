@@ -13,6 +13,10 @@ import (
 
 func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply[[]ProcedureCard], error) {
 	who := access.From(ctx)
+	signers, err := s.Cases.Signers(ctx)
+	if err != nil {
+		return nil, err
+	}
 	cards := []ProcedureCard{}
 	for _, p := range s.Cases.Catalog() {
 		offered := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
@@ -23,7 +27,8 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			Start: p.Start, Refuses: p.Refuses}
 		starters, no := cases.Starters(who, p, p.Starts)
 		if no != nil {
-			card.WhyNot = no.Message
+			starters = cases.StartingSigners(signers, p)
+			card.WhyNot, card.MayPrepare = no.Message, len(starters) > 0
 		}
 		for _, in := range starters {
 			card.Posts = append(card.Posts, in.Active)

@@ -110,7 +110,7 @@ func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive
 func archiveTime(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 // namedPeople finds logins and names as procedure.Actor and procedure.Holder have them, wherever these stand in an event.
-var namedPeople = regexp.MustCompile(`"(?:user|for)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name)":("(?:[^"\\]|\\.)+")`)
+var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
 
 // recordFiles are the application and the record as far as it was checked, for programs and in words.
 func (s *Service) recordFiles(ctx context.Context, checked record.Verification) (map[string][]byte, error) {
@@ -163,7 +163,7 @@ func (s *Service) attachmentFiles(ctx context.Context, kase record.Case, checked
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
 			index = fmt.Appendf(index, "　%s　%s（%s）\n", archiveTime(p.At), oneLine(p.Name), oneLine(p.What))
-			for _, name := range []string{p.By.Name, p.By.ForName} { // he may have acted in a linked case only
+			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // he may have acted in a linked case only
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)
 				}

@@ -56,7 +56,7 @@ func (s *Service) caseForecast(ctx context.Context, in *caseForecastInput) (*res
 }
 
 func (s *Service) formForecast(ctx context.Context, in *formForecastInput) (*rest.Reply[procedure.Forecast], error) {
-	intake, who, err := s.Cases.IntakeFor(ctx, procedure.Kind(in.Kind), procedure.Procedure.Starts)
+	intake, who, err := s.Cases.IntakeForCheck(ctx, procedure.Kind(in.Kind))
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,15 @@ func (s *Service) routes() []rest.Route {
 			Described("files 各附件的名称、大小、类型和摘要在 attachments 里。"),
 		rest.Put("/drafts/{id}", "saveDraft", access.Owns, "保存草稿", rest.Once(s.saveDraft)),
 		rest.Delete("/drafts/{id}", "deleteDraft", access.Owns, "删除草稿", rest.Once(s.deleteDraft)),
+		rest.Get("/preparations", "preparations", access.Owns, "代拟稿和可以代拟的待办", rest.Bind(s.listPreparations)),
+		rest.Post("/preparations", "prepareFiling", access.Owns, "代拟申请，交负责人签发", rest.Once(s.prepareFiling)).
+			Described("岗位要有「代拟」的职责。签发的人照常 POST /cases，带上 preparation，记录里写两个人的名字。"),
+		rest.Get("/preparations/{id}", "preparation", access.Owns, "代拟稿", rest.Bind(s.getPreparation)),
+		rest.Post("/preparations/{id}/return", "returnPreparation", access.Owns, "退回代拟稿", rest.Once(s.returnPreparation)),
+		rest.Delete("/preparations/{id}", "withdrawPreparation", access.Owns, "撤回代拟稿", rest.Once(s.withdrawPreparation)),
+		rest.Get("/tasks/{id}/preparation", "preparingDetail", access.Acts, "代拟意见时看到的办件", rest.Bind(s.preparingDetail)),
+		rest.Put("/tasks/{id}/preparation", "prepareAnswer", access.Acts, "代拟意见，交办理人签发", rest.Once(s.prepareAnswer)).
+			Described("办理人照常 POST /tasks/{id}/actions，带上 preparation，记录里写两个人的名字。"),
 		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)),
 		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)),
 

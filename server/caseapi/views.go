@@ -16,6 +16,7 @@ type ProcedureCard struct {
 	MayStart   bool           `json:"may_start"`
 	Start      string         `json:"start,omitempty" doc:"the button that leads to its form"`
 	Refuses    bool           `json:"refuses,omitempty" doc:"with it a community refuses work that is on no list"`
+	MayPrepare bool           `json:"may_prepare,omitempty" doc:"the session is an assistant, and can fill it in for the first of posts to submit"`
 	WhyNot     string         `json:"why_not,omitempty"`
 	Posts      []record.Post  `json:"posts,omitempty" doc:"of the person that may start it, one for each unit; a case is filed in the first"`
 }

@@ -4,10 +4,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
 
 // hasCashier gives the district a custom post.
 func hasCashier(w *servertest.World) {
 	require.NoError(w.T, w.Staff(w.T.Context(), record.Staffing{Custom: []record.CustomPost{{ID: "cashier", Owner: "XW", Title: "出纳"}}}))
+}
+
+// hasAssistant adds an assistant in the applying department and in the one that holds the task, with a filing that waits.
+func hasAssistant(w *servertest.World) {
+	w.Hires("aide", "示例-蒋拟", "XW-TJ", procedure.Assistant)
+	require.NoError(w.T, w.SavePost(w.T.Context(), record.Post{ID: "p-aide2", User: "aide", Unit: "XW-CZ", Role: procedure.Assistant, From: "2026-01-01"}))
+	w.Paths["XW-ZR-2026-014"] = "/YT/XW/XW-CZ/"
+	_, err := w.SavePreparation(w.T.Context(), record.Preparation{ID: "prepared", State: record.PreparationWaiting, Unit: "XW-TJ",
+		Role: procedure.DepartmentClerk, Kind: "admission", By: "aide", At: servertest.Monday})
+	require.NoError(w.T, err)
 }

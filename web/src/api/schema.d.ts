@@ -2721,6 +2721,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/post-types": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 内置岗位和自设岗位 */
+        get: operations["postTypes"];
+        put?: never;
+        /**
+         * 新设岗位
+         * @description 系统管理、运行监控、审计不能作为职责，422 custom_post.separated。
+         */
+        post: operations["createCustomPost"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/post-types/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * 修改自设岗位
+         * @description 对在任的人马上生效。要去掉的职责还有待办的，409 custom_post.open_tasks。
+         */
+        put: operations["changeCustomPost"];
+        post?: never;
+        /**
+         * 删除自设岗位
+         * @description 在任的人随之免去。还有待办的，409 custom_post.open_tasks。
+         */
+        delete: operations["deleteCustomPost"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/posts": {
         parameters: {
             query?: never;
@@ -2753,9 +2798,65 @@ export interface paths {
         post?: never;
         /**
          * 免去岗位
-         * @description 最后一位系统管理员的岗位免不去，409 post.last_admin。
+         * @description 最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。
          */
         delete: operations["endPost"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/preparations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 代拟稿和可以代拟的待办 */
+        get: operations["preparations"];
+        put?: never;
+        /**
+         * 代拟申请，交负责人签发
+         * @description 岗位要有「代拟」的职责。签发的人照常 POST /cases，带上 preparation，记录里写两个人的名字。
+         */
+        post: operations["prepareFiling"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/preparations/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 代拟稿 */
+        get: operations["preparation"];
+        put?: never;
+        post?: never;
+        /** 撤回代拟稿 */
+        delete: operations["withdrawPreparation"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/preparations/{id}/return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 退回代拟稿 */
+        post: operations["returnPreparation"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -3292,6 +3393,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/setup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 启用检查
+         * @description 一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。
+         */
+        get: operations["setup"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sso": {
         parameters: {
             query?: never;
@@ -3566,6 +3687,27 @@ export interface paths {
          * @description 什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。
          */
         post: operations["previewNotices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tasks/{id}/preparation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 代拟意见时看到的办件 */
+        get: operations["preparingDetail"];
+        /**
+         * 代拟意见，交办理人签发
+         * @description 办理人照常 POST /tasks/{id}/actions，带上 preparation，记录里写两个人的名字。
+         */
+        put: operations["prepareAnswer"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4097,6 +4239,20 @@ export interface components {
             fen: number;
             name: string;
         };
+        BuiltInPost: {
+            does: string;
+            /**
+             * @description procedures look for it only in units of this level
+             * @enum {string}
+             */
+            level?: "street" | "community";
+            name: string;
+            role: string;
+            /** @description one of the three officers: no custom post can carry it */
+            separated?: boolean;
+            /** @description in which unit it belongs, in words */
+            where: string;
+        };
         CalendarChanges: {
             /** @description running deadlines that would end on another day, the first 500 */
             deadlines: components["schemas"]["DeadlineChange"][];
@@ -4280,6 +4436,8 @@ export interface components {
             files?: string[];
             form: unknown;
             kind: string;
+            /** @description the assistant's filing that this one submits; the record names both */
+            preparation?: components["schemas"]["PreparationRef"];
         };
         CaseOffers: {
             /** @description those that were replaced or taken back before the opening */
@@ -5242,6 +5400,46 @@ export interface components {
             /** Format: int64 */
             yellow: number;
         };
+        CustomPost: {
+            duties: string[];
+            id: string;
+            /** @description code of the district or city in whose units it can be held */
+            owner: string;
+            title: string;
+            /**
+             * Format: int64
+             * @description grows with each change
+             */
+            version: number;
+        };
+        CustomPostInput: {
+            duties?: string[];
+            title: string;
+            /**
+             * Format: int64
+             * @description of a change: the version that was read
+             */
+            version?: number;
+        };
+        CustomPostView: {
+            duties: string[];
+            /**
+             * Format: int64
+             * @description people who hold it today
+             */
+            holders: number;
+            id: string;
+            may_change: boolean;
+            /** @description code of the district or city in whose units it can be held */
+            owner: string;
+            owner_name: string;
+            title: string;
+            /**
+             * Format: int64
+             * @description grows with each change
+             */
+            version: number;
+        };
         DatabaseFigures: {
             /**
              * Format: int64
@@ -5551,6 +5749,11 @@ export interface components {
             /** Format: int64 */
             second: number;
             what: string;
+        };
+        DistrictVacancies: {
+            /** @description its name */
+            district: string;
+            needs: components["schemas"]["PostNeed"][];
         };
         DoorInput: {
             /** @enum {string} */
@@ -6333,6 +6536,12 @@ export interface components {
             /** @description by another one; otherwise it was taken back */
             replaced: boolean;
         };
+        FormerUnit: {
+            name: string;
+            path: string;
+            /** Format: date-time */
+            until: string;
+        };
         FoundPeople: {
             /**
              * Format: int64
@@ -6964,6 +7173,10 @@ export interface components {
             text: string;
             unread: boolean;
         };
+        MisplacedPost: {
+            post: components["schemas"]["Post"];
+            why: string;
+        };
         Money: {
             /** Format: int64 */
             per_community_fen: number;
@@ -7026,9 +7239,12 @@ export interface components {
             title: string;
         };
         NewPost: {
+            /** @description the id of a custom post; the response is the row of its first duty */
+            custom?: string;
             /** Format: date */
             from: string;
-            role: string;
+            /** @description a built-in post; either this or custom */
+            role?: string;
             /** Format: date */
             to?: string;
             unit: string;
@@ -7729,6 +7945,8 @@ export interface components {
             unit_name: string;
         };
         Post: {
+            /** @description the custom post of which this is one duty; role_name is its title */
+            custom?: string;
             from: string;
             id: string;
             role: string;
@@ -7747,6 +7965,96 @@ export interface components {
             level: string;
             name: string;
             role: string;
+        };
+        PostNeed: {
+            filled: boolean;
+            /** @description the stages, or the procedures, that need it */
+            for: string[];
+            /** @description it is appointed while a case runs, so a vacancy is normal */
+            later?: boolean;
+            role: string;
+            role_name: string;
+            /** @description where it is vacant, as a sentence */
+            text: string;
+            /** @description by parent unit; empty if it is filled, or if no unit has it */
+            vacant: components["schemas"]["VacantUnits"][];
+        };
+        PostTypes: {
+            built_in: components["schemas"]["BuiltInPost"][];
+            custom: components["schemas"]["CustomPostView"][];
+        };
+        PreparationDesk: {
+            /** @description without their contents */
+            items: components["schemas"]["PreparationView"][];
+            /** @description open tasks of the unit that the session can prepare and nobody has, at most 200 */
+            tasks: components["schemas"]["Task"][];
+        };
+        PreparationRef: {
+            id: string;
+            /** Format: int64 */
+            version: number;
+        };
+        PreparationReturn: {
+            reason: string;
+        };
+        PreparationView: {
+            /**
+             * Format: date-time
+             * @description of the last change
+             */
+            at: string;
+            attachments: components["schemas"]["Attachment"][];
+            by: string;
+            by_name: string;
+            /** @description of the task, or the case that the filing has become */
+            case?: string;
+            /** @description empty once it is submitted */
+            content: components["schemas"]["PreparedContent"];
+            id: string;
+            kind: string;
+            kind_name: string;
+            /** @description the session has written it; otherwise it is the session's to submit */
+            own: boolean;
+            /** @description why it was returned */
+            reason?: string;
+            /** @description the post that is to submit it */
+            role: string;
+            role_name: string;
+            /** @description name of whoever has submitted or returned it */
+            signer?: string;
+            /** @enum {string} */
+            state: "waiting" | "returned" | "submitted";
+            /** @description empty: it is a filing */
+            task?: string;
+            title: string;
+            unit: string;
+            /**
+             * Format: int64
+             * @description grows with each change
+             */
+            version: number;
+        };
+        PreparedContent: {
+            answer?: string;
+            disputed?: string[];
+            files?: string[];
+            form?: unknown;
+            /** @description fields of the form that the assistant could not read */
+            hidden?: string[];
+            /** @enum {string} */
+            mode?: "rerun" | "straight";
+            opinion?: string;
+            return_to?: string;
+            target?: components["schemas"]["ProcedureHolder"];
+        };
+        PreparedFiling: {
+            /** @description the draft it was written in, which is removed */
+            draft?: string;
+            files?: string[];
+            form: unknown;
+            kind: string;
+            /** @description the session's earlier version of it */
+            replaces?: components["schemas"]["PreparationRef"];
         };
         PreviewInput: {
             answer: string;
@@ -7825,6 +8133,9 @@ export interface components {
             for?: string;
             for_name?: string;
             name: string;
+            post?: string;
+            preparer?: string;
+            preparer_name?: string;
             role?: string;
             unit?: string;
             user?: string;
@@ -7850,8 +8161,12 @@ export interface components {
         ProcedureCard: {
             duration: string;
             kind: string;
+            /** @description the session is an assistant, and can fill it in for the first of posts to submit */
+            may_prepare?: boolean;
             may_start: boolean;
             name: string;
+            /** @description of the person that may start it, one for each unit; a case is filed in the first */
+            posts?: components["schemas"]["Post"][];
             prepare: string[];
             /** @description with it a community refuses work that is on no list */
             refuses?: boolean;
@@ -7950,6 +8265,11 @@ export interface components {
             part: string;
             title: string;
             valid_until?: string;
+        };
+        ProcedureNeeds: {
+            kind: string;
+            name: string;
+            needs: components["schemas"]["PostNeed"][];
         };
         ProcedureOption: {
             after?: string;
@@ -8631,6 +8951,36 @@ export interface components {
             title: string;
             what: string;
         };
+        Setup: {
+            /** @description empty: the administrator's area has no district yet */
+            district: string;
+            /** @description those that the administrator can choose */
+            districts: components["schemas"]["Unit"][];
+            items: components["schemas"]["SetupItem"][];
+            misplaced: components["schemas"]["MisplacedPost"][];
+            /** @description each post that some procedure needs */
+            posts: components["schemas"]["PostNeed"][];
+            procedures: components["schemas"]["ProcedureNeeds"][];
+        };
+        SetupItem: {
+            /** @enum {string} */
+            key: "units" | "accounts" | "officers" | "calendar" | "list" | "rules" | "channels" | "address";
+            link: components["schemas"]["SetupLink"];
+            /**
+             * @description advised: cases can run without it
+             * @enum {string}
+             */
+            state: "done" | "missing" | "advised";
+            /** @description what to do on the server, where no page does it */
+            steps?: string[];
+            text: string;
+            title: string;
+        };
+        SetupLink: {
+            label: string;
+            /** @description a path of the console; empty: the button shows the steps */
+            to?: string;
+        };
         Sheet: {
             channel?: string;
             files?: string[];
@@ -8698,10 +9048,19 @@ export interface components {
             user: string;
         };
         StaffReport: {
+            /**
+             * Format: int64
+             * @description appointments; one to a custom post is listed once for each of its duties
+             */
+            added: number;
             /** @description what must be mended first, at most 500 */
             bad: components["schemas"]["StaffFault"][];
+            /** @description new custom posts, from the answers about unknown titles */
+            custom: components["schemas"]["CustomPost"][];
             /** @description of what would be added; the import names it */
             fingerprint: string;
+            /** @description posts in units where no procedure looks for them, at most 500; they can be imported */
+            misplaced: components["schemas"]["StaffFault"][];
             notes: components["schemas"]["Note"][];
             /** @description who gets a post */
             people: components["schemas"]["StaffPerson"][];
@@ -8714,6 +9073,8 @@ export interface components {
             units: components["schemas"]["Unit"][];
             /** @description headings of which nothing is taken */
             unused: string[];
+            /** @description posts that procedures need and that would still be vacant */
+            vacancies: components["schemas"]["DistrictVacancies"][];
         };
         Stage: {
             /** Format: date-time */
@@ -8799,6 +9160,76 @@ export interface components {
             unit: string;
             user?: string;
         };
+        Task: {
+            actor_for?: string;
+            actor_name?: string;
+            actor_user?: string;
+            added?: string;
+            all_recused?: boolean;
+            answer?: string;
+            applicant?: string;
+            card?: string;
+            case: string;
+            case_title: string;
+            clock?: string;
+            /** Format: date-time */
+            closed_at?: string;
+            day?: string;
+            disputed?: string[];
+            does: string;
+            /** Format: date-time */
+            due?: string;
+            escalated?: string;
+            handed?: components["schemas"]["Handed"];
+            holder: components["schemas"]["ProcedureHolder"];
+            id: string;
+            kind: string;
+            kind_name: string;
+            label?: string;
+            lane?: string;
+            late?: boolean;
+            /** Format: date-time */
+            opened_at: string;
+            opinion?: string;
+            options: components["schemas"]["ProcedureOption"][];
+            overdue?: components["schemas"]["ProcedureOverdue"];
+            owner?: components["schemas"]["ProcedureHolder"];
+            parent?: string;
+            paused?: boolean;
+            provisional?: boolean;
+            /** Format: date-time */
+            read_at?: string;
+            read_by?: string;
+            recused?: components["schemas"]["ProcedureRecused"];
+            /** Format: int64 */
+            reminded?: number;
+            returns?: string[];
+            /** Format: int64 */
+            round: number;
+            seat?: components["schemas"]["ProcedureHolder"];
+            /** Format: int64 */
+            seq: number;
+            sign?: string;
+            stage: string;
+            state: string;
+            subject?: string;
+            suspended?: components["schemas"]["ProcedureStillness"];
+            title: string;
+            /** Format: date-time */
+            told_at?: string;
+            unmanned?: boolean;
+            /** Format: int64 */
+            urged?: number;
+            /** Format: date-time */
+            urged_at?: string;
+            /** Format: int64 */
+            urged_today?: number;
+            /** Format: date-time */
+            vacated_at?: string;
+            /** Format: int64 */
+            version?: number;
+            why_closed?: string;
+        };
         TaskAction: {
             /** @enum {string} */
             action: "answer" | "transfer" | "delegate" | "add_before" | "add_after" | "remove_signer" | "take_back" | "urge" | "read" | "escalate" | "extend" | "send_back";
@@ -8814,6 +9245,8 @@ export interface components {
             /** @enum {string} */
             mode?: "rerun" | "straight";
             opinion?: string;
+            /** @description the assistant's answer that this one submits; the record names both */
+            preparation?: components["schemas"]["PreparationRef"];
             removed?: string;
             return_to?: string;
             target?: components["schemas"]["Target"];
@@ -8876,6 +9309,8 @@ export interface components {
             owner?: components["schemas"]["ProcedureHolder"];
             parent?: string;
             paused?: boolean;
+            /** @description an assistant's answer that waits for the session to submit it */
+            preparation?: components["schemas"]["PreparationView"];
             provisional?: boolean;
             /** Format: date-time */
             read_at?: string;
@@ -9102,7 +9537,11 @@ export interface components {
             code: string;
             disabled: boolean;
             district?: string;
+            /** @description its earlier names and places, oldest first */
+            former?: components["schemas"]["FormerUnit"][];
             level: string;
+            /** @description the unit that has taken it over; its path continues that unit's */
+            merged_into?: string;
             name: string;
             parent?: string;
             path: string;
@@ -9127,6 +9566,15 @@ export interface components {
         UserRef: {
             id: string;
             name: string;
+        };
+        VacantUnit: {
+            code: string;
+            name: string;
+        };
+        VacantUnits: {
+            /** @description its name */
+            parent: string;
+            units: components["schemas"]["VacantUnit"][];
         };
         Verdict: {
             art278?: components["schemas"]["Art278"];
@@ -15123,6 +15571,141 @@ export interface operations {
             };
         };
     };
+    postTypes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PostTypes"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createCustomPost: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomPostInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomPost"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changeCustomPost: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomPostInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomPost"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    deleteCustomPost: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     createPost: {
         parameters: {
             query?: never;
@@ -15172,6 +15755,170 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    preparations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparationDesk"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    prepareFiling: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PreparedFiling"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparationView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    preparation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparationView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    withdrawPreparation: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    returnPreparation: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PreparationReturn"];
+            };
+        };
         responses: {
             /** @description No Content */
             204: {
@@ -16294,6 +17041,38 @@ export interface operations {
             };
         };
     };
+    setup: {
+        parameters: {
+            query?: {
+                /** @description for an administrator of a city; by default the first */
+                district?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Setup"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     offerSSO: {
         parameters: {
             query?: never;
@@ -16887,6 +17666,77 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NoticePreview"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    preparingDetail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description number.seq: XW-ZR-2026-014.7 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CaseDetail"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    prepareAnswer: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                /** @description number.seq: XW-ZR-2026-014.7 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TaskAction"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreparationView"];
                 };
             };
             /** @description 出错 */

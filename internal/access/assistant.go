@@ -1,0 +1,43 @@
+package access
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// PreparedFor returns the roles for which an assistant of the same unit prepares filings and answers (代拟). The roles that check the
+// unit's work, or belong to a body of their own, write their own.
+func PreparedFor() []procedure.Role {
+	independent := append(procedure.Separated(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
+		procedure.StreetCounsel, procedure.PurchaseReview)
+	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return slices.Contains(independent, r) })
+}
+
+// AsSigners returns the principal as it would be in each role for which it may prepare, in each unit where it is an assistant. These
+// principals see no more cases than p. They are for validating what is prepared, and must never send a command.
+func (p *Principal) AsSigners() []*Principal {
+	var signers []*Principal
+	for _, a := range p.usable {
+		if a.post.Role != procedure.Assistant {
+			continue
+		}
+		for _, role := range PreparedFor() {
+			a.post.Role, a.post.RoleName, a.post.Custom = role, role.Title(), ""
+			signer := p.using([]assignment{a})
+			signer.Represents = nil
+			signers = append(signers, signer)
+		}
+	}
+	return signers
+}
+
+// ReadsOnly reports whether all usable posts are reading posts, and the principal represents nobody.
+func (p *Principal) ReadsOnly() bool {
+	for _, post := range p.Usable() {
+		if !post.Role.ReadOnly() {
+			return false
+		}
+	}
+	return len(p.Represents) == 0
+}

@@ -1,0 +1,221 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits outside the case. The
+// signer reads it, may change it, and submits it through the ordinary route; the actor of that command names both.
+
+// submittedShown is how long an assistant's list shows a preparation after it was submitted.
+const submittedShown = 7 * 24 * time.Hour
+
+// PreparationRef names the version of a preparation that the caller has read.
+type PreparationRef struct {
+	ID      string `json:"id" minLength:"1" maxLength:"80"`
+	Version int64  `json:"version" minimum:"1"`
+}
+
+// PreparationView is a preparation with what its page needs.
+type PreparationView struct {
+	record.Preparation
+	KindName    string              `json:"kind_name"`
+	RoleName    string              `json:"role_name"`
+	Own         bool                `json:"own" doc:"the session has written it; otherwise it is the session's to submit"`
+	Attachments []record.Attachment `json:"attachments"`
+}
+
+// PreparationDesk is the part of the workbench about preparations.
+type PreparationDesk struct {
+	Items []PreparationView `json:"items" doc:"without their contents"`
+	Tasks []record.Task     `json:"tasks" doc:"open tasks of the unit that the session can prepare and nobody has, at most 200"`
+}
+
+var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found", "没有这份代拟稿：它可能已经撤回或者退回。请回到工作台查看。")
+
+var errPreparationChanged = rest.Conflict("preparation.stale", "这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
+
+// unitPreparations returns the preparations of the units in which the session can act.
+func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
+	who := access.From(ctx)
+	posts := slices.Clone(who.Posts)
+	for _, r := range who.Represents {
+		posts = append(posts, r.Posts...)
+	}
+	var units []string
+	for _, p := range posts {
+		units = append(units, p.Unit)
+	}
+	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedShown))
+}
+
+// signs reports whether a principal can submit a preparation. A deputy can submit an answer, but files no case.
+func signs(who *access.Principal, p record.Preparation) bool {
+	by, ok := who.ActorFor(procedure.Holder{Unit: p.Unit, Role: p.Role}, p.Kind)
+	return ok && (p.Task != "" || by.For == "")
+}
+
+// readablePreparations returns the preparations that the session has written, and those that wait for it.
+func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparation, error) {
+	who := access.From(ctx)
+	all, err := s.unitPreparations(ctx)
+	return slices.DeleteFunc(all, func(p record.Preparation) bool {
+		return p.By != who.User.ID && (p.State != record.PreparationWaiting || !signs(who, p))
+	}), err
+}
+
+func findPreparation(list []record.Preparation, err error, id string) (record.Preparation, error) {
+	i := slices.IndexFunc(list, func(p record.Preparation) bool { return p.ID == id })
+	if err == nil && i < 0 {
+		err = errNoPreparation
+	}
+	if err != nil {
+		return record.Preparation{}, err
+	}
+	return list[i], nil
+}
+
+func (s *Service) readablePreparation(ctx context.Context, id string) (record.Preparation, error) {
+	list, err := s.readablePreparations(ctx)
+	return findPreparation(list, err, id)
+}
+
+// obsolete reports whether the task of a preparation was finished without it, or has gone to somebody else.
+func (s *Service) obsolete(ctx context.Context, p record.Preparation) (bool, error) {
+	if p.Task == "" || p.State == record.PreparationSubmitted {
+		return false, nil
+	}
+	t, err := s.Reader.Task(ctx, access.Everything, p.Task)
+	if procedure.AsError(err) != nil {
+		return true, nil
+	}
+	return !t.Unfinished() || !t.Holder.Same(procedure.Holder{Unit: p.Unit, Role: p.Role}), err
+}
+
+func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*PreparationView, error) {
+	kind, _ := s.Procedure(p.Kind)
+	files, err := s.attachments(ctx, p.Content.Files)
+	return &PreparationView{Preparation: p, KindName: kind.Name, RoleName: p.Role.Title(), Own: p.By == access.From(ctx).User.ID, Attachments: files}, err
+}
+
+// Preparation returns a preparation that the session has written, or that waits for it.
+func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView, error) {
+	p, err := s.readablePreparation(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return s.preparationView(ctx, p)
+}
+
+// PreparationDesk lists the session's preparations, and the tasks that it can prepare.
+func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error) {
+	list, err := s.readablePreparations(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var desk PreparationDesk
+	for _, p := range list {
+		if gone, err := s.obsolete(ctx, p); err != nil {
+			return nil, err
+		} else if gone {
+			continue
+		}
+		p.Content = record.PreparedContent{}
+		v, err := s.preparationView(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		desk.Items = append(desk.Items, *v)
+	}
+	desk.Tasks, err = s.preparableTasks(ctx)
+	return &desk, err
+}
+
+// HandedFile reports whether a file belongs to a preparation that waits for the session.
+func (s *Service) HandedFile(ctx context.Context, id string) (bool, error) {
+	list, err := s.readablePreparations(ctx)
+	return slices.ContainsFunc(list, func(p record.Preparation) bool { return slices.Contains(p.Content.Files, id) }), err
+}
+
+// WithdrawPreparation deletes a preparation that the session has written.
+func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
+	p, err := s.readablePreparation(ctx, id)
+	switch {
+	case err != nil:
+		return err
+	case p.By != access.From(ctx).User.ID:
+		return procedure.Errorf(procedure.Forbidden, "preparation.not_own", "只有代拟的人能撤回。不同意的，请退回。")
+	case p.State == record.PreparationSubmitted:
+		return errSubmitted(p)
+	}
+	return s.Drafts.DeletePreparation(ctx, id)
+}
+
+func errSubmitted(p record.Preparation) error {
+	return rest.Conflict("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
+}
+
+// ReturnPreparation sends a preparation back to its author, with the reason.
+func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) error {
+	who := access.From(ctx)
+	p, err := s.readablePreparation(ctx, id)
+	switch reason = strings.TrimSpace(reason); {
+	case err != nil:
+		return err
+	case !signs(who, p) || p.State != record.PreparationWaiting:
+		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。", p.Role.Title())
+	case reason == "":
+		return rest.Invalid("opinion.required", "请写明要改什么。")
+	}
+	p.State, p.Signer, p.Reason, p.At = record.PreparationReturned, who.User.Name, reason, s.Clock.Now()
+	_, err = s.Drafts.SavePreparation(ctx, p)
+	return err
+}
+
+// handOver stores a preparation as waiting for its signer. It also deletes those of the session's units whose tasks are gone, so that
+// their texts are not kept.
+func (s *Service) handOver(ctx context.Context, p record.Preparation) (*PreparationView, error) {
+	all, err := s.unitPreparations(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, old := range all {
+		gone, err := s.obsolete(ctx, old)
+		if gone && err == nil && old.ID != p.ID {
+			err = s.Drafts.DeletePreparation(ctx, old.ID)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	who := access.From(ctx)
+	p.State, p.By, p.ByName, p.At = record.PreparationWaiting, who.User.ID, who.Actor().Name, s.Clock.Now()
+	if p, err = s.Drafts.SavePreparation(ctx, p); err != nil {
+		return nil, err
+	}
+	return s.preparationView(ctx, p)
+}
+
+// credit names the author of a preparation in the actor who submits it.
+func credit(a *procedure.Actor, p record.Preparation) {
+	if p.By != a.User {
+		a.Preparer, a.PreparerName = p.By, p.ByName
+	}
+}
+
+// markSubmitted tells the author that a preparation is submitted, and erases its content, which the case has now. A failure does not
+// undo the submission, and a second one is refused all the same.
+func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
+	p.State, p.Case, p.Signer, p.At, p.Content = record.PreparationSubmitted, number, access.From(ctx).User.Name, s.Clock.Now(), record.PreparedContent{}
+	if _, err := s.Drafts.SavePreparation(context.WithoutCancel(ctx), p); err != nil {
+		s.Logger.WarnContext(ctx, "preparation could not be marked as submitted", "case", number, "error", err)
+	}
+}

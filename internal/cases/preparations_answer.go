@@ -1,0 +1,194 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，或者不在本单位负责人的岗位上。")
+
+// preparationID returns the id of a task's preparation. A task has at most one.
+func preparationID(task string) string { return rest.SubKey("preparation", task) }
+
+// signerOf returns the session as the holder of a task that it may prepare, or nil. A task that was given to a person by name is that
+// person's alone.
+func (m Loaded) signerOf(t record.Task) *access.Principal {
+	if !t.Unfinished() || t.Holder.User != "" || m.mine(t) {
+		return nil
+	}
+	for _, signer := range m.who.AsSigners() {
+		if t.Holder.Competent(signer.Actor()) {
+			return signer
+		}
+	}
+	return nil
+}
+
+// preparableTasks returns the open tasks that the session may prepare and for which no preparation waits.
+func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
+	who := access.From(ctx)
+	var signers record.Grant
+	for _, in := range who.AsSigners() {
+		signers.Holders = append(signers.Holders, procedure.Holder{Unit: in.Active.Unit, Role: in.Active.Role})
+	}
+	if len(signers.Holders) == 0 {
+		return nil, nil
+	}
+	page, err := s.Reader.Tasks(ctx, record.Scope{signers}, record.TaskFilter{Box: record.BoxTodo, Limit: 200})
+	if err != nil {
+		return nil, err
+	}
+	var numbers []string
+	for _, t := range page.Items {
+		numbers = append(numbers, t.Case)
+	}
+	visible, err := s.Reader.Visible(ctx, who.Scope, numbers)
+	if err != nil {
+		return nil, err
+	}
+	prepared, err := s.unitPreparations(ctx)
+	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
+		return !visible[t.Case] || s.taskOnly(who, t).signerOf(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
+			return p.Task == t.ID && (p.State == record.PreparationWaiting || p.State == record.PreparationReturned && p.By == who.User.ID)
+		})
+	}), err
+}
+
+// PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the assistant may read, and
+// its actions are the answers of that task.
+func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil {
+		return nil, err
+	}
+	signer := m.signerOf(t)
+	if signer == nil {
+		return nil, errNotAssistant
+	}
+	d, err := s.Detail(ctx, t.Case)
+	if err != nil {
+		return nil, err
+	}
+	if m, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
+		return nil, err
+	}
+	d.Actions = views(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
+	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
+	if m.fills(t) {
+		filled, err := s.withForm(ctx, m, *v)
+		if err != nil {
+			return nil, err
+		}
+		v.UI = filled.UI
+	}
+	if p, err := s.readablePreparation(ctx, preparationID(task)); err == nil && p.State != record.PreparationSubmitted {
+		v.Preparation, err = s.preparationView(ctx, p)
+		return d, err
+	} else if err != nil && procedure.AsError(err) == nil {
+		return nil, err
+	}
+	return d, nil
+}
+
+// withStoredHidden is keepHidden with the form in force.
+func (s *Service) withStoredHidden(ctx context.Context, m Loaded, form json.RawMessage) (json.RawMessage, error) {
+	if len(form) == 0 {
+		return form, nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	return m.keepHidden(filing.Form, form)
+}
+
+// PrepareAnswer validates an answer as if the task's holder gave it, and hands it over.
+func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil {
+		return nil, err
+	}
+	signer := m.signerOf(t)
+	switch {
+	case signer == nil:
+		return nil, errNotAssistant
+	case b.Action != procedure.ActAnswer || len(b.Fields) > 0:
+		return nil, rest.Invalid("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
+	}
+	p := record.Preparation{ID: preparationID(task), Unit: t.Holder.Unit, Role: t.Holder.Role, Kind: t.Kind, Case: t.Case, Task: task,
+		Title:   t.CaseTitle + "：" + t.Title,
+		Content: record.PreparedContent{Answer: b.Answer, Opinion: b.Opinion, Files: b.Files, ReturnTo: b.ReturnTo, Mode: b.Mode, Disputed: b.Disputed}}
+	if p.Content.Hidden, err = m.hidden(); err != nil {
+		return nil, err
+	}
+	if p.Content.Form, err = omit(b.Form, p.Content.Hidden); err != nil {
+		return nil, err
+	}
+	if b.Form, err = s.withStoredHidden(ctx, m, b.Form); err != nil {
+		return nil, err
+	}
+	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)
+	if err != nil {
+		return nil, err
+	}
+	p.Content.Target = checked.Command.Target
+	all, err := s.Reader.Preparations(ctx, []string{p.Unit}, t.OpenedAt)
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
+		if old := all[i]; old.State == record.PreparationWaiting && old.By != m.who.User.ID {
+			return nil, rest.Conflict("preparation.taken", "%s已经代拟了这件待办，正等%s签发。", old.ByName, old.Role.Title())
+		}
+		p.Version = all[i].Version
+	}
+	return s.handOver(ctx, p)
+}
+
+// preparedAnswer returns the preparation that waits for the session's answer to a task, or nil. Its form gets back the fields that its
+// author could not read and the session can.
+func (s *Service) preparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
+	p, err := s.readablePreparation(ctx, preparationID(t.ID))
+	if procedure.AsError(err) != nil || err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "") {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if len(p.Content.Form) > 0 && len(p.Content.Hidden) > 0 {
+		filing, err := s.Reader.CaseFiling(ctx, t.Case)
+		if err != nil {
+			return nil, err
+		}
+		hidden, err := m.hidden()
+		if err != nil {
+			return nil, err
+		}
+		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool { return slices.Contains(hidden, field) })
+		if p.Content.Form, err = copyFields(filing.Form, p.Content.Form, restored); err != nil {
+			return nil, err
+		}
+	}
+	return s.preparationView(ctx, p)
+}
+
+// creditPreparer names the author of a preparation in the command that submits it, and returns the preparation.
+func (s *Service) creditPreparer(ctx context.Context, c *procedure.Command, ref PreparationRef) (record.Preparation, error) {
+	p, err := s.readablePreparation(ctx, ref.ID)
+	switch {
+	case err != nil:
+		return p, err
+	case p.Task != c.Task || c.Action != procedure.ActAnswer:
+		return p, errNoPreparation
+	case p.Version != ref.Version:
+		return p, errPreparationChanged
+	}
+	credit(&c.Actor, p)
+	return p, nil
+}

@@ -1,0 +1,147 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// PreparedFiling is a filing that an assistant hands over.
+type PreparedFiling struct {
+	Kind     procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
+	Form     json.RawMessage `json:"form"`
+	Files    []string        `json:"files" maxItems:"50" required:"false"`
+	Draft    string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, which is removed"`
+	Replaces *PreparationRef `json:"replaces,omitempty" doc:"the session's earlier version of it"`
+}
+
+// Signers returns the session in each post for which it may prepare and that somebody holds today: see access.Principal.AsSigners.
+func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
+	signers := access.From(ctx).AsSigners()
+	if len(signers) == 0 {
+		return nil, nil
+	}
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(), access.PreparedFor()...)
+	return slices.DeleteFunc(signers, func(in *access.Principal) bool {
+		return !slices.ContainsFunc(held, func(p record.Post) bool { return p.Unit == in.Active.Unit && p.Role == in.Active.Role })
+	}), err
+}
+
+// StartingSigners returns the signers that may start a procedure, one for each unit. The procedure's main initiator is preferred.
+func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starting []*access.Principal) {
+	for _, in := range signers {
+		if _, no := Starters(in, p, p.Starts); no != nil {
+			continue
+		}
+		switch i := slices.IndexFunc(starting, func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }); {
+		case i < 0:
+			starting = append(starting, in)
+		case in.Active.Role == p.Initiator:
+			starting[i] = in
+		}
+	}
+	return starting
+}
+
+// IntakeForCheck is IntakeFor for requests that file nothing. An assistant is checked as the post for which the filing is prepared.
+func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
+	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.Starts)
+	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
+		return intake, who, err
+	}
+	return s.signerIntake(ctx, kind)
+}
+
+// signerIntake returns the intake of a procedure, and as its filer the post for which the session prepares it.
+func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
+	p, ok := s.Procedure(kind)
+	if !ok {
+		return nil, procedure.Filer{}, ErrNoProcedure
+	}
+	signers, err := s.Signers(ctx)
+	if err != nil {
+		return nil, procedure.Filer{}, err
+	}
+	if signers = StartingSigners(signers, p); len(signers) == 0 {
+		return nil, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
+			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。", p.Name, p.Initiator.Title())
+	}
+	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.Starts)
+}
+
+// PrepareFiling validates a filing as if its signer filed it, and hands it over.
+func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*PreparationView, error) {
+	intake, who, err := s.signerIntake(ctx, in.Kind)
+	if err != nil {
+		return nil, err
+	}
+	p := record.Preparation{ID: rest.NewID(), Unit: who.Actor.Unit, Role: who.Actor.Role, Kind: in.Kind, Content: record.PreparedContent{Form: in.Form, Files: in.Files}}
+	if in.Replaces != nil {
+		old, err := s.readablePreparation(ctx, in.Replaces.ID)
+		switch {
+		case err != nil:
+			return nil, err
+		case old.By != who.Actor.User || old.Task != "" || old.Unit != p.Unit:
+			return nil, errNoPreparation
+		case old.State == record.PreparationSubmitted:
+			return nil, errSubmitted(old)
+		}
+		p.ID, p.Version = old.ID, in.Replaces.Version
+	}
+	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
+		return nil, err
+	}
+	if err := s.Admissible(ctx, intake, in.Form, who); err != nil {
+		return nil, err
+	}
+	if _, p.Title, err = intake.File(ctx, in.Form, who, s.Clock.Now()); err != nil {
+		return nil, err
+	}
+	v, err := s.handOver(ctx, p)
+	if err == nil {
+		s.dropDraft(ctx, in.Draft)
+	}
+	return v, err
+}
+
+// startPrepared files a case from a preparation. The command's id is the preparation's, so two signers cannot both file it.
+func (s *Service) startPrepared(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+	all, err := s.unitPreparations(ctx)
+	p, err := findPreparation(all, err, in.Preparation.ID)
+	switch {
+	case err != nil:
+		return nil, err
+	case !signs(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind || p.State == record.PreparationReturned:
+		return nil, errNoPreparation
+	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
+		return nil, errPreparationChanged
+	}
+	call := rest.CallOf(ctx)
+	call.Key = "preparation." + p.ID
+	ctx = access.Prefer(rest.WithCall(ctx, call), func(post record.Post) bool { return post.Unit == p.Unit && post.Role == p.Role })
+	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) {
+		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.Starts)
+		if err != nil {
+			return nil, err
+		}
+		credit(&who.Actor, p)
+		return s.fileAs(ctx, intake, in, who, nil)
+	})
+	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
+		err = errSubmitted(p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	out, err := s.Begin(ctx, *stored, in.Draft)
+	if err == nil && p.State == record.PreparationWaiting {
+		s.markSubmitted(ctx, p, out.Body.Number)
+	}
+	return out, err
+}

@@ -1,0 +1,23 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+
+	"gongzhi/internal/vacancy"
+	"gongzhi/procedure"
+)
+
+// vacancies returns a warning for each vacant post at which a filing would stop.
+func (s *Service) vacancies(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	roster, err := vacancy.Load(ctx, s.Reader, units, who.District, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	p, _ := s.Procedure(kind)
+	return roster.Filing(p, s.Catalog(), who.Actor.Unit, form), nil
+}

@@ -1,0 +1,46 @@
+package caseapi
+
+import (
+	"context"
+
+	"gongzhi/internal/cases"
+	"gongzhi/server/rest"
+)
+
+// PreparationReturn says why a preparation goes back to its author.
+type PreparationReturn struct {
+	Reason string `json:"reason" maxLength:"500" text:"lines"`
+}
+
+type preparationReturnInput struct {
+	rest.IDPath
+	Body PreparationReturn
+}
+
+func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Reply[cases.PreparationDesk], error) {
+	return rest.ReplyOf(s.Cases.PreparationDesk(ctx))
+}
+
+func (s *Service) getPreparation(ctx context.Context, in *rest.IDPath) (*rest.Reply[cases.PreparationView], error) {
+	return rest.ReplyOf(s.Cases.Preparation(ctx, in.ID))
+}
+
+func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.PreparedFiling]) (*rest.Reply[cases.PreparationView], error) {
+	return rest.ReplyOf(s.Cases.PrepareFiling(ctx, in.Body))
+}
+
+func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest.Reply[cases.CaseDetail], error) {
+	return rest.ReplyOf(s.Cases.PreparingDetail(ctx, in.ID))
+}
+
+func (s *Service) prepareAnswer(ctx context.Context, in *taskActionInput) (*rest.Reply[cases.PreparationView], error) {
+	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
+}
+
+func (s *Service) returnPreparation(ctx context.Context, in *preparationReturnInput) (*rest.Done, error) {
+	return &rest.Done{}, s.Cases.ReturnPreparation(ctx, in.ID, in.Body.Reason)
+}
+
+func (s *Service) withdrawPreparation(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	return &rest.Done{}, s.Cases.WithdrawPreparation(ctx, in.ID)
+}

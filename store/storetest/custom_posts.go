@@ -17,7 +17,10 @@ func testCustomPosts(t *testing.T, b Bundle) {
 	c := record.CustomPost{ID: "c1", Owner: "XW", Title: "副主任", Duties: []procedure.Role{procedure.GridWorker, procedure.Hotline}, Version: 1}
 	term := record.Post{User: "lin", Unit: "NEW", From: "2026-09-01"}
 	require.NoError(t, b.Staff(ctx, record.Staffing{
-		Units: []record.Unit{{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"}},
+		Units: []record.Unit{
+			{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/T/XW/"},
+			{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"},
+		},
 		Users: []record.User{{ID: "lin", Name: "示例-林杏"}}, Custom: []record.CustomPost{c}, Posts: c.Appoint(term),
 	}))
 	held := func() (posts []record.Post, said []string) {

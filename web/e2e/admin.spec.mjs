@@ -84,12 +84,9 @@ describe("administration", () => {
         await form.getByRole("button", { name: "新建账号" }).click();
         await told(page, "账号已建立");
         await form.waitFor({ state: "hidden" });
-        await page.getByLabel("查找账号").fill(login);
-        await page.waitForURL(`**text=${login}`);
-        await row(page, "没有岗位").getByRole("button", { name }).click();
 
-        const drawer = page.locator(".user-details");
-        await drawer.getByText("没有岗位，登录后不能办理任何事项。").waitFor();
+        const drawer = page.locator(".user-details"); // it opens by itself
+        await drawer.getByText("还没有岗位，不能登录。请在下面任职。").waitFor();
         await drawer.getByRole("button", { name: "任职" }).click();
         await drawer.getByText("请选择岗位", { exact: true }).waitFor();
         await chooseUnit(page, drawer.getByLabel("单位"), "区统计局");

@@ -31,7 +31,6 @@ export const keys = {
   lists: (...rest: string[]) => ["lists", ...rest] as const,
   notices: (filter?: unknown) => (filter === undefined ? (["notices"] as const) : (["notices", filter] as const)),
   notice: (id: string) => ["notices", "one", id] as const,
-  roles: ["roles"] as const,
   units: ["units"] as const,
   people: (filter: unknown) => ["people", filter] as const,
   users: (text: string) => ["users", text] as const,

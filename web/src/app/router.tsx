@@ -3,6 +3,7 @@ import { createBrowserRouter, Navigate } from "react-router";
 import { LoginPage } from "../features/login/LoginPage";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
 import { features } from "./features";
+import { Home } from "./Home";
 import { SignedIn } from "./SignedIn";
 
 // Menu, search and bell are fetched once somebody is signed in: the login page must be light.
@@ -28,7 +29,7 @@ export const router = createBrowserRouter([
             ),
             errorElement: <CrashPage />,
             children: [
-              { index: true, element: <Navigate to="/desk" replace /> },
+              { index: true, Component: Home },
               { path: "/desk", lazy: () => import("../features/desk/DeskPage") },
               { path: "/launch", lazy: () => import("../features/launch/LaunchPage") },
               { path: "/launch/:kind", lazy: () => import("../features/launch/FormPage") },

@@ -10,9 +10,11 @@ export function holderTitle(h: HolderLike): string {
   return h.user_name ? `${h.user_name}（${h.unit_name}）` : h.unit_name;
 }
 
-/** Formats an actor with the person represented: «李某 代 王某». */
-export function actorTitle(a: { name: string; for_name?: string }): string {
-  return a.for_name ? `${a.name} 代 ${a.for_name}` : a.name;
+/** Formats an actor with the person represented, the custom post and the assistant: «李某 代 王某», «李某（副主任，赵某 代拟）». */
+export function actorTitle(a: { name: string; for_name?: string; post?: string; preparer_name?: string }): string {
+  const name = a.for_name ? `${a.name} 代 ${a.for_name}` : a.name;
+  const notes = [a.post, a.preparer_name && `${a.preparer_name} 代拟`].filter(Boolean);
+  return notes.length > 0 ? `${name}（${notes.join("，")}）` : name;
 }
 
 export function isSystem(a: { user?: string }): boolean {

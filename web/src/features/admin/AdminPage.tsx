@@ -4,7 +4,9 @@ import { useMe } from "../../app/session";
 import { TemplateSection } from "../templates/TemplateSection";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
+import { PostTypeSection } from "./PostTypeSection";
 import { RuleSection } from "./RuleSection";
+import { SetupSection } from "./SetupSection";
 import { SignInSection } from "./SignInSection";
 import { StaffSection } from "./StaffSection";
 import { UnitSection } from "./UnitSection";
@@ -12,7 +14,9 @@ import { UserSection } from "./UserSection";
 import "./admin.css";
 
 const sections = [
+  { key: "setup", label: "启用检查", children: <SetupSection /> },
   { key: "users", label: "账号与岗位", children: <UserSection /> },
+  { key: "posts", label: "岗位设置", children: <PostTypeSection /> },
   { key: "units", label: "单位", children: <UnitSection /> },
   { key: "staff", label: "批量导入", children: <StaffSection /> },
   { key: "calendars", label: "工作日历", children: <CalendarSection /> },

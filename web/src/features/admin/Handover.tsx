@@ -9,6 +9,7 @@ import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
 import { UserSelect } from "../../components/UserSelect";
 import { shortDay } from "../../lib/dates";
+import { appointments } from "../../lib/posts";
 
 /** Gives the posts and all open work of somebody who leaves to one other person. */
 export function Handover({ user }: { user: string }) {
@@ -68,7 +69,7 @@ export function Handover({ user }: { user: string }) {
   );
 }
 
-const titles = (posts: Post[]) => posts.map((p) => `${p.unit_name}的${p.role_name}`).join("、");
+const titles = (posts: Post[]) => appointments(posts).map((p) => `${p.unit_name}的${p.role_name}`).join("、");
 
 function Work({ of: w }: { of: OpenWork }) {
   return (
@@ -98,7 +99,7 @@ function Handed({ of: w }: { of: OpenWork }) {
     <Alert
       type={left.length > 0 ? "warning" : "success"}
       showIcon
-      title={`已交出 ${w.posts.length} 个岗位、${w.tasks.length - left.length} 件待办。不再使用的账号，请在下面停用。`}
+      title={`已交出 ${appointments(w.posts).length} 个岗位、${w.tasks.length - left.length} 件待办。不再使用的账号，请在下面停用。`}
       description={
         left.length > 0 &&
         left.map((t) => (

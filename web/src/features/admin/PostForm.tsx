@@ -1,34 +1,47 @@
 import { useMutation } from "@tanstack/react-query";
 import { Alert, App, Button, DatePicker, Form, Select } from "antd";
 import dayjs, { type Dayjs } from "dayjs";
+import { Link } from "react-router";
 import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { useToday } from "../../app/now";
 import { UnitSelect } from "../../components/UnitSelect";
-import { useRoles } from "../../components/useRoles";
+import { useUnits } from "../../components/useUnits";
 import { dayFormats } from "../../lib/dates";
+import { AccountSelect } from "./AccountSelect";
+import { dutyNames, usePostTypes } from "./postTypes";
 
 interface Values {
+  user?: string;
   unit: string;
+  /** A built-in role, or the id of a custom post. */
   role: string;
   from: Dayjs;
   to?: Dayjs;
 }
 
+interface Props {
+  /** Without it the form asks whom to appoint. */
+  user?: string;
+  initial?: { unit?: string; role?: string };
+  onDone: () => void;
+}
+
 /** Gives a post for a term. */
-export function PostForm({ user, onDone }: { user: string; onDone: () => void }) {
+export function PostForm({ user, initial, onDone }: Props) {
   const [form] = Form.useForm<Values>();
   const today = useToday();
-  const roles = useRoles();
+  const types = usePostTypes();
+  const { built_in: builtIn = [], custom = [] } = types.data ?? {};
   const { message } = App.useApp();
   const create = useMutation({
     mutationFn: (v: Values) =>
       api.POST("/api/v1/posts", {
         params: { header: once() },
         body: {
-          user,
+          user: user ?? v.user ?? "",
           unit: v.unit,
-          role: v.role,
+          ...(custom.some((c) => c.id === v.role) ? { custom: v.role } : { role: v.role }),
           from: v.from.format("YYYY-MM-DD"),
           ...(v.to ? { to: v.to.format("YYYY-MM-DD") } : {}),
         },
@@ -41,32 +54,63 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
       onDone();
     },
   });
+
+  const role = Form.useWatch("role", form);
+  const code = Form.useWatch("unit", form);
+  const unit = useUnits().data?.find((u) => u.code === code);
+  const own = custom.find((c) => c.id === role);
+  const duties = builtIn.filter((b) => (own ? own.duties.includes(b.role) : b.role === role));
+  const misplaced = unit && duties.find((b) => b.level && b.level !== unit.level);
+  const groups = [
+    { label: "自设岗位", options: custom.map((c) => ({ value: c.id, label: c.title })) },
+    { label: "内置岗位", options: builtIn.map((b) => ({ value: b.role, label: b.name })) },
+  ];
+  const hint = own ? `职责：${dutyNames(own.duties, builtIn)}` : duties[0]?.does;
   return (
     <Form
       form={form}
       layout="vertical"
       className="post-form"
-      initialValues={{ from: dayjs(today) }}
+      initialValues={{ from: dayjs(today), ...initial }}
       onFinish={(v) => create.mutate(v)}
     >
+      {!user && (
+        <Form.Item name="user" label="谁" rules={[{ required: true, message: "请选择人员" }]}>
+          <AccountSelect />
+        </Form.Item>
+      )}
       <Form.Item name="unit" label="单位" rules={[{ required: true, message: "请选择单位" }]}>
         <UnitSelect label="单位" width="100%" forNew />
       </Form.Item>
-      <Form.Item name="role" label="岗位" rules={[{ required: true, message: "请选择岗位" }]}>
+      <Form.Item
+        name="role"
+        label="岗位"
+        rules={[{ required: true, message: "请选择岗位" }]}
+        extra={hint ?? <Link to="/admin/posts">没有合适的，新设一个</Link>}
+      >
         <Select
-          loading={roles.isPending}
-          options={roles.data?.map((r) => ({ value: r.role, label: r.name }))}
+          loading={types.isPending}
+          showSearch={{ optionFilterProp: "label" }}
+          options={groups.filter((g) => g.options.length > 0)}
           placeholder="选择岗位"
-          notFoundContent={roles.error ? errorMessage(roles.error) : undefined}
+          notFoundContent={types.error ? errorMessage(types.error) : undefined}
         />
       </Form.Item>
+      {misplaced && (
+        <Alert
+          className="post-warning"
+          type="warning"
+          showIcon
+          title={`${misplaced.name}应任在${misplaced.where}。任在「${unit.name}」的收不到待办。`}
+        />
+      )}
       <Form.Item name="from" label="任职起" rules={[{ required: true, message: "请选择日期" }]}>
         <DatePicker defaultPickerValue={dayjs(today)} format={dayFormats} style={{ width: "100%" }} />
       </Form.Item>
       <Form.Item name="to" label="任职止" extra="不填表示没有止期">
         <DatePicker defaultPickerValue={dayjs(today)} format={dayFormats} style={{ width: "100%" }} />
       </Form.Item>
-      {create.error && <Alert type="warning" showIcon title={errorMessage(create.error)} />}
+      {create.error && <Alert className="post-warning" type="warning" showIcon title={errorMessage(create.error)} />}
       <Button htmlType="submit" loading={create.isPending}>
         任职
       </Button>

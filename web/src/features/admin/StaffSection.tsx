@@ -2,14 +2,16 @@ import { DownloadOutlined } from "@ant-design/icons";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { useState } from "react";
+import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { StaffReport } from "../../api/types";
 import { formOf } from "../../api/upload";
 import { BadCells, type CheckedFile, FileImport } from "../../components/FileImport";
 import type { Answers } from "../../components/Questions";
-import { useUnitName } from "../../components/useUnitName";
 import { shortDay } from "../../lib/dates";
+import { appointments } from "../../lib/posts";
+import { StaffPreview } from "./StaffPreview";
 
 function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers: Answers, fingerprint = "") {
   return data(
@@ -20,9 +22,8 @@ function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers
   );
 }
 
-function sum({ units, people }: StaffReport): string {
-  const [accounts, posts] = [people.filter((p) => p.new), people.flatMap((p) => p.posts)];
-  return `${units.length} 个单位、${accounts.length} 个账号、${posts.length} 个岗位`;
+function sum({ units, people, added }: StaffReport): string {
+  return `${units.length} 个单位、${people.filter((p) => p.new).length} 个账号、${added} 个岗位`;
 }
 
 /** Units, people and posts from one table: what it would add is shown first. */
@@ -59,7 +60,6 @@ function Rehearsal({
   onImported,
 }: CheckedFile<StaffReport> & { onImported: (r: StaffReport) => void }) {
   const client = useQueryClient();
-  const unitName = useUnitName();
   const store = useMutation({
     mutationFn: () => send("/api/v1/staff", file, answers, report.fingerprint),
     onSuccess: (done) => {
@@ -76,7 +76,6 @@ function Rehearsal({
     );
   }
   const none = report.units.length + report.people.length === 0;
-  const above = (code = "") => report.units.find((u) => u.code === code)?.name ?? unitName(code);
   return (
     <>
       <h3>{none ? "表里的都已经有了，不用导入。" : `将增加 ${sum(report)}。`}</h3>
@@ -88,10 +87,7 @@ function Rehearsal({
         </p>
       ))}
       {report.unused.length > 0 && <p className="muted">没有用到的栏目：{report.unused.join("、")}。</p>}
-      {report.units.length > 0 && (
-        <p>新单位：{report.units.map((u) => `${u.name}（${u.code}，属${above(u.parent)}）`).join("、")}。</p>
-      )}
-      <People of={report.people} />
+      <StaffPreview report={report} people={<People of={report.people} />} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         <Button type="primary" disabled={none} loading={store.isPending} onClick={() => store.mutate()}>
@@ -125,6 +121,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
           </Button>
         )}
         <Button onClick={onClose}>再导入一张</Button>
+        {fresh.length === 0 && <Link to="/admin/setup">看还缺什么</Link>}
       </div>
       <People of={fresh} />
     </>
@@ -140,8 +137,8 @@ function People({ of }: { of: StaffReport["people"] }) {
             <strong>{p.name}</strong> <span className="num muted">{p.user}</span>
           </span>
           <span>
-            {p.posts.map((x) => (
-              <p key={`${x.unit} ${x.role} ${x.from}`}>
+            {appointments(p.posts).map((x) => (
+              <p key={`${x.unit} ${x.role_name} ${x.from}`}>
                 {x.unit_name} {x.role_name}{" "}
                 <span className="muted">
                   {shortDay(x.from)}起{x.to ? `，至${shortDay(x.to)}` : ""}

@@ -5,6 +5,7 @@ import { errorMessage } from "../../api/errors";
 import type { Person, Post } from "../../api/types";
 import { useToday } from "../../app/now";
 import { longDay } from "../../lib/dates";
+import { appointments } from "../../lib/posts";
 import { Handover } from "./Handover";
 import { PostForm } from "./PostForm";
 
@@ -60,9 +61,9 @@ function Details({ person }: { person: Person }) {
       </dl>
       <section className="stack">
         <h3>岗位</h3>
-        {person.posts.length === 0 && <p className="muted">没有岗位，登录后不能办理任何事项。</p>}
+        {person.posts.length === 0 && <p className="muted">还没有岗位，不能登录。请在下面任职。</p>}
         <ul>
-          {person.posts.map((p) => (
+          {appointments(person.posts).map((p) => (
             <PostItem key={p.id} post={p} onEnded={reload} />
           ))}
         </ul>

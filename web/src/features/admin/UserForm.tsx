@@ -8,10 +8,19 @@ interface Values {
   password: string;
 }
 
-const create = (body: Values) => api.POST("/api/v1/users", { params: { header: once() }, body });
+interface Props {
+  open: boolean;
+  onClose: () => void;
+  /** Called with the login of the new account, which needs a post next. */
+  onCreated: (user: string) => void;
+}
 
-export function UserForm(props: { open: boolean; onClose: () => void }) {
+export function UserForm({ onCreated, ...props }: Props) {
   const { message } = App.useApp();
+  const create = async (body: Values) => {
+    await api.POST("/api/v1/users", { params: { header: once() }, body });
+    onCreated(body.id);
+  };
   return (
     <CreateModal
       title="新建账号"

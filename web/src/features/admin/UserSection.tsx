@@ -9,12 +9,13 @@ import { useToday } from "../../app/now";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
+import { appointments } from "../../lib/posts";
 import { UserDrawer } from "./UserDrawer";
 import { UserForm } from "./UserForm";
 
 /** The posts a person has, without those that are over. */
 function postsOf(p: Person, today: string) {
-  const posts = p.posts.filter((x) => !x.to || x.to >= today);
+  const posts = appointments(p.posts).filter((x) => !x.to || x.to >= today);
   return posts.length > 0 ? (
     posts.map((x) => `${x.unit_name} ${x.role_name}`).join("、")
   ) : (
@@ -28,7 +29,7 @@ export function UserSection() {
   const text = search.get("text") ?? "";
   const today = useToday();
   const [adding, setAdding] = useState(false);
-  const [open, setOpen] = useState<string>();
+  const [open, setOpen] = useState(search.get("user") ?? undefined);
   const query = useQuery({
     queryKey: [...keys.users(text), "all"],
     queryFn: () =>
@@ -94,7 +95,14 @@ export function UserSection() {
           />
         )}
       </Loaded>
-      <UserForm open={adding} onClose={() => setAdding(false)} />
+      <UserForm
+        open={adding}
+        onClose={() => setAdding(false)}
+        onCreated={(user) => {
+          set({ text: undefined }); // the drawer shows an account of the list
+          setOpen(user);
+        }}
+      />
       <UserDrawer person={query.data?.find((p) => p.user === open)} onClose={() => setOpen(undefined)} />
     </>
   );

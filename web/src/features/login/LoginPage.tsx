@@ -143,5 +143,5 @@ function useDemo() {
 
 /** Only a page of this console: an address from a link must not lead elsewhere. */
 function safeNext(next: string | null): string {
-  return next && /^\/(?![/\\])/.test(next) && !next.startsWith("/login") ? next : "/desk";
+  return next && /^\/(?![/\\])/.test(next) && !next.startsWith("/login") ? next : "/";
 }

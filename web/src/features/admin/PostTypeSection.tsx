@@ -1,0 +1,152 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Checkbox, Form, Input, Popconfirm } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import { api, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { CreateModal } from "../../components/CreateModal";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { type BuiltInPost, type CustomPost, dutyNames, usePostTypes } from "./postTypes";
+import "./setup.css";
+
+/** The district's custom posts, and what each built-in post does. */
+export function PostTypeSection() {
+  const query = usePostTypes();
+  const [editing, setEditing] = useState<CustomPost | "new">();
+  return (
+    <>
+      <div className="admin-bar">
+        <p className="muted">按本区的叫法设岗位，如社区工作者、副主任、党工委书记、出纳，再选它承担哪些职责。</p>
+        <Button type="primary" onClick={() => setEditing("new")}>
+          新设岗位
+        </Button>
+      </div>
+      <Loaded query={query} rows={6}>
+        {({ built_in: builtIn, custom }) => (
+          <div className="admin-pad stack">
+            <h2>自设岗位</h2>
+            {custom.length === 0 && <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />}
+            <ul>
+              {custom.map((c) => (
+                <CustomItem key={c.id} post={c} builtIn={builtIn} onEdit={() => setEditing(c)} />
+              ))}
+            </ul>
+            <h2>内置岗位和职责</h2>
+            <ul>
+              {builtIn.map((b) => (
+                <li key={b.role} className="setup-line">
+                  <strong>{b.name}</strong>
+                  <div>
+                    <p>{b.does}。</p>
+                    <p className="muted">任在：{b.where}</p>
+                  </div>
+                </li>
+              ))}
+            </ul>
+            {editing && (
+              <CustomForm post={editing === "new" ? undefined : editing} builtIn={builtIn} onClose={() => setEditing(undefined)} />
+            )}
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: BuiltInPost[]; onEdit: () => void }) {
+  const client = useQueryClient();
+  const remove = useMutation({
+    mutationFn: () => api.DELETE("/api/v1/post-types/{id}", { params: { header: once(), path: { id: post.id } } }),
+    onSettled: () => client.invalidateQueries({ queryKey: ["users"] }),
+  });
+  return (
+    <li className="setup-line">
+      <strong>{post.title}</strong>
+      <div>
+        <p>{dutyNames(post.duties, builtIn)}</p>
+        <p className="muted">
+          {post.owner_name}设 ·{" "}
+          {post.holders > 0 ? (
+            <Link to={`/admin/users?text=${encodeURIComponent(post.title)}`}>{post.holders} 人在任</Link>
+          ) : (
+            "还没有人担任"
+          )}
+        </p>
+        {remove.error && <Alert type="warning" showIcon title={errorMessage(remove.error)} />}
+      </div>
+      {post.may_change && (
+        <div className="row">
+          <Button size="small" aria-label={`修改${post.title}`} onClick={onEdit}>
+            修改
+          </Button>
+          <Popconfirm
+            title={`删除「${post.title}」`}
+            description={post.holders > 0 ? `在任的 ${post.holders} 人随之免去；没有别的岗位的不能再登录。` : "现在没有人担任它。"}
+            okText="删除"
+            cancelText="保留"
+            okButtonProps={{ danger: true }}
+            onConfirm={() => remove.mutate()}
+          >
+            <Button size="small" danger aria-label={`删除${post.title}`} loading={remove.isPending}>
+              删除
+            </Button>
+          </Popconfirm>
+        </div>
+      )}
+    </li>
+  );
+}
+
+interface Values {
+  title: string;
+  duties: string[];
+}
+
+const general = ["assistant", "unit.reader", "district.reader"];
+
+function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: BuiltInPost[]; onClose: () => void }) {
+  const { message } = App.useApp();
+  const save = (body: Values) =>
+    post
+      ? api.PUT("/api/v1/post-types/{id}", {
+          params: { header: once(), path: { id: post.id } },
+          body: { ...body, version: post.version },
+        })
+      : api.POST("/api/v1/post-types", { params: { header: once() }, body });
+  const groups: [string, (b: BuiltInPost) => boolean][] = [
+    ["不签字的", (b) => general.includes(b.role)],
+    ["社区的", (b) => b.level === "community"],
+    ["街道的", (b) => b.level === "street"],
+    ["区里的", (b) => !b.level && !b.separated && !general.includes(b.role)],
+  ];
+  return (
+    <CreateModal<Values>
+      open
+      title={post ? `修改「${post.title}」` : "新设岗位"}
+      submit="保存"
+      initial={{ title: post?.title, duties: post?.duties ?? [] }}
+      create={save}
+      list={["users"]}
+      onCreated={() => message.success(post ? "已修改，对在任的人马上生效" : "已新设。请在「账号与岗位」里任职")}
+      onClose={onClose}
+    >
+      <Form.Item name="title" label="名称" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
+        <Input maxLength={20} autoComplete="off" placeholder="如：社区工作者" />
+      </Form.Item>
+      <Form.Item name="duties" label="职责" extra="都不选的，只办点名交给他的事。系统管理、运行监控、审计要单独任命。">
+        <Checkbox.Group className="duties">
+          {groups.map(([title, has]) => (
+            <fieldset key={title}>
+              <legend>{title}</legend>
+              {builtIn.filter(has).map((b) => (
+                <Checkbox key={b.role} value={b.role}>
+                  {b.name} <span className="muted">{b.does}</span>
+                </Checkbox>
+              ))}
+            </fieldset>
+          ))}
+        </Checkbox.Group>
+      </Form.Item>
+    </CreateModal>
+  );
+}

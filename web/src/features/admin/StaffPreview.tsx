@@ -1,0 +1,71 @@
+import type { ReactNode } from "react";
+import type { StaffReport } from "../../api/types";
+import { BadCells } from "../../components/FileImport";
+import { useUnitName } from "../../components/useUnitName";
+import { Needs } from "./Needs";
+import { dutyNames, usePostTypes } from "./postTypes";
+import "./setup.css";
+
+/** Lists up to this length are shown at once; longer ones are folded. */
+const short = 12;
+
+/** What an import would add, and what would still be wrong afterwards. */
+export function StaffPreview({ report, people }: { report: StaffReport; people: ReactNode }) {
+  const builtIn = usePostTypes().data?.built_in ?? [];
+  const unitName = useUnitName();
+  const { units, custom, misplaced, vacancies } = report;
+  const parents = [...new Set(units.map((u) => u.parent ?? ""))];
+  return (
+    <div>
+      {custom.length > 0 && (
+        <p>
+          新设岗位：{custom.map((c) => `${c.title}（${dutyNames(c.duties, builtIn)}）`).join("、")}
+          。导入以后可以在「岗位设置」里增减职责。
+        </p>
+      )}
+      {misplaced.length > 0 && (
+        <Part open={misplaced.length <= short} title={`请留意：${misplaced.length} 个岗位任错了单位，可以导入，但收不到待办`}>
+          <BadCells caption="任错单位的岗位" cells={misplaced} />
+        </Part>
+      )}
+      {vacancies.map(({ district, needs }) => (
+        <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
+          <Needs needs={needs} />
+        </Part>
+      ))}
+      {units.length > 0 && (
+        <Part open title={`新单位 ${units.length} 个`}>
+          {parents.map((code) => {
+            const below = units.filter((u) => u.parent === code);
+            const name = units.find((u) => u.code === code)?.name ?? unitName(code);
+            return (
+              <Part key={code} open={units.length <= short} title={`${name}下 ${below.length} 个`}>
+                <p className="vacant-units">
+                  {below.map((u) => (
+                    <span key={u.code}>
+                      {u.name} <span className="num muted">{u.code}</span>
+                    </span>
+                  ))}
+                </p>
+              </Part>
+            );
+          })}
+        </Part>
+      )}
+      {report.people.length > 0 && (
+        <Part open={report.people.length <= short} title={`任职的 ${report.people.length} 人`}>
+          {people}
+        </Part>
+      )}
+    </div>
+  );
+}
+
+function Part({ title, open, children }: { title: string; open: boolean; children: ReactNode }) {
+  return (
+    <details className="staff-part" open={open}>
+      <summary>{title}</summary>
+      {children}
+    </details>
+  );
+}

@@ -1,0 +1,24 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import type { components } from "../../api/schema";
+
+type S = components["schemas"];
+
+export type BuiltInPost = S["BuiltInPost"];
+export type CustomPost = S["CustomPostView"];
+export type PostNeed = S["PostNeed"];
+export type Setup = S["Setup"];
+
+/** Below the key of accounts, so that every appointment reloads them. */
+export const postTypesKey = ["users", "", "post-types"] as const;
+export const setupKey = ["users", "", "setup"] as const;
+
+/** Loads the built-in and custom posts to which the administrator can appoint. */
+export function usePostTypes() {
+  return useQuery({ queryKey: postTypesKey, queryFn: () => data(api.GET("/api/v1/post-types")) });
+}
+
+/** Lists the names of a custom post's duties. */
+export function dutyNames(duties: string[], builtIn: BuiltInPost[]): string {
+  return duties.map((d) => builtIn.find((b) => b.role === d)?.name ?? d).join("、") || "不带职责";
+}

@@ -1,0 +1,22 @@
+interface Row {
+  id: string;
+  user: string;
+  unit: string;
+  role: string;
+  custom?: string;
+  from: string;
+  to?: string;
+}
+
+/** Returns one row for each appointment. An appointment to a custom post has a row for each duty; the oldest stands for it. */
+export function appointments<P extends Row>(rows: P[]): P[] {
+  const all = new Map<string, P>();
+  for (const p of rows) {
+    const key = JSON.stringify(p.custom ? [p.user, p.unit, p.custom, p.to] : [p.id, p.user, p.unit, p.role, p.from]);
+    const earlier = all.get(key);
+    if (!earlier || p.from < earlier.from) {
+      all.set(key, p);
+    }
+  }
+  return [...all.values()];
+}

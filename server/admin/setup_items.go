@@ -135,7 +135,7 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 
 func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
-		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用入门清单，或者导入本区的。"}
+		Text: "还没有清单，准入申请无从对照。请准入办登录，在「清单」页采用起步清单，或者导入本区的。"}
 	switch {
 	case len(versions) > 0:
 		item.State, item.Text = setupDone, "现行清单是 "+versions[0].Version+" 版。"

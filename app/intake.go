@@ -36,6 +36,9 @@ func (r *applying) UnitsAt(ctx context.Context, district string, level procedure
 
 // unitsAt are the units that new applications may name.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
+	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
+		district = all[i].District // of a case that a street filed while it was its own district
+	}
 	codes := []string{}
 	for _, u := range all {
 		if !u.Disabled && u.Level == level && u.District == district {
@@ -86,7 +89,11 @@ func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, 
 	if err != nil {
 		return nil, err
 	}
-	f := &procedure.Filed{Number: c.Number, Kind: c.Kind, District: c.District, Unit: c.Unit, UnitName: c.UnitName, State: c.State}
+	unit, err := r.Unit(ctx, c.Unit) // its district may have changed since the filing
+	if err != nil {
+		return nil, err
+	}
+	f := &procedure.Filed{Number: c.Number, Kind: c.Kind, District: unit.District, Unit: c.Unit, UnitName: c.UnitName, State: c.State}
 	if f.Followers, err = r.Followers(ctx, number); err != nil {
 		return nil, err
 	}

@@ -186,7 +186,7 @@ var tellings = map[EventType]telling{
 		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.text() + "。"
 	}),
 	TaskAnswered: told("answer", func(e Event, p Answered) string {
-		text := by(e) + "（" + p.Holder.UnitName + "）" + p.Title + "：" + p.Words()
+		text := strings.TrimSuffix(by(e), "（"+p.Holder.UnitName+"）") + "（" + p.Holder.UnitName + "）" + p.Title + "：" + p.Words()
 		switch p.Mode {
 		case Rerun:
 			text += "（重走）"

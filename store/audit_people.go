@@ -126,7 +126,7 @@ func auditUnit(tx *gorm.DB, old, now unitRow) error {
 	if old.Code == "" {
 		d.What = "新建单位"
 	}
-	d.Changes = differing(d.Changes, "名称", old.Name, now.Name)
+	d.Changes = differing(d.Changes, "名称", old.plainName(), now.plainName())
 	d.Changes = differing(d.Changes, "层级", old.Level, now.Level)
 	d.Changes = differing(d.Changes, "上级单位", old.Parent, now.Parent)
 	d.Changes = differing(d.Changes, "状态", inUse(old.Disabled), inUse(now.Disabled))

@@ -17,7 +17,11 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 	var page record.Page[record.AuditEntry]
 	q := r.db.Read(ctx).Order("seq DESC")
 	if f.Area != "" {
-		q = q.Where("(area = ? OR area >= ? AND area < ?)", record.Everywhere, f.Area, f.Area+string(maxRune))
+		former, err := formerPaths(r.db.Read(ctx), f.Area)
+		if err != nil {
+			return page, err
+		}
+		q = q.Where("(area IN ? OR area >= ? AND area < ?)", append(former, record.Everywhere), f.Area, f.Area+string(maxRune))
 	}
 	if f.Of != "" {
 		q = q.Where("thing = ?", f.Of)

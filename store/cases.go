@@ -6,6 +6,8 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"strings"
+	"unicode/utf8"
 
 	"gorm.io/gorm"
 
@@ -17,18 +19,22 @@ import (
 // Case finds a case that the scope sees; CodeCase for a foreign one as for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
-	var unit sql.NullString
+	var unit unitRow
 	c := seenNamed(s, casesTable, "number")
-	err := r.db.Read(ctx).Raw("SELECT body, (SELECT name FROM units WHERE code = cases.unit) FROM cases WHERE number = ? AND "+c.sql,
-		append([]any{number}, c.args...)...).Row().Scan(&body, &unit)
+	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.sql,
+		append([]any{number}, c.args...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
 		return record.Case{}, noCase(number)
 	}
 	if err != nil {
 		return record.Case{}, fmt.Errorf("read the case: %w", err)
 	}
-	return r.named(body, unit.String)
+	return r.named(body, unit)
 }
+
+// filingUnit selects the name and the former names of the unit that filed a case.
+const filingUnit = `coalesce((SELECT name FROM units WHERE code = cases.unit), '') AS unit_name,
+	coalesce((SELECT former FROM units WHERE code = cases.unit), '') AS unit_former`
 
 func noCase(number string) error {
 	return db.NotFound(CodeCase, "没有编号为 %.40s 的办件，或您无权查看", number)
@@ -43,14 +49,14 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
 		var seq int64
-		var unit sql.NullString
-		err := rows.Scan(&what, &seq, &id, &body, &unit)
+		var unit unitRow
+		err := rows.Scan(&what, &seq, &id, &body, &unit.Name, &unit.Former)
 		switch {
 		case err != nil:
 			return err
 		case what == "case":
 			found = true
-			desk.Case, err = r.named(body, unit.String)
+			desk.Case, err = r.named(body, unit)
 		case !found: // the case comes first, if the scope sees it
 			return noCase(number)
 		case what == "task":
@@ -64,10 +70,10 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 		}
 		return err
 	}
-	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, (SELECT name FROM units WHERE code = cases.unit) AS unit
+	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.sql+`
-		UNION ALL SELECT 'task', opened_seq, id, body, '' FROM tasks WHERE case_number = ?
-		UNION ALL SELECT 'stage', seq, id, body, '' FROM stages WHERE case_number = ?
+		UNION ALL SELECT 'task', opened_seq, id, body, '', '' FROM tasks WHERE case_number = ?
+		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))
 	if err == nil && !found {
 		err = noCase(number)
@@ -150,9 +156,13 @@ func below(q *gorm.DB, unit string) *gorm.DB {
 	return fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(maxRune))
 }
 
-// unitsNamed chooses the codes of the units whose names contain a text.
+// unitsNamed chooses the codes of the units whose present or former names contain a text.
 func unitsNamed(q *gorm.DB, text string) *gorm.DB {
-	return containing(fresh(q).Table("units").Select("code"), "lower(name)", text)
+	names := "lower(name)"
+	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
+		names = "name || ' ' || former"
+	}
+	return containing(fresh(q).Table("units").Select("code"), names, text)
 }
 
 // caseList decodes rows and names their procedures and units.
@@ -161,33 +171,22 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	for _, row := range rows {
 		units = append(units, row.Unit)
 	}
-	names, err := r.unitNames(ctx, units)
+	names, err := unitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
 	return db.Convert(rows, func(row caseRow) (record.Case, error) { return r.named(row.Body, names[row.Unit]) })
 }
 
-// named decodes a case and says what its procedure and its unit are called today.
-func (r *Reader) named(body, unit string) (record.Case, error) {
+// named decodes a case and names its procedure and its unit.
+func (r *Reader) named(body string, unit unitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
-	c.KindName, c.UnitName = r.kindName(c.Kind), unit
+	if err != nil {
+		return c, err
+	}
+	c.KindName = r.kindName(c.Kind)
+	c.UnitName, err = unit.nameIn(c.ClosedAt)
 	return c, err
-}
-
-func (r *Reader) unitNames(ctx context.Context, codes []string) (map[string]string, error) {
-	if len(codes) == 0 {
-		return nil, nil
-	}
-	var rows []unitRow
-	if err := r.db.Read(ctx).Where("code IN ?", codes).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read unit names: %w", err)
-	}
-	names := make(map[string]string, len(rows))
-	for _, row := range rows {
-		names[row.Code] = row.Name
-	}
-	return names, nil
 }
 
 // CaseDeadlines returns the clocks of a case, without the day-by-day ledger.

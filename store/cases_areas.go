@@ -38,22 +38,14 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	for _, h := range holders {
 		codes = append(codes, h.Unit)
 	}
-	slices.Sort(codes)
-	codes = slices.Compact(codes)
-	paths := map[string]string{}
-	for part := range slices.Chunk(codes, 500) {
-		var units []unitRow
-		if err := tx.Where("code IN ?", part).Find(&units).Error; err != nil {
-			return fmt.Errorf("read the paths of holders: %w", err)
-		}
-		for _, u := range units {
-			paths[u.Code] = u.Path
-		}
+	units, err := unitsByCode(tx, codes)
+	if err != nil {
+		return err
 	}
 	known := map[areaRow]bool{}
 	var rows []areaRow
 	for _, h := range holders {
-		for _, path := range above(paths[h.Unit]) {
+		for _, path := range above(units[h.Unit].Path) {
 			if row := (areaRow{Path: path, CaseNumber: h.CaseNumber}); !known[row] {
 				known[row] = true
 				rows = append(rows, row)
@@ -69,10 +61,13 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	return nil
 }
 
-// moveAreas follows a unit that has moved in the tree, or is new: the cases it ever held lie elsewhere now.
-func moveAreas(tx *gorm.DB, unit string) error {
+// moveAreas follows units that have moved in the tree, or are new: the cases they ever held lie elsewhere now.
+func moveAreas(tx *gorm.DB, units ...string) error {
+	if len(units) == 0 {
+		return nil
+	}
 	var numbers []string
-	err := tx.Model(&holderRow{}).Distinct("case_number").Where("unit = ?", unit).Pluck("case_number", &numbers).Error
+	err := tx.Model(&holderRow{}).Distinct("case_number").Where("unit IN ?", units).Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the cases of the unit: %w", err)
 	}

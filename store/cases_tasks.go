@@ -105,15 +105,25 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 	for i, t := range tasks {
 		numbers[i] = t.Case
 	}
-	var rows []struct{ Number, Name string }
-	err := r.db.Read(ctx).Table(casesTable).Select("cases.number", "units.name").Joins("JOIN units ON units.code = cases.unit").
-		Where("cases.number IN ?", numbers).Scan(&rows).Error
+	var rows []struct {
+		Number, Name, Former string
+		Open                 bool
+		ChangedAt            int64
+	}
+	err := r.db.Read(ctx).Table(casesTable).Select("cases.number, cases.open, cases.changed_at, units.name, units.former").
+		Joins("JOIN units ON units.code = cases.unit").Where("cases.number IN ?", numbers).Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read who filed the cases: %w", err)
 	}
 	units := make(map[string]string, len(rows))
 	for _, row := range rows {
-		units[row.Number] = row.Name
+		var closed *time.Time
+		if !row.Open {
+			closed = ptr(db.Moment(row.ChangedAt))
+		}
+		if units[row.Number], err = (unitRow{Name: row.Name, Former: row.Former}).nameIn(closed); err != nil {
+			return err
+		}
 	}
 	for i := range tasks {
 		tasks[i].Applicant = units[tasks[i].Case]

@@ -46,6 +46,9 @@ func (r *Reader) ReadPublished(ctx context.Context) error {
 	for _, head := range heads {
 		kind := procedure.Kind(head.Kind)
 		versions := slices.Clip(old.versions[kind])
+		if len(versions) > 0 && versions[0].Procedure.District != head.District { // its street has joined a district
+			versions = nil
+		}
 		if len(versions) < head.Version {
 			var rows []definitionVersionRow
 			if err := r.db.Read(ctx).Where("kind = ? AND version > ?", head.Kind, len(versions)).Order("version").Find(&rows).Error; err != nil {

@@ -191,20 +191,20 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	if err != nil {
 		return v, err
 	}
-	v.Items, err = r.items(ctx, rows)
+	v.Items, err = listItems(r.db.Read(ctx), rows)
 	return v, err
 }
 
-// items starts from the last imported version and carries out the changes published after it. So it does with what cases published
+// listItems starts from the last imported version and carries out the changes published after it. So it does with what cases published
 // between the version that the import was compared with and the import itself: whoever brought it had not seen them.
-func (r *Reader) items(ctx context.Context, rows []listRow) ([]procedure.ListItem, error) {
+func listItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
 		from--
 	}
 	first := rows[from]
 	var stored []listItemRow
-	err := r.db.Read(ctx).Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).
+	err := tx.Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).
 		Order("position").Find(&stored).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the items: %w", err)

@@ -67,7 +67,8 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		return page, db.Invalid(CodeFilter, "公告种类 %.40q 无效：应为 list 或 case", f.Kind)
 	}
 	if f.District != "" {
-		q = q.Where("district = ?", f.District)
+		c := inDistrict("district", f.District)
+		q = q.Where("(district = ? OR version = '' AND "+c.sql+")", append([]any{f.District}, c.args...)...) // of lists only its own
 	}
 	if f.Text != "" {
 		q = containing(q, "search", f.Text)

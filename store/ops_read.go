@@ -256,13 +256,13 @@ func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.U
 	for code := range counts {
 		codes = append(codes, code)
 	}
-	names, err := r.unitNames(ctx, codes)
+	units, err := unitsByCode(r.db.Read(ctx), codes)
 	if err != nil {
 		return nil, err
 	}
 	list := make([]ops.UnitCount, 0, len(counts))
 	for code, n := range counts {
-		list = append(list, ops.UnitCount{Unit: code, Name: names[code], Count: n})
+		list = append(list, ops.UnitCount{Unit: code, Name: units[code].Name, Count: n})
 	}
 	slices.SortFunc(list, ops.UnitCount.Compare)
 	return list, nil

@@ -6,31 +6,11 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
-
-type unitRow struct {
-	Code     string `gorm:"primaryKey"`
-	Name     string
-	Level    string
-	Parent   string
-	Path     string
-	District string
-	Disabled bool
-}
-
-func (unitRow) TableName() string { return "units" }
-
-func (r unitRow) unit() (record.Unit, error) {
-	return record.Unit{
-		Code: r.Code, Name: r.Name, Level: procedure.Level(r.Level), Parent: r.Parent, Path: r.Path, District: r.District,
-		Disabled: r.Disabled,
-	}, nil
-}
 
 type userRow struct {
 	ID           string `gorm:"primaryKey"`
@@ -78,74 +58,6 @@ func (r postRow) post() (record.Post, error) {
 		p.User = *r.UserID
 	}
 	return p, nil
-}
-
-// SaveUnit adds or changes a unit of the tree.
-func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, false) })
-}
-
-// AddUnit adds a unit to the tree; CodeUnitExists when its code is taken, also by somebody who was faster by a moment.
-func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, true) })
-}
-
-func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
-	if u.Code == "" || !validPath(u.Path) {
-		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
-	}
-	row := unitRow{
-		Code: u.Code, Name: u.Name, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
-		Disabled: u.Disabled,
-	}
-	var old unitRow
-	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
-		return fmt.Errorf("read the unit: %w", err)
-	}
-	if old.Path != u.Path { // an append that reads the old path must not slip in between
-		if err := s.stopAppends(tx); err != nil {
-			return err
-		}
-	}
-	put := db.Replace
-	if once {
-		put = db.Once
-	}
-	result := put(tx, "code").Create(&row)
-	switch {
-	case result.Error != nil:
-		return fmt.Errorf("save the unit: %w", result.Error)
-	case result.RowsAffected == 0:
-		return db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
-	}
-	if old.Path != u.Path {
-		if err := moveAreas(tx, u.Code); err != nil {
-			return err
-		}
-	}
-	return auditUnit(tx, old, row)
-}
-
-// Units returns the whole tree, parents before children.
-func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) {
-	var rows []unitRow
-	if err := r.db.Read(ctx).Order("path").Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read units: %w", err)
-	}
-	return db.Convert(rows, unitRow.unit)
-}
-
-// Unit finds a unit by its code; CodeUnit when there is none.
-func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
-	var row unitRow
-	err := r.db.Read(ctx).Where("code = ?", code).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return record.Unit{}, db.NotFound(CodeUnit, "单位 %.40q 不存在", code)
-	}
-	if err != nil {
-		return record.Unit{}, fmt.Errorf("read the unit: %w", err)
-	}
-	return row.unit()
 }
 
 // CreateUser adds an account with the hash of its password; CodeUserExists when the login is taken.
@@ -242,33 +154,6 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	return auditUser(tx, old, c)
 }
 
-// ChangeUnit updates only the fields that the change sets.
-func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange) error {
-	values := map[string]any{}
-	if c.Name != nil {
-		if err := db.CheckText(*c.Name); err != nil {
-			return err
-		}
-		values["name"] = *c.Name
-	}
-	if c.Disabled != nil {
-		values["disabled"] = *c.Disabled
-	}
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var old, now unitRow
-		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("code = ?", code).Limit(1).Find(&old).Error; err != nil {
-			return fmt.Errorf("read the unit: %w", err)
-		}
-		if err := change(tx, &unitRow{}, "code", code, values, db.NotFound(CodeUnit, "单位 %.40q 不存在", code)); err != nil {
-			return err
-		}
-		if err := tx.Where("code = ?", code).Take(&now).Error; err != nil {
-			return fmt.Errorf("read the unit: %w", err)
-		}
-		return auditUnit(tx, old, now)
-	})
-}
-
 // change sets columns of one row; absent is the refusal when there is none.
 func change(tx *gorm.DB, model any, key, id string, values map[string]any, absent error) error {
 	row := tx.Model(model).Where(map[string]any{key: id})
@@ -296,6 +181,9 @@ func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, strin
 		return record.User{}, "", fmt.Errorf("read the user: %w", err)
 	}
 	u := row.user()
+	if u.Qualifier, err = r.qualifier(ctx, row); err != nil {
+		return u, "", err
+	}
 	u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id))
 	return u, row.PasswordHash, err
 }

@@ -147,7 +147,7 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 			return err
 		}
 		var running []string
-		if err := tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Pluck("id", &running).Error; err != nil {
+		if err := tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Not(inheritedPost).Pluck("id", &running).Error; err != nil {
 			return fmt.Errorf("read the appointments: %w", err)
 		}
 		for _, post := range running {
@@ -193,7 +193,7 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 // a stage asks every unit of the district that has ever had its role. An appointment that is over keeps its title and gains no duty.
 func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	var rows []postRow
-	if err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Order("from_day, id").Find(&rows).Error; err != nil {
+	if err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the appointments: %w", err)
 	}
 	appointments := map[[3]string][]postRow{}
@@ -210,6 +210,9 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 		kept := appointmentRows(held, c, today)
 		if err := tx.Create(&kept).Error; err != nil {
 			return fmt.Errorf("replace the appointment: %w", err)
+		}
+		if err := inheritPosts(tx, held[0].Unit); err != nil {
+			return err
 		}
 	}
 	return nil

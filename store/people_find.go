@@ -17,7 +17,7 @@ const asFound = "lower(units.name || ' ' || posts.role_name || ' ' || users.name
 
 // held joins posts with their units and those who hold them, also in former times.
 func held(q *gorm.DB) *gorm.DB {
-	return q.Table("posts").Joins("JOIN units ON units.code = posts.unit").Joins("JOIN users ON users.id = posts.user_id")
+	return q.Table("posts").Joins("JOIN units ON units.code = posts.unit AND units.merged_into = ''").Joins("JOIN users ON users.id = posts.user_id")
 }
 
 // worded limits a query over posts, units and users to those in which every word of a text stands.

@@ -72,6 +72,10 @@ func (r *Reader) streets(ctx context.Context, communities []string) ([]unitRow, 
 	}
 	var above []string
 	for _, u := range below {
+		if u.Level == string(procedure.Street) { // the path of a merged street names its successor too
+			above = append(above, u.Code)
+			continue
+		}
 		above = append(above, strings.Split(strings.Trim(u.Path, "/"), "/")...)
 	}
 	var rows []unitRow
@@ -82,8 +86,12 @@ func (r *Reader) streets(ctx context.Context, communities []string) ([]unitRow, 
 	return rows, nil
 }
 
+// unitsWithPost finds the units of a case's district that have a post.
 func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]unitRow, error) {
 	district, err := r.Unit(ctx, q.District)
+	if err == nil && district.Joined {
+		district, err = r.Unit(ctx, district.District)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +103,7 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 	if err != nil {
 		return nil, fmt.Errorf("read the units of the district: %w", err)
 	}
-	return rows, nil
+	return r.afterJoining(ctx, q, district, rows)
 }
 
 // Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, or the named person is active and

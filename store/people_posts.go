@@ -40,6 +40,9 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkCustomDuty(tx, p); err != nil {
 		return err
 	}
+	if err := requireOwnPost(tx, row); err != nil {
+		return err
+	}
 	var old postRow
 	if err := tx.Select(postColumns).Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the post: %w", err)
@@ -56,6 +59,9 @@ func savePost(tx *gorm.DB, p record.Post) error {
 				return err
 			}
 		}
+	}
+	if err := inheritPosts(tx, row.Unit); err != nil {
+		return err
 	}
 	return auditPost(tx, old, row)
 }
@@ -114,6 +120,9 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err != nil {
 		return fmt.Errorf("read the post: %w", err)
 	}
+	if err := requireOwnPost(tx, old); err != nil {
+		return err
+	}
 	now := old
 	now.ToDay = day
 	rows := tx.Model(&postRow{}).Where("id = ?", id)
@@ -132,12 +141,15 @@ func endPost(tx *gorm.DB, id, day string) error {
 			return err
 		}
 	}
+	if err := inheritPosts(tx, now.Unit); err != nil {
+		return err
+	}
 	return auditPost(tx, old, now)
 }
 
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
 	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
-		Order("posts.unit, posts.role, posts.id")
+		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")
 }
 
 func (r *Reader) posts(q *gorm.DB) ([]record.Post, error) {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -122,6 +123,25 @@ func registerEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	row.Body, err = db.Encode(cells)
 	f.entries = append(f.entries, row)
 	return err
+}
+
+// saveEntries writes entries under the district in which their unit lies today, and those of a merged unit under its successor.
+func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
+	codes := make([]string, len(entries))
+	for i, e := range entries {
+		codes[i] = e.Unit
+	}
+	units, err := unitsByCode(tx, codes)
+	if err != nil {
+		return err
+	}
+	for i := range entries {
+		if e, u := &entries[i], units[entries[i].Unit]; len(u.Former) > 0 {
+			e.District, e.Unit = u.District, cmp.Or(u.MergedInto, u.Code)
+			e.RowID = registerKey(e.District, e.Register, e.Unit, e.Name)
+		}
+	}
+	return upsert(tx, entries, "case_number", "seq")
 }
 
 // coded are the types whose values people never see as they are kept: a search would find what is not on the screen.

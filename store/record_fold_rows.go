@@ -158,7 +158,7 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return upsert(c.TX, w.waits, "case_number", "id") },
 		func() error { return upsert(c.TX, w.notices, "case_number", "id") },
 		func() error { return upsert(c.TX, w.lists, "district", "year", "n") },
-		func() error { return upsert(c.TX, w.entries, "case_number", "seq") },
+		func() error { return saveEntries(c.TX, w.entries) },
 	} {
 		if err := write(); err != nil {
 			return fmt.Errorf("write what the cases show: %w", err)

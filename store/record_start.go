@@ -150,9 +150,10 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 	return nil
 }
 
-// Running returns a district's open cases of a kind.
+// Running returns a district's open cases of a kind, with those that its units filed before they came to it.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
-	return r.filed(ctx, "cases.open = ? AND cases.kind = ? AND cases.district = ?", true, string(kind), district)
+	c := where("cases.open = ? AND cases.kind = ?", true, string(kind)).and(either([]condition{inDistrict("cases.district", district), where("units.district = ?", district)}))
+	return r.filed(ctx, c.sql, c.args...)
 }
 
 // Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
@@ -169,7 +170,7 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 func (r *Reader) filed(ctx context.Context, which string, args ...any) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").
-		Select("cases.number, cases.kind, cases.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
+		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
 		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
 		Where(which, args...).Order("cases.started_at, cases.number").Scan(&rows).Error
 	if err != nil {

@@ -42,12 +42,12 @@ func holder(p record.Post) procedure.Holder {
 
 // Actor returns the user as an actor in the active post.
 func (p *Principal) Actor() procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
+	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
 }
 
 // as is the person in a post of somebody whom the person represents.
 func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Name, Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
+	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
 }
 
 // ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. Own posts take

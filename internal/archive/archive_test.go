@@ -17,7 +17,7 @@ func made(t require.TestingT, text string) *Archive {
 	require.NoError(t, err)
 	signer, err := note.NewSigner(private)
 	require.NoError(t, err)
-	a, err := Sign("XW-ZR-2026-014", map[string][]byte{"a": []byte(text), People: []byte("孙一\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}}, signer, public)
+	a, err := Sign("XW-ZR-2026-014", map[string][]byte{"a": []byte(text), People: []byte("孙一（区统计局）\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}}, signer, public)
 	require.NoError(t, err)
 	return a
 }

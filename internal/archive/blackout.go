@@ -23,7 +23,13 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 	}
 	patterns := []*regexp.Regexp{sensitive}
-	for _, word := range slices.Concat(words, strings.Split(string(a.Files[People]), "\n")) {
+	people := strings.Split(string(a.Files[People]), "\n")
+	for _, person := range people {
+		if name, _, qualified := strings.Cut(person, "（"); qualified { // a namesake: others mention the name alone
+			people = append(people, name)
+		}
+	}
+	for _, word := range slices.Concat(words, people) {
 		if word = strings.TrimSpace(strings.ToValidUTF8(word, "")); allBlack([]rune(word)) {
 			continue
 		}

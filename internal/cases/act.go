@@ -336,7 +336,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.ReadOnly() }) {
 		return nil, rest.Invalid("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
 	}
-	h.User, h.UserName = user.ID, user.Name
+	h.User, h.UserName = user.ID, user.TitleInUnit()
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {
 		h.Role = to.Role // he is named for this post
 	}

@@ -25,7 +25,7 @@ func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byt
 	who := access.From(ctx)
 	a := record.Attachment{
 		ID: rest.NewID(), Name: name, Type: kind, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:]),
-		By: who.User.ID, ByName: who.User.Name, Unit: who.Active.Unit, At: s.Clock.Now(),
+		By: who.User.ID, ByName: who.User.Title(), Unit: who.Active.Unit, At: s.Clock.Now(),
 	}
 	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
 		return a, fmt.Errorf("content of attachment: %w", err)

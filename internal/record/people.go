@@ -46,6 +46,23 @@ type User struct {
 
 	PasswordSince time.Time `json:"-"` // zero: longer than it is noted
 	PasswordGiven bool      `json:"-"` // somebody else has set the password
+	Qualifier     string    `json:"-"` // the unit or the login, if the district has a namesake; read with a single account only
+}
+
+// Title returns the name under which the user's actions are recorded: «张伟（区财政局）» if there is a namesake.
+func (u User) Title() string {
+	if u.Qualifier == "" {
+		return u.Name
+	}
+	return u.Name + "（" + u.Qualifier + "）"
+}
+
+// TitleInUnit is Title for places that name the user's unit anyway.
+func (u User) TitleInUnit() string {
+	if u.Qualifier == u.ID {
+		return u.Title()
+	}
+	return u.Name
 }
 
 // Factor is a user's TOTP second factor (动态口令). Secrets are in base32.

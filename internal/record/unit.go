@@ -21,6 +21,7 @@ type Unit struct {
 
 	MergedInto string       `json:"merged_into,omitempty" doc:"the unit that has taken it over; its path continues that unit's"`
 	Former     []FormerUnit `json:"former,omitempty" doc:"its earlier names and places, oldest first"`
+	Joined     bool         `json:"-"` // a street that was its own district before it joined one
 }
 
 // FormerUnit is the name and the path that a unit had up to a moment of case time.
@@ -63,4 +64,18 @@ func (u Unit) NameAt(at time.Time) string {
 		}
 	}
 	return u.Name
+}
+
+// Reorganisation moves a unit below another, or merges it into another of its level.
+type Reorganisation struct {
+	Unit, To string
+	Merge    bool
+	Area     string // path of the subtree that the caller governs; empty: all
+	Preview  bool   // nothing is stored
+}
+
+// Reorganised says what a Reorganisation changes.
+type Reorganised struct {
+	Summary string   `json:"summary"`
+	Changes []string `json:"changes" doc:"one sentence each"`
 }

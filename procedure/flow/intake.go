@@ -246,6 +246,15 @@ func (r *reading) units(ctx context.Context, f Field, v *Value) error {
 	if own := r.own(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
 		r.block("form.unit", f, "社区只能为自己发起")
 	}
+	if f.Name == r.Definition.Concerned && r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
+		own, err := r.CommunitiesOf(ctx, r.who.Actor.Unit)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(codes, func(code string) bool { return slices.Contains(known, code) && !slices.Contains(own, code) }) {
+			r.block("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
+		}
+	}
 	names, err := r.UnitNames(ctx, codes...)
 	for i, name := range names {
 		v.Holders[i].UnitName = name

@@ -24,8 +24,8 @@ func (district) UnitsAt(context.Context, string, procedure.Level) ([]string, err
 	return []string{"0101", "0102"}, nil
 }
 
-func (district) CommunitiesOf(context.Context, string) ([]string, error) {
-	return []string{"0101", "0102"}, nil
+func (district) CommunitiesOf(_ context.Context, street string) ([]string, error) {
+	return map[string][]string{"XW-01": {"0101", "0102"}}[street], nil
 }
 
 func (district) UnitNames(_ context.Context, codes ...string) (names []string, _ error) {
@@ -132,4 +132,18 @@ func TestTheEngineGetsWhatTheOrderNames(t *testing.T) {
 	require.Equal(t, "{cost}：社区0102", title, "what people type stays text")
 	require.Equal(t, 3, f.Version)
 	require.JSONEq(t, `{"title":"{cost}：社区0102","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`, string(f.Facts))
+}
+
+func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
+	t.Parallel()
+	findings := func(street, number string) []procedure.Finding {
+		who := procedure.Filer{Actor: procedure.Actor{Unit: street, Role: procedure.StreetOffice}, Case: number}
+		check, err := lending(t).Check(t.Context(), filled(map[string]any{"places": []string{"0101", "0102"}}), who, friday)
+		require.NoError(t, err)
+		return check.Findings
+	}
+	require.Empty(t, findings("XW-01", ""))
+	require.Empty(t, findings("XW-02", "XW-CD-2026-001"), "a running case keeps communities that have been moved")
+	require.Len(t, findings("XW-02", ""), 1)
+	require.Contains(t, findings("XW-02", "")[0].Message, "只能选本街道的社区")
 }

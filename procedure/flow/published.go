@@ -83,7 +83,7 @@ func (d *Definition) layout() map[string]any {
 		Fields []string `json:"fields"`
 	}
 	var sections []section
-	var brief []string
+	var brief, anywhere []string
 	widgets, only, shared, when := map[string]string{}, map[string][]string{}, map[string]string{}, map[string]map[string]any{}
 	for _, f := range d.Form {
 		title := d.Name
@@ -98,6 +98,9 @@ func (d *Definition) layout() map[string]any {
 		if w := d.widget(f); w != "" {
 			widgets[f.Name] = w
 		}
+		if f.Level == procedure.Community && (f.Name != d.Concerned || f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, inCommunity)) {
+			anywhere = append(anywhere, f.Name) // the intake does not limit it to the filer's own
+		}
 		if len(f.Only) > 0 {
 			only[f.Name] = f.Only
 		}
@@ -111,9 +114,15 @@ func (d *Definition) layout() map[string]any {
 			brief = append(brief, f.Name)
 		}
 	}
-	return map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
+	hints := map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
 		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
+	if len(anywhere) > 0 {
+		hints["anywhere"] = anywhere
+	}
+	return hints
 }
+
+func inCommunity(r procedure.Role) bool { return r.Level() == procedure.Community }
 
 func (d *Definition) widget(f Field) string {
 	switch f.Type {

@@ -79,7 +79,7 @@ func (k *checker) filing() {
 		k.Block("form.required", "communities", "请选择服务哪些社区")
 	}
 	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
-		k.Warn("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，请核对。几个街道联合采购的，可以提交", i+1)
+		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
 	}
 	k.RequireText("need", "需求", k.form.Need, 5000)
 	k.term()

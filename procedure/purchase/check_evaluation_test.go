@@ -353,5 +353,5 @@ func TestCommunitiesOfTheStreet(t *testing.T) {
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
 	r.passes("")
 	r.Form.Communities = []string{"0101", "0201"}
-	r.finds("", procedure.Warn, "purchase.community", "第 2 个")
+	r.finds("", procedure.Block, "purchase.community", "第 2 个")
 }

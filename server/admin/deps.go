@@ -78,6 +78,8 @@ type People interface {
 	CreateUser(ctx context.Context, u record.User, passwordHash string) error
 	DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error
 	EndPost(ctx context.Context, id, lastDay string) error
+	// Reorganise moves or merges a unit, or previews that.
+	Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error)
 	SaveCalendarYear(ctx context.Context, table calendar.YearTable) error
 	SavePost(ctx context.Context, p record.Post) error
 	Staff(ctx context.Context, c record.Staffing) error

@@ -50,6 +50,8 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	for _, p := range u.Posts {
 		switch {
 		case p.To != "" && p.To < s.Clock.Today():
+		case units[p.Unit].MergedInto != "": // it follows the post in the successor
+			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		case slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
@@ -102,7 +104,7 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	}
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
-	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.Name}
+	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.TitleInUnit()}
 	for i, t := range w.Tasks {
 		if !t.Named {
 			continue

@@ -13,6 +13,10 @@ func (s *Service) routes() []rest.Route {
 		rest.Put("/units/{code}", "changeUnit", access.Administers, "修改单位", rest.Once(s.changeUnit)).
 			Described("没写的不变。改名立即生效，已经写进记录的名称不变。停用的单位办完手上的待办，不再发起，也不再接收办件、待办、任职和下级单位。" +
 				"下级还在使用的不能停用，上级已停用的不能恢复。"),
+		rest.Post("/units/{code}/reorganisation/preview", "previewReorganisation", access.Administers, "划转或合并单位会改变什么", rest.Bind(s.previewReorganisation)).
+			WithoutKey().Described("什么也不保存。"),
+		rest.Post("/units/{code}/reorganisation", "reorganise", access.Administers, "划转或合并单位", rest.Once(s.reorganise)).
+			Described("move：to 是新的上级；merge：to 是并入的同级单位。在办的办件照常办理，已办结的保留当时的名称。"),
 		rest.Get("/units/{code}/people", "unitPeople", access.SignedIn, "单位人员", rest.Bind(s.unitPeople)),
 		rest.Get("/people", "people", access.SignedIn, "按姓名、岗位、单位找人", rest.Bind(s.findPeople)),
 		rest.Get("/users", "users", access.SignedIn, "人员检索", rest.Bind(s.listUsers)).

@@ -10,21 +10,37 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.Unit], error) {
+// UnitView is a unit under the name that was entered for it.
+type UnitView struct {
+	record.Unit
+	Label string `json:"label,omitempty" doc:"the name to show, where its district has a namesake"`
+}
+
+func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]UnitView], error) {
 	units, err := s.Reader.Units(ctx)
-	return rest.Answer(units), err
+	views := make([]UnitView, len(units))
+	for i, u := range units {
+		if views[i].Unit = u.Plain(); u.OwnName != "" {
+			views[i].Label = u.Name
+		}
+	}
+	return rest.Answer(views), err
 }
 
 func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest.Reply[record.Unit], error) {
-	units, err := s.Access.Units(ctx)
+	list, err := s.Reader.Units(ctx) // not the cache: the parent may have just been moved
 	if err != nil {
 		return nil, err
 	}
+	units := record.TreeOf(list)
 	u, err := Place(in.Body, units)
 	if err != nil {
 		return nil, err
 	}
-	if (u.Parent != "" || access.From(ctx).District != "") && !access.InArea(units[u.Parent], access.From(ctx).Area) {
+	who := access.From(ctx)
+	home := units[who.District]
+	toJoin := home.Alone() && u.Level == procedure.District && u.Parent == home.Parent // a street founds the district that it will join
+	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
 		return nil, rest.Invalid("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
 	defer s.Access.Forget()
@@ -56,7 +72,7 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 }
 
 // changeUnit renames, disables or enables a unit. A disabled unit takes no new cases, tasks or posts; running ones go
-// on. Existing records keep the old name.
+// on. Closed cases keep the old name.
 func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Reply[record.Unit], error) {
 	units, err := s.Reader.Units(ctx)
 	if err != nil {
@@ -66,7 +82,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	if i < 0 {
 		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。", in.Code)
 	}
-	u := units[i]
+	u := units[i].Plain()
 	if in.Body.Name != nil {
 		if u.Name, err = rest.RequireName(*in.Body.Name); err != nil {
 			return nil, err

@@ -26,7 +26,8 @@ func TestUnitIsRenamed(t *testing.T) {
 	want := before
 	want.Name = "梧桐里街道"
 	require.Equal(t, want, servertest.Read[record.Unit](t, r))
-	require.Contains(t, servertest.Read[[]record.Unit](t, w.As("street").Do(http.MethodGet, "/units", nil)), want)
+	units := record.TreeOf(servertest.Read[[]record.Unit](t, w.As("street").Do(http.MethodGet, "/units", nil)))
+	require.Equal(t, []string{want.Name, before.Name}, []string{units["XW-01"].Name, units["XW-01"].NameAt(servertest.Monday)})
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/none", `{"name":"x"}`), http.StatusNotFound, "unit.not_found")
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/XW-01", `{"name":""}`), http.StatusUnprocessableEntity, "input.invalid")
 }

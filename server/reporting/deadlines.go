@@ -135,9 +135,20 @@ func (u *DueUnit) add(c record.DueCell) {
 
 func nameOf(units map[string]record.Unit, code string) string { return cmp.Or(units[code].Name, code) }
 
-// above names the street of a community: two streets may have communities of the same name.
+// namedOn returns the units with the names that they had at the end of a day.
+func namedOn(units map[string]record.Unit, day calendar.Date) map[string]record.Unit {
+	end := time.Date(day.Year, time.Month(day.Month), day.Day+1, 0, 0, 0, 0, calendar.Zone)
+	named := make(map[string]record.Unit, len(units))
+	for code, u := range units {
+		u.Name = u.NameAt(end)
+		named[code] = u
+	}
+	return named
+}
+
+// above names the street of a community, unless its name does.
 func above(units map[string]record.Unit, code string) string {
-	if u := units[code]; u.Level == procedure.Community {
+	if u := units[code]; u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
 		return units[u.Parent].Name
 	}
 	return ""

@@ -132,6 +132,7 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	if err != nil {
 		return PerformanceView{}, err
 	}
+	units = namedOn(units, f.To)
 	v := PerformanceView{From: f.From.String(), To: f.To.String(), Today: today.String(), Kind: in.Kind, Unit: in.Unit}
 	if in.Unit != "" {
 		v.Name = nameOf(units, in.Unit)

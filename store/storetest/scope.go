@@ -36,6 +36,9 @@ func SaveTree(t *testing.T, b Bundle) {
 		{Code: "U-CZ", Name: "外市财政局", Level: procedure.Department, Parent: "U", Path: "/U/U-CZ/"},
 	} {
 		u.District = strings.SplitN(u.Code, "-", 2)[0]
+		if u.Level == procedure.Community {
+			u.District = "XW"
+		}
 		require.NoError(t, b.SaveUnit(t.Context(), u))
 	}
 }

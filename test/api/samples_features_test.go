@@ -29,6 +29,9 @@ func staffSamples() map[string]sample {
 			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n"},
 		"openWork": {path: "/users/street2/handover", by: "admin"},
 		"handOver": {path: "/users/street2/handover", by: "admin", body: `{"to":"street","reason":"调离"}`},
+
+		"reorganise":            {path: "/units/0101/reorganisation", by: "admin", body: `{"action":"move","to":"XW-02"}`},
+		"previewReorganisation": {path: "/units/0101/reorganisation/preview", by: "admin", body: `{"action":"move","to":"XW-02"}`},
 	}
 }
 

@@ -131,6 +131,14 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 	filler.fill(form, "")
 	if f := d.Field(d.Concerned); f != nil && f.Type == procedure.FieldUnit && role.Level() == procedure.Community {
 		form[f.Name] = by.Unit
+	} else if f != nil && role.Level() == procedure.Street {
+		var own []string
+		for _, u := range Shuffled(w, w.CommunitiesOf(by.Unit))[:w.Between(1, 2)] {
+			own = append(own, u.Code)
+		}
+		if form[f.Name] = own; f.Type == procedure.FieldUnit {
+			form[f.Name] = own[0]
+		}
 	}
 	file := func(form Object) *Response {
 		_, r := w.File(by, kind, form)

@@ -141,6 +141,7 @@ func unitCommand(url string) *cobra.Command {
 			}
 			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) { return addUnit(ctx, s, in) })
 		}}))
+	unit.AddCommand(d.reorganiseCommand("move CODE PARENT", "把单位划到另一个上级", false), d.reorganiseCommand("merge CODE INTO", "把单位并入同级的另一个单位", true))
 	return unit
 }
 
@@ -152,10 +153,7 @@ func addUnit(ctx context.Context, s *store.Store, in admin.NewUnit) (string, err
 	if err != nil {
 		return "", err
 	}
-	units := map[string]record.Unit{}
-	for _, u := range list {
-		units[u.Code] = u
-	}
+	units := record.TreeOf(list)
 	u, err := admin.Place(in, units)
 	if err != nil {
 		return "", err
@@ -165,6 +163,9 @@ func addUnit(ctx context.Context, s *store.Store, in admin.NewUnit) (string, err
 	}
 	if above, ok := units[u.Parent]; ok {
 		return fmt.Sprintf("已建立单位 %s（%s），上级：%s", u.Code, u.Name, above.Name), nil
+	}
+	if u.Alone() {
+		return fmt.Sprintf("已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里", u.Code, u.Name), nil
 	}
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
 }

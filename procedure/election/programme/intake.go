@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -83,6 +84,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
+	if foreign, err := i.foreign(ctx, form, names, who); err != nil || foreign != nil {
+		return procedure.Check{Findings: foreign}, err
+	}
 	var all procedure.Check
 	for n, community := range form.Communities {
 		check, err := judge(ctx, i.committee, form.Of(community), who, now)
@@ -108,6 +112,27 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	order, err := form.order(all.Plan)
 	all.Findings = append(all.Findings, order...)
 	return all, err
+}
+
+// foreign refuses the communities of other streets, in one finding.
+func (i intake) foreign(ctx context.Context, form Form, names []string, who procedure.Filer) ([]procedure.Finding, error) {
+	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
+	var others []string
+	for n, community := range form.Communities {
+		if !slices.Contains(own, community) {
+			others = append(others, names[n])
+		}
+	}
+	if err != nil || len(others) == 0 || who.Case != "" {
+		return nil, err
+	}
+	const named = 3
+	which := strings.Join(others[:min(named, len(others))], "、")
+	if len(others) > named {
+		which += fmt.Sprintf("等 %d 个社区", len(others))
+	}
+	return []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "communities",
+		Message: which + "不归本街道管或者已经停用，请去掉；其他街道的社区由它所在的街道部署"}}, nil
 }
 
 // judge has the application of one community judged as if it were filed by hand.

@@ -24,6 +24,10 @@ func (office) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holde
 	return []procedure.Holder{{Unit: "XW-02", UnitName: "望潮街道"}}, nil
 }
 
+func (office) CommunitiesOf(context.Context, string) ([]string, error) {
+	return []string{"0201", "0202"}, nil
+}
+
 func (office) UnitNames(_ context.Context, codes ...string) ([]string, error) { return codes, nil }
 
 func (office) Running(_ context.Context, _ string, kind procedure.Kind) ([]procedure.Filed, error) {
@@ -70,4 +74,13 @@ func TestOrderIsAChoice(t *testing.T) {
 	require.Contains(t, f.Choices[election.OrderReminds], "提醒")
 	require.Contains(t, f.Choices[election.OrderWaits], "等")
 	require.Contains(t, f.Choices[election.AnyOrder], "不作要求")
+}
+
+func TestOtherStreetsCommunitiesAreRefusedOnce(t *testing.T) {
+	t.Parallel()
+	form := `{"communities":["0201","a","b","c","d"],"parts":"both"}`
+	check, err := Intake(office{}).Check(t.Context(), []byte(form), procedure.Filer{}, time.Time{})
+	require.NoError(t, err)
+	require.Len(t, check.Findings, 1)
+	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不归本街道管")
 }

@@ -94,7 +94,7 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 
 // concerns reports whether an office answers for a purchase: the street that buys, or the finance department of its district.
 func (i intake) concerns(p procedure.Filed, who procedure.Filer) bool {
-	return p.District == who.District && (i.of().Kind == purchase.Complaint || p.Unit == who.Actor.Unit)
+	return p.Unit == who.Actor.Unit || i.of().Kind == purchase.Complaint && p.District == who.District
 }
 
 // against says what the purchase itself has against the letter: it must be under way, and the letter in time.

@@ -3787,6 +3787,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/units/{code}/reorganisation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 划转或合并单位
+         * @description move：to 是新的上级；merge：to 是并入的同级单位。在办的办件照常办理，已办结的保留当时的名称。
+         */
+        post: operations["reorganise"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/units/{code}/reorganisation/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 划转或合并单位会改变什么
+         * @description 什么也不保存。
+         */
+        post: operations["previewReorganisation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/users": {
         parameters: {
             query?: never;
@@ -8691,6 +8731,16 @@ export interface components {
         ReminderInput: {
             building?: string;
         };
+        Reorganisation: {
+            /** @enum {string} */
+            action: "move" | "merge";
+            to: string;
+        };
+        Reorganised: {
+            /** @description one sentence each */
+            changes: string[];
+            summary: string;
+        };
         Represented: {
             /** @description empty: every procedure */
             kinds: string[];
@@ -9557,6 +9607,21 @@ export interface components {
             /** Format: int64 */
             overdue_now: number;
             unit: string;
+        };
+        UnitView: {
+            code: string;
+            disabled: boolean;
+            district?: string;
+            /** @description its earlier names and places, oldest first */
+            former?: components["schemas"]["FormerUnit"][];
+            /** @description the name to show, where its district has a namesake */
+            label?: string;
+            level: string;
+            /** @description the unit that has taken it over; its path continues that unit's */
+            merged_into?: string;
+            name: string;
+            parent?: string;
+            path: string;
         };
         UserChange: {
             disabled?: boolean;
@@ -17831,7 +17896,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Unit"][];
+                    "application/json": components["schemas"]["UnitView"][];
                 };
             };
             /** @description 出错 */
@@ -17937,6 +18002,79 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Person"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reorganise: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reorganisation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reorganised"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    previewReorganisation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reorganisation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reorganised"];
                 };
             };
             /** @description 出错 */

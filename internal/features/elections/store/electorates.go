@@ -159,7 +159,7 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 // FormerRoll implements electorate.Reader.
 func (r *Reader) FormerRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
-	err := r.db.Read(ctx).Where("district = ? AND community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.District, p.Community, number, p.Day).
+	err := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
 		Order("day DESC, case_number DESC").Limit(1).Find(&last).Error
 	if err != nil {
 		return electorate.Former{}, fmt.Errorf("look for the last roll of a community: %w", err)

@@ -86,6 +86,13 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	if err != nil {
 		return nil, err
 	}
+	for _, u := range units { // a community without a term of its own continues that of one merged into it
+		if row, entered := kept[u.Code]; entered && u.MergedInto != "" && kept[u.MergedInto].Ends == "" {
+			if _, elects := elections[u.MergedInto]; !elects {
+				kept[u.MergedInto] = row
+			}
+		}
+	}
 	kind, _ := r.renewer()
 	terms := []electing.Term{}
 	for _, u := range units {

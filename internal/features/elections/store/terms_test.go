@@ -94,4 +94,10 @@ func testTerms(t *testing.T, b bundle) {
 	require.NoError(t, b.EnterTerms(ctx, map[string]electing.TermEntry{"0102": {On: on, By: "示例-韦"}}))
 	require.Zero(t, look()["0102"].Ends, "taken back")
 	require.Equal(t, on, look()["0102"].Told, "who was reminded stays reminded")
+
+	_, err := b.Reorganise(ctx, record.Reorganisation{Unit: "0101", To: "0102", Merge: true})
+	require.NoError(t, err)
+	terms, err := b.Terms(ctx)
+	require.NoError(t, err)
+	require.Equal(t, []any{"0102", entry.Ends}, []any{terms[0].Community, terms[0].Ends}, "it continues the merged community's term")
 }

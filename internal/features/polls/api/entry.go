@@ -117,7 +117,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[D
 
 // mayWitness proves that a witness is another person, who can confirm the ballot.
 func (h *Handlers) mayWitness(ctx context.Context, m loadedPoll, name string) error {
-	if name == m.actor.Name {
+	if name == access.From(ctx).User.Name {
 		return rest.Invalid("poll.witness", "见证人不能是录入人自己。")
 	}
 	users, err := h.Reader.Users(ctx, record.UserFilter{Text: name, InUse: true})

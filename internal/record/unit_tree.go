@@ -1,0 +1,137 @@
+package record
+
+import (
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// Tree holds all units by code.
+type Tree map[string]Unit
+
+// TreeOf indexes units by code.
+func TreeOf(units []Unit) Tree {
+	t := make(Tree, len(units))
+	for _, u := range units {
+		t[u.Code] = u
+	}
+	return t
+}
+
+// Qualify tells namesakes within a district apart: by the name of the parent, or by the code where that is not enough.
+// Other units get their plain name. A merged unit keeps the name that it had.
+func (t Tree) Qualify() {
+	type name struct{ district, text string }
+	long := func(u Unit) string {
+		return strings.ReplaceAll(t[u.Parent].Plain().Name, "办事处", "") + u.Plain().Name
+	}
+	plains, longs := map[name]int{}, map[name]int{}
+	for _, u := range t {
+		if u.MergedInto == "" {
+			plains[name{u.District, u.Plain().Name}]++
+			longs[name{u.District, long(u)}]++
+		}
+	}
+	for code, u := range t {
+		if u.MergedInto != "" {
+			continue
+		}
+		switch u = u.Plain(); {
+		case plains[name{u.District, u.Name}] == 1:
+		case longs[name{u.District, long(u)}] == 1:
+			u.Name, u.OwnName = long(u), u.Name
+		default:
+			u.Name, u.OwnName = u.Name+"（"+code+"）", u.Name
+		}
+		t[code] = u
+	}
+}
+
+// Reorganise applies a move or a merge, or returns the reason against it and changes nothing. It does not check r.Area.
+func (t Tree) Reorganise(r Reorganisation) error {
+	if err := t.mayReorganise(r); err != nil {
+		return err
+	}
+	u := t[r.Unit]
+	if r.Merge {
+		for code, other := range t {
+			switch {
+			case code == r.Unit || other.MergedInto == r.Unit:
+				other.MergedInto, other.Disabled = r.To, true
+			case other.Parent == r.Unit:
+				other.Parent = r.To
+			}
+			t[code] = other
+		}
+	} else {
+		u.Parent, u.Joined = r.To, u.Joined || u.Alone()
+		t[r.Unit] = u
+	}
+	t.place(t[r.To])
+	return nil
+}
+
+// place recomputes the path and the district of all units below one. A merged unit lies in the subtree of its
+// successor, so that whoever sees the successor's work sees its work too.
+func (t Tree) place(above Unit) {
+	for code, u := range t {
+		switch {
+		case u.MergedInto == above.Code:
+			u = u.Below(above)
+			u.Parent = above.Parent
+			t[code] = u
+		case u.MergedInto == "" && u.Parent == above.Code:
+			t[code] = u.Below(above)
+			t.place(t[code])
+		}
+	}
+}
+
+// parentLevel returns the level of the units below which a unit of a level can be moved.
+func parentLevel(l procedure.Level) procedure.Level {
+	switch l {
+	case procedure.District:
+		return procedure.City
+	case procedure.Department, procedure.Street:
+		return procedure.District
+	case procedure.Community:
+		return procedure.Street
+	}
+	return ""
+}
+
+func (t Tree) mayReorganise(r Reorganisation) error {
+	u, to := t[r.Unit], t[r.To]
+	invalid := func(code, format string, args ...any) error {
+		return procedure.Errorf(procedure.Invalid, code, format, args...)
+	}
+	switch {
+	case u.MergedInto != "":
+		return t.ErrMerged(u)
+	case to.MergedInto != "":
+		return t.ErrMerged(to)
+	case strings.HasPrefix(to.Path, u.Path):
+		return invalid("unit.below_itself", "「%s」不能划到或并入它自己和它的下级。请另选一个单位。", u.Name)
+	case to.Disabled:
+		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用。请先恢复它，或者另选一个单位。", to.Name)
+	case !r.Merge && u.Level == procedure.City:
+		return invalid("unit.level", "市没有上级单位，不能划转。")
+	case !r.Merge && to.Level != parentLevel(u.Level):
+		return invalid("unit.level", "%s的上级应是%s，「%s」是%s。请另选一个单位。", u.Level.Title(), parentLevel(u.Level).Title(), to.Name, to.Level.Title())
+	case !r.Merge && u.Parent == to.Code:
+		return procedure.Errorf(procedure.Conflict, "unit.unmoved", "「%s」的上级已经是「%s」，不用划转。", u.Name, to.Name)
+	case !r.Merge:
+	case u.Level == procedure.City || u.Level == procedure.District:
+		return invalid("unit.level", "市和区不能合并。请把它的下级单位逐个划转过去，再停用它。")
+	case u.Level != to.Level:
+		return invalid("unit.level", "%s只能并入%s，「%s」是%s。要改变上级的，请用划转。", u.Level.Title(), u.Level.Title(), to.Name, to.Level.Title())
+	case u.District != to.District:
+		return invalid("unit.district", "「%s」和「%s」不在同一个区。请先划转到同一个区，再合并。", u.Name, to.Name)
+	}
+	return nil
+}
+
+// ErrMerged returns the refusal to change a unit that has been merged into another.
+func (t Tree) ErrMerged(u Unit) error {
+	return procedure.Errorf(procedure.Conflict, "unit.merged", "「%s」已并入「%s」，不能再变动。请改用并入后的单位，或者新建一个。", u.Name, t[u.MergedInto].Name)
+}

@@ -1,0 +1,255 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// unitRow is a record.Unit. Name is qualified where the district has a namesake, so every query that reads it tells them apart.
+type unitRow struct {
+	Code       string `gorm:"primaryKey"`
+	Name       string
+	OwnName    string
+	Level      string
+	Parent     string
+	Path       string
+	District   string
+	Disabled   bool
+	MergedInto string
+	Former     string // []record.FormerUnit; empty: none
+	Joined     bool
+}
+
+func (unitRow) TableName() string { return "units" }
+
+func newUnitRow(u record.Unit) (row unitRow, err error) {
+	row = unitRow{Code: u.Code, Name: u.Name, OwnName: u.OwnName, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
+		Disabled: u.Disabled, MergedInto: u.MergedInto, Joined: u.Joined}
+	if len(u.Former) > 0 {
+		row.Former, err = db.Encode(u.Former)
+	}
+	return row, err
+}
+
+func (r unitRow) unit() (u record.Unit, err error) {
+	u = record.Unit{Code: r.Code, Name: r.Name, OwnName: r.OwnName, Level: procedure.Level(r.Level), Parent: r.Parent, Path: r.Path,
+		District: r.District, Disabled: r.Disabled, MergedInto: r.MergedInto, Joined: r.Joined}
+	if r.Former != "" {
+		u.Former, err = db.Decode[[]record.FormerUnit](r.Former)
+	}
+	return u, err
+}
+
+func (r unitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
+
+// nameIn returns the unit's name in a case: its present name, or the one that it had when the case was closed.
+func (r unitRow) nameIn(closed *time.Time) (string, error) {
+	if closed == nil || r.Former == "" {
+		return r.Name, nil
+	}
+	u, err := r.unit()
+	return u.NameAt(*closed), err
+}
+
+// SaveUnit adds or changes a unit of the tree.
+func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, false) })
+}
+
+// AddUnit adds a unit to the tree; CodeUnitExists when its code is taken, also by somebody who was faster by a moment.
+func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, true) })
+}
+
+func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
+	if u.Code == "" || !validPath(u.Path) {
+		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
+	}
+	row, err := newUnitRow(u.Plain())
+	if err != nil {
+		return err
+	}
+	var old unitRow
+	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
+		return fmt.Errorf("read the unit: %w", err)
+	}
+	if row.Former, row.MergedInto, row.Joined = old.Former, old.MergedInto, old.Joined; row.Name == old.plainName() {
+		row.Name, row.OwnName = old.Name, old.OwnName
+	}
+	if old.Path != u.Path { // an append that reads the old path must not slip in between
+		if err := s.stopAppends(tx); err != nil {
+			return err
+		}
+	}
+	put := db.Replace
+	if once {
+		put = db.Once
+	}
+	result := put(tx, "code").Create(&row)
+	switch {
+	case result.Error != nil:
+		return fmt.Errorf("save the unit: %w", result.Error)
+	case result.RowsAffected == 0:
+		return db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
+	}
+	if old.Path != u.Path {
+		if err := moveAreas(tx, u.Code); err != nil {
+			return err
+		}
+	}
+	var namesakes int64
+	err = tx.Model(&unitRow{}).Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).Count(&namesakes).Error
+	if err != nil {
+		return fmt.Errorf("look for namesakes: %w", err)
+	}
+	if namesakes > 1 || old.OwnName != "" {
+		if _, _, err := s.editTree(tx, func(record.Tree) error { return nil }); err != nil {
+			return err
+		}
+	}
+	return auditUnit(tx, old, row)
+}
+
+// ChangeUnit updates only the fields that the change sets.
+func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		before, after, err := s.editTree(tx, func(t record.Tree) error {
+			u, known := t[code]
+			switch {
+			case !known:
+				return db.NotFound(CodeUnit, "单位 %.40q 不存在", code)
+			case u.MergedInto != "":
+				return t.ErrMerged(u)
+			}
+			if c.Name != nil {
+				u.Name, u.OwnName = *c.Name, ""
+			}
+			if c.Disabled != nil {
+				u.Disabled = *c.Disabled
+			}
+			t[code] = u
+			return db.CheckText(u.Name)
+		})
+		if err != nil {
+			return err
+		}
+		return auditUnitChange(tx, before[code], after[code])
+	})
+}
+
+func auditUnitChange(tx *gorm.DB, before, after record.Unit) error {
+	old, err := newUnitRow(before)
+	if err != nil {
+		return err
+	}
+	now, err := newUnitRow(after)
+	if err != nil {
+		return err
+	}
+	return auditUnit(tx, old, now)
+}
+
+// editTree applies an edit to the whole tree, qualifies namesakes and stores the units that differ. A unit whose name or path
+// changes remembers the old ones, and its cases follow it. Edits and appends wait for each other.
+func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, after record.Tree, err error) {
+	if err := s.stopAppends(tx); err != nil {
+		return nil, nil, err
+	}
+	units, err := readUnits(fresh(tx))
+	if err != nil {
+		return nil, nil, err
+	}
+	before = record.TreeOf(units)
+	after = maps.Clone(before)
+	if err := edit(after); err != nil {
+		return nil, nil, err
+	}
+	after.Qualify()
+	var moved []string
+	for _, old := range units {
+		u := after[old.Code]
+		if u.Name != old.Name || u.Path != old.Path {
+			u.Former = append(slices.Clip(u.Former), record.FormerUnit{Name: old.Name, Path: old.Path, Until: db.Clean(s.caseTime(tx))})
+		}
+		if u.Path != old.Path {
+			moved = append(moved, u.Code)
+		}
+		was, err1 := newUnitRow(old)
+		row, err2 := newUnitRow(u)
+		if err := errors.Join(err1, err2); err != nil {
+			return nil, nil, err
+		}
+		if row == was {
+			continue
+		}
+		if err := db.Replace(tx, "code").Create(&row).Error; err != nil {
+			return nil, nil, fmt.Errorf("save the unit: %w", err)
+		}
+	}
+	return before, after, moveAreas(tx, moved...)
+}
+
+// caseTime returns the case time of the request that a transaction serves.
+func (s *Store) caseTime(tx *gorm.DB) time.Time {
+	if by, known := record.AuditActorOf(tx.Statement.Context); known {
+		return by.At
+	}
+	return s.now()
+}
+
+// Units returns the whole tree, parents before children.
+func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
+
+func readUnits(q *gorm.DB) ([]record.Unit, error) {
+	var rows []unitRow
+	if err := q.Order("path").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read units: %w", err)
+	}
+	return db.Convert(rows, unitRow.unit)
+}
+
+// Unit finds a unit by its code; CodeUnit when there is none.
+func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
+	var row unitRow
+	err := r.db.Read(ctx).Where("code = ?", code).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return record.Unit{}, db.NotFound(CodeUnit, "单位 %.40q 不存在", code)
+	}
+	if err != nil {
+		return record.Unit{}, fmt.Errorf("read the unit: %w", err)
+	}
+	return row.unit()
+}
+
+// unitsByCode reads some units; unknown ones are left out.
+func unitsByCode(tx *gorm.DB, codes []string) (map[string]unitRow, error) {
+	units := map[string]unitRow{}
+	for part := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(codes))), 500) {
+		var rows []unitRow
+		if err := fresh(tx).Where("code IN ?", part).Find(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read units: %w", err)
+		}
+		for _, row := range rows {
+			units[row.Code] = row
+		}
+	}
+	return units, nil
+}
+
+// inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that one.
+// The district may be given by the code of such a street.
+func inDistrict(column, district string) condition {
+	return where("("+column+" = ? OR "+column+" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
+		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
+}

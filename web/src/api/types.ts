@@ -47,7 +47,7 @@ export type Task = S["TaskView"];
 export type TaskRow = S["TaskRow"];
 export type Term = S["TermView"];
 export type TermList = S["TermList"];
-export type Unit = S["Unit"];
+export type Unit = S["UnitView"] & { own_name?: string };
 
 // Votes.
 export type Board = S["Board"];

@@ -8,11 +8,13 @@ interface Props {
   filing: Filing;
   /** Only what was corrected last. */
   last?: boolean;
+  /** Of a closed case: units are named as they were then. */
+  closedAt?: string;
 }
 
 /** Shows the old and new values of the fields that were changed after an application was returned. */
-export function Corrections({ filing, last }: Props) {
-  const unitName = useUnitName();
+export function Corrections({ filing, last, closedAt }: Props) {
+  const unitName = useUnitName(closedAt);
   const versions = filing.versions ?? [];
   const corrected = versions.slice(1).map((v, i) => ({
     ...v,

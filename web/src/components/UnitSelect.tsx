@@ -1,5 +1,12 @@
 import { TreeSelect } from "antd";
-import { useUnitTree } from "./useUnits";
+import { useMemo } from "react";
+import type { Unit } from "../api/types";
+import { useMe } from "../app/session";
+import { districtUnits, ownUnits, unitTree } from "../lib/units";
+import { useUnits } from "./useUnits";
+
+/** Up to this many units the whole tree is open. */
+const few = 60;
 
 interface Props {
   value?: string;
@@ -14,7 +21,7 @@ interface Props {
   levels?: string[];
 }
 
-/** Selects one unit from the tree, searchable by name. */
+/** Selects one unit of the own district, searchable by name. The own units come first; the rest is folded below them. */
 export function UnitSelect({
   value,
   onChange,
@@ -25,9 +32,21 @@ export function UnitSelect({
   forNew = false,
   levels,
 }: Props) {
-  const { tree, isPending } = useUnitTree(forNew, levels);
+  const { data, isPending } = useUnits();
+  const { posts } = useMe();
+  const { tree, open } = useMemo(() => {
+    const near = districtUnits(data ?? [], posts);
+    const own = forNew ? near : ownUnits(data ?? [], posts);
+    const others = near.filter((u) => !own.includes(u));
+    const selectable = (u: Unit) => !(forNew && u.disabled) && (levels?.includes(u.level) ?? true);
+    const tops = unitTree(own, selectable);
+    const rest = { value: "/others", title: "本区其他单位", selectable: false, children: unitTree(others, selectable) };
+    const opened = near.length <= few ? [rest.value, ...near.map((u) => u.code)] : tops.map((node) => node.value);
+    return { tree: others.length > 0 ? [...tops, rest] : tops, open: opened };
+  }, [data, posts, forNew, levels]);
   return (
     <TreeSelect
+      key={String(isPending)}
       id={id}
       aria-label={label}
       value={value || undefined}
@@ -36,7 +55,7 @@ export function UnitSelect({
       loading={isPending}
       showSearch={{ treeNodeFilterProp: "title" }}
       allowClear
-      treeDefaultExpandAll
+      treeDefaultExpandedKeys={open}
       placeholder={placeholder}
       style={{ width, maxWidth: "100%" }}
       popupMatchSelectWidth={280}

@@ -23,6 +23,13 @@ export function choice(value: string, name: string, beside: string): Choice {
 
 export const personChoice = (p: Person, value = p.user) => choice(value, p.name, p.posts.map(postName).join("；"));
 
+/** Adds the login to the names of namesakes who share a unit. */
+function toldApart(people: Person[]): Person[] {
+  const twins = (p: Person, o: Person) =>
+    o !== p && o.name === p.name && o.posts.some((post) => p.posts.some((own) => own.unit === post.unit));
+  return people.map((p) => (people.some((o) => twins(p, o)) ? { ...p, name: `${p.name}（${p.user}）` } : p));
+}
+
 /** Searches people by name, unit or post and returns the props for a select. `only` restricts them by post and unit level. */
 export function usePeople(only?: ActionOffer["needs"]["to"]) {
   const [text, setText] = useState("");
@@ -53,5 +60,5 @@ export function usePeople(only?: ActionOffer["needs"]["to"]) {
       </>
     ),
   } satisfies Omit<SelectProps<string, Choice>, "options">;
-  return { people: found?.people ?? [], text, search: setText, field };
+  return { people: toldApart(found?.people ?? []), text, search: setText, field };
 }

@@ -1,9 +1,13 @@
 import { useCallback, useMemo } from "react";
+import { nameAt } from "../lib/units";
 import { useUnits } from "./useUnits";
 
-/** Returns a function from a unit's code to its name. It returns the code until the units are loaded. */
-export function useUnitName(): (code: string) => string {
+/**
+ * Returns a function from a unit's code to its name: the present one, or the one that it had at a moment, such as the end of a
+ * case. It returns the code until the units are loaded.
+ */
+export function useUnitName(at?: string): (code: string) => string {
   const { data } = useUnits();
-  const names = useMemo(() => new Map((data ?? []).map((u) => [u.code, u.name])), [data]);
+  const names = useMemo(() => new Map((data ?? []).map((u) => [u.code, nameAt(u, at)])), [data, at]);
   return useCallback((code: string) => names.get(code) ?? code, [names]);
 }

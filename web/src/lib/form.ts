@@ -22,6 +22,8 @@ export interface FormHints {
   /** What a field begins with, by the post of whoever fills it in. */
   by_role?: Record<string, Record<string, unknown>>;
   widgets?: Record<string, string>;
+  /** Fields that take any community of the district, not only the filer's own. */
+  anywhere?: string[];
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
   /** Fields that later stages ask for. */

@@ -6,7 +6,7 @@ import { briefFields, type FieldSchema, linesOf } from "../../lib/form";
 /** The matter in five lines. */
 export function CaseSummary({ detail }: { detail: CaseDetail }) {
   const { filing, case: c } = detail;
-  const unitName = useUnitName();
+  const unitName = useUnitName(c.closed_at);
   const lines = useMemo(() => {
     const schema = filing.schema as FieldSchema;
     const fields = briefFields(schema, filing.ui);

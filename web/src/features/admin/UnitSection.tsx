@@ -5,6 +5,7 @@ import { keys } from "../../api/keys";
 import type { Unit } from "../../api/types";
 import { CreateModal } from "../../components/CreateModal";
 import { Loaded } from "../../components/Loaded";
+import { SearchField } from "../../components/SearchField";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useUnits } from "../../components/useUnits";
 import { levels } from "../../lib/names";
@@ -23,7 +24,7 @@ const columns = (onOpen: (code: string) => void): TableColumnsType<Node> => [
         <Button type="link" size="small" className="admin-name" onClick={() => onOpen(u.code)}>
           {name}
         </Button>{" "}
-        {u.disabled && <span className="tag tag-grey">已停用</span>}{" "}
+        {u.disabled && <span className="tag tag-grey">{u.merged_into ? "已合并" : "已停用"}</span>}{" "}
         <span className="only-phone-inline muted num">{u.code}</span>
       </>
     ),
@@ -36,16 +37,19 @@ export function UnitSection() {
   const query = useUnits();
   const [adding, setAdding] = useState(false);
   const [open, setOpen] = useState<string>();
+  const [text, setText] = useState<string>();
+  const found = (units: Unit[]) => units.filter((u) => !text || u.name.includes(text) || u.code.includes(text));
   return (
     <>
       <div className="admin-bar">
-        <p className="muted">单位决定能看到哪些办件：上级能看到下级的。</p>
+        <p className="muted">单位决定能看到哪些办件：上级能看到下级的。点开单位可以改名、划转、合并。</p>
+        <SearchField value={text ?? ""} onSearch={setText} label="找单位" placeholder="名称或编码" />
         <Button type="primary" onClick={() => setAdding(true)}>
           新建单位
         </Button>
       </div>
       <Loaded query={query} rows={8}>
-        {(units) => <UnitTree units={units} onOpen={setOpen} />}
+        {(units) => <UnitTree key={`${text}/${units.length}`} units={found(units)} onOpen={setOpen} />}
       </Loaded>
       <UnitDrawer unit={query.data?.find((u) => u.code === open)} onClose={() => setOpen(undefined)} />
       <UnitForm open={adding} onClose={() => setAdding(false)} />
@@ -95,7 +99,7 @@ const create = (body: Values) => api.POST("/api/v1/units", { params: { header: o
 function UnitForm(props: { open: boolean; onClose: () => void }) {
   return (
     <CreateModal title="新建单位" create={create} list={keys.units} {...props}>
-      <Form.Item name="parent" label="上级单位">
+      <Form.Item name="parent" label="上级单位" extra="单独使用的街道新建自己的区时，不选上级">
         <UnitSelect label="上级单位" width="100%" forNew />
       </Form.Item>
       <Form.Item name="level" label="层级" rules={[{ required: true, message: "请选择层级" }]}>

@@ -8,10 +8,10 @@ import { linesOf, sectionsOf } from "../../lib/form";
 /** What was filed, section by section, and the files. */
 export function MaterialTab({ detail }: { detail: CaseDetail }) {
   const { filing } = detail;
-  const unitName = useUnitName();
+  const unitName = useUnitName(detail.case.closed_at);
   return (
     <div className="tab-pad stack">
-      <Corrections filing={filing} />
+      <Corrections filing={filing} closedAt={detail.case.closed_at} />
       {sectionsOf(filing.schema, filing.ui).map((s) => {
         const lines = linesOf(s.fields, filing.schema, filing.ui, filing.form, unitName).filter((l) => l.text);
         return lines.length > 0 ? (

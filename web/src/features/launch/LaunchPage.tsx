@@ -1,84 +1,139 @@
-import { Button } from "antd";
+import { SearchOutlined } from "@ant-design/icons";
+import { useQuery } from "@tanstack/react-query";
+import { Button, Input } from "antd";
+import { useState } from "react";
 import { Link } from "react-router";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
 import type { ProcedureCard } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { useProcedures } from "./api";
 import { DraftList } from "./DraftList";
+import { grouped, recent } from "./groups";
 import "./launch.css";
 
-/** Which procedure, and am I ready? */
+/** The catalogue of procedures, with search, groups and those used last. */
 export function Component() {
   const query = useProcedures();
+  const [text, setText] = useState("");
+  const search = text.trim();
   return (
     <div className="page">
       <div className="page-head">
         <div className="grow">
           <h1>发起</h1>
-          <p className="muted">选择要办理的事项。填写中的内容每隔几秒自动保存为草稿，可以随时离开。</p>
+          <p className="muted">选择要办理的事项。填写中的内容自动保存为草稿。</p>
         </div>
+        <Input
+          allowClear
+          className="launch-search"
+          maxLength={100}
+          prefix={<SearchOutlined aria-hidden />}
+          placeholder="找事项，如：表决"
+          aria-label="找事项"
+          value={text}
+          onChange={(e) => setText(e.target.value)}
+        />
       </div>
-      <DraftList />
-      <Loaded query={query}>
-        {(cards) =>
-          cards.length === 0 ? (
-            <div className="panel">
-              <EmptyState title="还没有可以发起的事项" hint="平台启用事项后会列在这里，请联系管理员。" />
-            </div>
-          ) : (
-            <>
-              <ul className="procedures">
-                {cards
-                  .filter((card) => card.may_start)
-                  .map((card) => (
-                    <ProcedureItem key={card.kind} card={card} />
-                  ))}
-              </ul>
-              <Closed cards={cards.filter((card) => !card.may_start)} />
-            </>
-          )
-        }
-      </Loaded>
+      {!search && <DraftList />}
+      <Loaded query={query}>{(cards) => <Catalogue cards={cards} search={search} />}</Loaded>
     </div>
+  );
+}
+
+function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }) {
+  const own = cards.filter((card) => card.may_start);
+  const groups = grouped(own, search);
+  const closed = grouped(
+    cards.filter((card) => !card.may_start),
+    search,
+  ).flatMap((group) => group.cards);
+  return (
+    <>
+      {!search && <Recent cards={own} />}
+      {groups.map((group) => (
+        <section key={group.title} className="launch-group" aria-label={group.title}>
+          <h2>{group.title}</h2>
+          <ul className="procedures">
+            {group.cards.map((card) => (
+              <ProcedureItem key={card.kind} card={card} />
+            ))}
+          </ul>
+        </section>
+      ))}
+      {groups.length === 0 && (
+        <div className="panel">
+          {search ? (
+            <EmptyState title={`您能发起的事项里没有「${search}」`} hint="请换一个词，或者清空搜索看全部事项。" />
+          ) : (
+            <EmptyState title="您的岗位没有可以发起的事项" hint="需要发起的，请系统管理员为您任命相应的岗位。" />
+          )}
+        </div>
+      )}
+      <Closed cards={closed} open={search !== ""} />
+    </>
+  );
+}
+
+function Recent({ cards }: { cards: ProcedureCard[] }) {
+  const query = { mine: true, sort: "started", limit: 30 } as const;
+  const filed = useQuery({ queryKey: ["launch", ...keys.cases(query)], queryFn: () => data(api.GET("/api/v1/cases", { params: { query } })), staleTime: 0 });
+  const used = recent(cards, filed.data?.items ?? []);
+  if (used.length === 0) {
+    return null;
+  }
+  return (
+    <nav className="launch-recent" aria-label="最近发起">
+      <span className="muted">最近发起</span>
+      {used.map((card) => (
+        <Link key={card.kind} to={`/launch/${card.kind}`}>
+          {card.name}
+        </Link>
+      ))}
+    </nav>
   );
 }
 
 function ProcedureItem({ card }: { card: ProcedureCard }) {
   return (
     <li className="panel procedure">
-      <h2>{card.name}</h2>
-      <p>{card.summary}</p>
-      <dl>
-        <dt>办理时限</dt>
-        <dd>{card.duration}</dd>
-        <dt>准备好这些</dt>
-        <dd>{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</dd>
-        <dt>由谁决定</dt>
-        <dd>{card.who_decides.length > 0 ? card.who_decides.join(" → ") : "无需审批"}</dd>
-      </dl>
+      <details>
+        <summary>
+          <strong>{card.name}</strong>
+          <span className="muted">{card.summary}</span>
+        </summary>
+        <dl>
+          <dt>办理时限</dt>
+          <dd>{card.duration}</dd>
+          <dt>准备好这些</dt>
+          <dd>{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</dd>
+          <dt>由谁决定</dt>
+          <dd>{card.who_decides.length > 0 ? card.who_decides.join(" → ") : "无需审批"}</dd>
+        </dl>
+      </details>
       <Link to={`/launch/${card.kind}`}>
-        <Button type="primary">{card.start ?? "填写申请"}</Button>
+        <Button>{card.start ?? "填写申请"}</Button>
       </Link>
     </li>
   );
 }
 
-/** What others start, and who: one line each, so that one's own stands out. */
-function Closed({ cards }: { cards: ProcedureCard[] }) {
+/** The procedures that others start, and who: folded unless a search finds them. */
+function Closed({ cards, open }: { cards: ProcedureCard[]; open: boolean }) {
   if (cards.length === 0) {
     return null;
   }
   return (
-    <section className="panel" aria-labelledby="closed-title">
-      <h2 id="closed-title">您现在的岗位不能发起的</h2>
-      <ul className="procedures-closed">
+    <details className="panel procedures-closed" open={open}>
+      <summary>您的岗位不能发起的（{cards.length} 项）</summary>
+      <ul>
         {cards.map((card) => (
           <li key={card.kind}>
             <strong>{card.name}</strong>
-            <p>{card.summary}</p>
             <p className="muted">{card.why_not}</p>
           </li>
         ))}
       </ul>
-    </section>
+    </details>
   );
 }

@@ -2,13 +2,17 @@ import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
 import { Checkbox, DatePicker, Input, InputNumber, Radio, Select } from "antd";
 import dayjs from "dayjs";
 import { useRef, useState } from "react";
-import type { FormData } from "../../api/types";
+import type { FormData, Unit } from "../../api/types";
 import { useToday } from "../../app/now";
+import { useMe } from "../../app/session";
 import { MoneyInput } from "../../components/MoneyInput";
+import { UnitsSelect } from "../../components/UnitsSelect";
 import { useDayCells } from "../../components/useDayCells";
-import { unitTitle, useUnits } from "../../components/useUnits";
+import { useUnitName } from "../../components/useUnitName";
+import { useUnits } from "../../components/useUnits";
 import { dayFormats, parseDay, shortDay } from "../../lib/dates";
 import { parseYuan } from "../../lib/money";
+import { districtUnits, ownUnits, unitGroups } from "../../lib/units";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 
@@ -203,70 +207,66 @@ function MoneyWidget(props: Props) {
   );
 }
 
-/** The units of one level, by the unit above them. */
-function useUnitOptions(level: unknown) {
-  const units = useUnits();
-  const all = units.data ?? [];
-  const names = new Map(all.map((u) => [u.code, u.name]));
-  const of = all.filter((u) => !level || u.level === level);
-  const groups = new Map<string, { value: string; label: string; disabled: boolean }[]>();
-  for (const u of of) {
-    const parent = names.get(u.parent ?? "") ?? "其他";
-    groups.set(parent, [...(groups.get(parent) ?? []), { value: u.code, label: unitTitle(u), disabled: u.disabled }]);
-  }
-  return {
-    loading: units.isPending,
-    codes: of.filter((u) => !u.disabled).map((u) => u.code),
-    options: [...groups].map(([label, options]) => ({ label, title: label, options })),
-  };
+/**
+ * The units of one level that a field offers. Communities are those of the posts that may file the form; a field that takes any
+ * community of the district offers the others on request.
+ */
+function useOffered({ name, options, registry }: Props) {
+  const { procedure } = registry.formContext as FormFieldsContext;
+  const { posts } = useMe();
+  const all = useUnits().data ?? [];
+  const [widened, setWidened] = useState(false);
+  const filing = posts.filter((p) => p.role === procedure.initiator || procedure.also?.includes(p.role));
+  const fits = (u: Unit) => !u.disabled && (!options.level || u.level === options.level);
+  const near = districtUnits(all, posts).filter(fits);
+  const own = options.level === "community" ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
+  const more = procedure.ui.anywhere?.includes(name) && own.length < near.length && (
+    <Checkbox checked={widened} onChange={(e) => setWidened(e.target.checked)}>
+      列出全区的社区
+    </Checkbox>
+  );
+  return { all, offered: widened ? near : own, more };
 }
 
 function UnitWidget(props: Props) {
-  const { id, value, onChange, onBlur, options } = props;
-  const units = useUnitOptions(options.level);
+  const { id, value, onChange, onBlur } = props;
+  const { all, offered, more } = useOffered(props);
+  const unitName = useUnitName();
   return (
-    <Select
-      {...common(props)}
-      value={value}
-      loading={units.loading}
-      allowClear
-      showSearch={{ optionFilterProp: "label" }}
-      placeholder="输入名称查找"
-      style={{ width: "100%" }}
-      options={units.options}
-      onChange={(v?: string) => onChange(v)}
-      onBlur={() => onBlur(id, value)}
-    />
+    <div className="units">
+      <Select
+        {...common(props)}
+        value={value}
+        loading={all.length === 0}
+        allowClear
+        showSearch={{ optionFilterProp: "label" }}
+        placeholder="输入名称查找"
+        notFoundContent="没有可选的单位"
+        labelRender={({ value: code }) => unitName(String(code))}
+        style={{ width: "100%" }}
+        options={unitGroups(offered, all).map(({ label, options }) => ({ label, title: label, options }))}
+        onChange={(v?: string) => onChange(v)}
+        onBlur={() => onBlur(id, value)}
+      />
+      {more}
+    </div>
   );
 }
 
 /** Several units at once. */
 function UnitsWidget(props: Props) {
-  const { id, value, onChange, onBlur, options } = props;
-  const units = useUnitOptions(options.level);
-  const chosen = (Array.isArray(value) ? value : []) as string[];
+  const { id, value, onChange, onBlur } = props;
+  const { offered, more } = useOffered(props);
   return (
-    <div className="units">
-      <Select
-        {...common(props)}
-        aria-labelledby={`${id}-label`}
-        mode="multiple"
-        value={chosen}
-        loading={units.loading}
-        showSearch={{ optionFilterProp: "label" }}
-        placeholder="可以多选，输入名称查找"
-        style={{ width: "100%" }}
-        options={units.options}
-        onChange={(v: string[]) => onChange(v)}
-        onBlur={() => onBlur(id, value as never)}
-      />
-      <p className="row">
-        <button type="button" className="link-button" onClick={() => onChange(units.codes)}>
-          全选
-        </button>
-        <span className="muted">已选 {chosen.length} 个</span>
-      </p>
-    </div>
+    <UnitsSelect
+      {...common(props)}
+      aria-labelledby={`${id}-label`}
+      offered={offered}
+      more={more}
+      value={(Array.isArray(value) ? value : []) as string[]}
+      onChange={(v) => onChange(v)}
+      onBlur={() => onBlur(id, value as never)}
+    />
   );
 }
 

@@ -38,7 +38,7 @@ export function Component() {
 
 function Sheet({ detail }: { detail: CaseDetail }) {
   const { case: c, filing } = detail;
-  const unitName = useUnitName();
+  const unitName = useUnitName(c.closed_at);
   const now = useNow();
   const fields = sectionsOf(filing.schema, filing.ui).flatMap((s) => s.fields);
   const lines = linesOf(fields, filing.schema, filing.ui, filing.form, unitName).filter((l) => l.text);
@@ -79,7 +79,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
         </tbody>
       </table>
 
-      <Corrections filing={filing} />
+      <Corrections filing={filing} closedAt={c.closed_at} />
 
       <h2>各方意见</h2>
       {answersByStage(detail.tasks)

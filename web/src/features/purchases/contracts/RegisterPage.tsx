@@ -12,7 +12,9 @@ import { DayInput } from "../../../components/DayInput";
 import { Field } from "../../../components/Field";
 import { Loaded } from "../../../components/Loaded";
 import { MoneyInput } from "../../../components/MoneyInput";
+import { UnitsSelect } from "../../../components/UnitsSelect";
 import { useUnits } from "../../../components/useUnits";
+import { districtUnits, ownUnits } from "../../../lib/units";
 import { formatYuan } from "../../../lib/money";
 import { register, useUnregisteredContracts } from "./api";
 import { ScheduleEditor } from "./ScheduleEditor";
@@ -114,8 +116,7 @@ function What({ f, set, known }: Part) {
   const fixed = Boolean(known);
   const me = useMe();
   const all = useUnits().data ?? [];
-  const district = all.find((u) => u.code === me.active.unit)?.district;
-  const units = all.filter((u) => u.level === "community" && u.district === district && !u.disabled && (f.case || u.parent === me.active.unit));
+  const units = (f.case ? districtUnits : ownUnits)(all, me.posts).filter((u) => u.level === "community" && !u.disabled);
   return (
     <section className="panel panel-pad stack" aria-labelledby="what-title">
       <h2 id="what-title">合同</h2>
@@ -130,15 +131,7 @@ function What({ f, set, known }: Part) {
         <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} disabled={Boolean(known?.provider.code)} />
         <Field label="为哪些社区服务">
           {(id) => (
-            <Select
-              id={id}
-              mode="multiple"
- disabled={fixed}
-              showSearch={{ optionFilterProp: "label" }}
-              value={f.communities}
-              onChange={(communities) => set({ communities })}
-              options={units.map((u) => ({ value: u.code, label: u.name }))}
-            />
+            <UnitsSelect id={id} disabled={fixed} offered={units} value={f.communities} onChange={(communities) => set({ communities })} />
           )}
         </Field>
         <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />

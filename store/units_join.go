@@ -52,6 +52,7 @@ func (o *reorganiser) joinDefinitions() error {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
 	o.say("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
+	o.say("以后发起的办件用区里的规则包，在办的不变。街道改过的规则不带过去：要沿用的，请先导出，划转以后再导入。")
 	return nil
 }
 

@@ -170,3 +170,18 @@ func TestTheBellCountsATaskOnce(t *testing.T) {
 	w.Urged("member", "XW-ZR-2026-014", "another task")
 	require.Equal(t, 2, bell())
 }
+
+func TestTheSecondPersonIsAnotherPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	const yes = `{"reason":"已核对任职文件"}`
+	proposer := w.In("admin", w.AlsoHolds("admin", "XW", procedure.Supervision))
+	post := servertest.Read[record.Post](t, proposer.Do(http.MethodPost, "/posts", `{"user":"street2","unit":"XW","role":"auditor","from":"2026-09-21"}`))
+	require.True(t, post.Waits)
+	servertest.RefusedWith(t, proposer.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes), 403, "auth.forbidden")
+
+	second := w.In("auditor", w.AlsoHolds("auditor", "XW", procedure.Supervision))
+	r := second.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes)
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	require.NotContains(t, second.Do(http.MethodGet, "/deeds?thing=street2", nil).Body.String(), "·"+procedure.Supervision.Title())
+}

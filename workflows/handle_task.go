@@ -50,8 +50,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	case procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack:
 		return c.operate(t, cmd)
 	case procedure.ActUrge:
-		t.urges = append(t.urges, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.urgedOn(calendar.DateOf(c.now(c.ctx)))})
+		c.urge(cmd)
 	case procedure.ActTransfer:
 		t.owner = nil
 		c.handOver(t, *cmd.Target, cmd, nil)
@@ -75,6 +74,18 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		c.answer(t, cmd)
 	}
 	return nil
+}
+
+// urge reminds the holders of a command's tasks. It skips those of the others that cannot be urged any more.
+func (c Case) urge(cmd procedure.Command) {
+	for i, id := range append([]string{cmd.Task}, cmd.Others...) {
+		if cmd.Task = id; i > 0 && c.check(cmd) != nil {
+			continue
+		}
+		t := c.tasks[id]
+		t.urges = append(t.urges, c.now(c.ctx))
+		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.urgedOn(calendar.DateOf(c.now(c.ctx)))})
+	}
 }
 
 // provided refuses an answer whose precondition is not met. While its activities run, somebody else may have answered.

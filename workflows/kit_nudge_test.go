@@ -106,6 +106,28 @@ func TestUrge_IntervalAndDailyCap(t *testing.T) {
 	require.Equal(t, clerk, c.of(procedure.TaskUrged)[0].Actor)
 }
 
+func TestUrge_ManyInOneCommand(t *testing.T) {
+	c := trialHarness(t)
+	both := func(moment string) {
+		c.at(moment, func() {
+			c.send(procedure.Command{Action: procedure.ActUrge, Actor: clerk, Task: c.openedAt("b", "XW-01")[0].Task,
+				Others: []string{c.openedAt("b", "XW-02")[0].Task}}, c.fate(""))
+		})
+	}
+	both("2026-09-07 10:00")
+	c.say("2026-09-07 11:00", "b", street("XW-02"), procedure.Agree, "")
+	both("2026-09-07 13:00")
+	c.say("2026-09-07 14:00", "b", street("XW-01"), procedure.Agree, "")
+
+	c.trial(deciding(stageB))
+
+	var nth []int
+	for _, u := range all[procedure.Urged](c, procedure.TaskUrged) {
+		nth = append(nth, u.Nth)
+	}
+	require.Equal(t, []int{1, 1, 2}, nth, "who has answered meanwhile is not urged")
+}
+
 func TestCopy_IsSentAndReadOnce(t *testing.T) {
 	c := trialHarness(t)
 	to := holder(procedure.Supervision, "XW-DC")

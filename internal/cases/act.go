@@ -115,6 +115,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if stage, _ := m.proc.Stage(t.Stage); b.Action == procedure.ActEscalate {
 		c.Target = m.superiors[stage.EscalateTo.Role]
 	}
+	if b.All {
+		c.Others = m.alsoUrged(t)
+	}
 	corrected, err := s.amending(ctx, m, t, a.action, b.Form)
 	if err != nil {
 		return a, err
@@ -267,6 +270,8 @@ func Unexpected(o Action, b TaskAction) error {
 		return rest.Invalid("return.unexpected", "只有退回才需要选择环节和方式。")
 	case o.Action != procedure.ActRemoveSigner && b.Removed != "":
 		return rest.Invalid("signer.unexpected", "只有减签才需要选择加签人。")
+	case o.Action != procedure.ActUrge && b.All:
+		return rest.Invalid("all.unexpected", "只有催办可以一次发给整个环节。")
 	case o.Action != procedure.ActExtend && b.Days != 0:
 		return rest.Invalid("extend.unexpected", "只有延期才需要填写天数。")
 	}

@@ -19,6 +19,8 @@ func (m Loaded) CaseActions() []Action {
 // caseAction is one action on the case.
 func (m Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
+	posts := m.proc.Posts(action)
+	o.Irrelevant = len(posts) > 0 && !m.who.Has(posts...)
 	return m.authorize(o, m.who.Actor())
 }
 
@@ -69,8 +71,10 @@ func (m Loaded) withdraw() Action {
 	if m.Case.State == procedure.Executing {
 		o.Label = m.proc.Ending(procedure.Cancelled)
 	}
-	by, _ := m.initiator()
-	return m.authorize(o, by)
+	by, applicant := m.initiator()
+	o = m.authorize(o, by)
+	o.Irrelevant = !applicant && !o.Allowed
+	return o
 }
 
 func (m Loaded) terminate() Action {

@@ -102,6 +102,16 @@ func (m Loaded) urge(t record.Task) Action {
 	return m.authorize(o, m.as(t))
 }
 
+// alsoUrged returns the other tasks of a task's stage whose holders are waited for and can be urged now.
+func (m Loaded) alsoUrged(t record.Task) (ids []string) {
+	for _, o := range m.Tasks {
+		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urge(o).Allowed {
+			ids = append(ids, o.ID)
+		}
+	}
+	return ids
+}
+
 func (m Loaded) read(t record.Task) Action {
 	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.as(t))
 }

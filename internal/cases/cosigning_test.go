@@ -38,3 +38,21 @@ func TestNobodyIsGivenASecondSeat(t *testing.T) {
 		require.Equal(t, http.StatusOK, r.Code, "%s: %s", name, r.Body)
 	}
 }
+
+func TestTwoPostsOfOnePersonSignOnce(t *testing.T) {
+	t.Parallel()
+	for signer, status := range map[string]int{"director": http.StatusForbidden, "street": http.StatusOK} {
+		w := servertest.New(t)
+		w.AlsoHolds("director", "XW-CZ", procedure.AdmissionMember)
+		w.Kind.Stages[0].Sign, w.TaskRows[1].Sign = procedure.All, procedure.All
+		signed := w.TaskRows[1]
+		signed.ID, signed.State, signed.ActorUser, signed.ClosedAt = signed.Case+".8", record.TaskDone, signer, &w.Now
+		signed.Holder = procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}
+		w.TaskRows = append(w.TaskRows, signed)
+		got, body := w.Answer(w.As("director"), servertest.NewKey(), map[string]any{"answer": "agree"})
+		require.Equal(t, status, got, body)
+		if status != http.StatusOK {
+			require.Contains(t, body, "answer.same_person")
+		}
+	}
+}

@@ -178,6 +178,9 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err != nil {
 		return nil, err
 	}
+	if err := s.countChildren(ctx, waits); err != nil {
+		return nil, err
+	}
 	rows := make([]CaseRow, 0, len(cases))
 	for _, c := range cases {
 		kind, _ := s.Procedure(c.Kind)

@@ -43,6 +43,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if err != nil {
 		return nil, err
 	}
+	if err := s.countChildren(ctx, waits); err != nil {
+		return nil, err
+	}
 	d.Waits = waitViews(waits, s.Clock.Now())
 	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
 		return nil, err

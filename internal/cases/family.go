@@ -119,6 +119,33 @@ func announceEndingChildren(actions []ActionView, children []record.Case, events
 	}
 }
 
+// countChildren rewords the open waits for a child case as counts, where several children are running. The workflow waits for one after
+// the other, which says nothing about how far they are.
+func (s *Service) countChildren(ctx context.Context, waits []record.Wait) error {
+	for i, w := range waits {
+		if w.Closed != nil || w.What != procedure.WaitChild {
+			continue
+		}
+		family, err := s.Reader.Family(ctx, access.Everything, w.Case)
+		if err != nil {
+			return err
+		}
+		if family == nil {
+			continue
+		}
+		running := 0
+		for _, c := range family.Children {
+			if c.State.Open() {
+				running++
+			}
+		}
+		if all := len(family.Children); running > 1 {
+			waits[i].For = fmt.Sprintf("%d 件子办件办结（共 %d 件，已结束 %d 件）", running, all, all-running)
+		}
+	}
+	return nil
+}
+
 // refusalText returns the full message of a refusal, including every error of a form.
 func refusalText(err error) string {
 	var p *rest.Problem

@@ -50,4 +50,5 @@ type TaskAction struct {
 	Mode        procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
 	Removed     string               `json:"removed,omitempty" maxLength:"80"`
 	Days        int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
+	All         bool                 `json:"all,omitempty" doc:"of urge: also everybody else who has not answered in the stage of this task, and can be urged now"`
 }

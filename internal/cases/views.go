@@ -98,6 +98,8 @@ type ActionView struct {
 	Next    string           `json:"next,omitempty"`
 	// Many means that the same answer may be given to several such tasks at once.
 	Many bool `json:"many,omitempty"`
+	// Irrelevant means that the action is never possible in this case for the session's posts.
+	Irrelevant bool `json:"irrelevant,omitempty"`
 }
 
 // Needs describes the input that an action requires.

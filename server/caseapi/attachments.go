@@ -28,9 +28,14 @@ func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[reco
 	return rest.Answer(a), err
 }
 
+type downloadInput struct {
+	rest.IDPath
+	Inline bool `query:"inline" doc:"a PDF is shown in the browser; any other file is downloaded all the same"`
+}
+
 // download sends an attachment to its uploader and to readers of its case. A ballot's attachment goes only to those
 // who may see the case's ballots.
-func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+func (s *Service) download(ctx context.Context, in *downloadInput) (*rest.Stream, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, in.ID)
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
@@ -54,6 +59,9 @@ func (s *Service) download(ctx context.Context, in *rest.IDPath) (*rest.Stream, 
 	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 	if err != nil {
 		return nil, fmt.Errorf("content of attachment: %w", err)
+	}
+	if in.Inline && a.Type == rest.PDF {
+		return rest.ShownPDF(s.Logger, a.Name, a.Size, content), nil
 	}
 	return rest.StoredFile(s.Logger, a.Name, a.Type, a.Size, content), nil
 }

@@ -128,6 +128,11 @@ func TestUpload(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, c.saved, name)
 			require.Contains(t, got.Header().Get("Content-Security-Policy"), "sandbox")
+
+			shown := client.Do(http.MethodGet, "/attachments/"+a.ID+"?inline=true", nil).Header()
+			require.Equal(t, strings.HasSuffix(strings.ToLower(c.saved), ".pdf"), strings.HasPrefix(shown.Get("Content-Disposition"), "inline; "))
+			require.Equal(t, a.Type, shown.Get("Content-Type"))
+			require.Contains(t, shown.Get("Content-Security-Policy"), "default-src 'none'")
 		})
 	}
 }

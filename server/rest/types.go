@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -67,17 +68,31 @@ func File(name, kind string, content []byte) *Stream {
 // StoredFile returns the download of a file that somebody uploaded, and closes content once it is sent. A browser that opens the file
 // sandboxes it, so that it runs nothing and reaches nothing.
 func StoredFile(log *slog.Logger, name, kind string, size int64, content io.ReadCloser) *Stream {
+	return storedFile(log, Disposition(name), "sandbox; default-src 'none'", kind, size, content)
+}
+
+func storedFile(log *slog.Logger, disposition, policy, kind string, size int64, content io.ReadCloser) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
 		defer content.Close()
 		hc.SetHeader("Content-Type", kind)
 		hc.SetHeader("Content-Length", strconv.FormatInt(size, 10))
-		hc.SetHeader("Content-Disposition", Disposition(name))
-		hc.SetHeader("Content-Security-Policy", "sandbox; default-src 'none'")
+		hc.SetHeader("Content-Disposition", disposition)
+		hc.SetHeader("Content-Security-Policy", policy)
 		hc.SetStatus(http.StatusOK)
 		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
 			log.InfoContext(hc.Context(), "download broke off", "error", err)
 		}
 	}}
+}
+
+// PDF is the media type of a PDF file.
+const PDF = "application/pdf"
+
+// ShownPDF is StoredFile for a PDF that the browser shows in its viewer. Viewers do not start in a sandboxed document. They run the
+// file apart from the site, and the fixed type with nosniff keeps it from being taken for a page.
+func ShownPDF(log *slog.Logger, name string, size int64, content io.ReadCloser) *Stream {
+	policy := "default-src 'none'; object-src 'self'; frame-src 'self'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'"
+	return storedFile(log, "inline"+strings.TrimPrefix(Disposition(name), "attachment"), policy, PDF, size, content)
 }
 
 // ReplyOf wraps the result of a service call in a Reply.

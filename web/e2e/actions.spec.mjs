@@ -182,7 +182,7 @@ describe("the actions of a case", () => {
       await page.getByRole("tab", { name: /期限/ }).click();
       await page.locator(".clock", { hasText: "专家评审" }).first().waitFor();
       await shot(page, `paused-${size}`);
-      assert.equal(await button(page, "暂停时钟").getAttribute("aria-disabled"), "true");
+      assert.equal(await button(page, "暂停时钟").count(), 0);
       await act(page, "恢复时钟");
       await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
       await page.getByRole("tab", { name: "经过" }).click();
@@ -244,6 +244,7 @@ describe("the actions of a case", () => {
     await page.locator(".waiting", { hasText: "催办 1 次" }).waitFor();
     await page.locator(".timeline-bar").getByText("提醒与已阅").click();
     await event(page, "示例-孙一 催办（今日第 1 次）");
+    await button(page, "查看现在不能使用的操作").click();
     await panel(page).getByText("两次催办须间隔 2 小时").first().waitFor({ state: "attached" });
     assert.equal(await urge.getAttribute("aria-disabled"), "true");
     await as("office.qian", "/desk");

@@ -180,10 +180,6 @@ describe("a district at work", () => {
     await seen(page, "district-handover");
     await page.getByRole("button", { name: "全部交接" }).click();
     await page.getByText(/已交出 1 个岗位/).waitFor();
-    if (!wide) {
-      const { posts } = await play.ask(successor, "GET", "/session");
-      await play.ask(successor, "PUT", "/session/post", { post: posts.find((p) => /director/.test(p.role)).id });
-    }
     await enter(page, successor);
     await page.getByRole("button", { name: `办理：${matter}` }).click();
     if (wide) {

@@ -100,6 +100,7 @@ describe("补公示", () => {
 
   visit("says why what was never displayed cannot be displayed again", async (page) => {
     await enter(page, "ops.bai", caseOf(fresh));
+    await page.getByRole("button", { name: "查看现在不能使用的操作" }).click();
     await button(page).waitFor();
     assert.equal(await button(page).getAttribute("aria-disabled"), "true");
     await button(page).hover();

@@ -3996,6 +3996,7 @@ export interface components {
             danger: boolean;
             /** @description what has to be done before */
             first?: components["schemas"]["FirstStep"];
+            irrelevant?: boolean;
             label: string;
             main: boolean;
             many?: boolean;
@@ -9283,6 +9284,8 @@ export interface components {
         TaskAction: {
             /** @enum {string} */
             action: "answer" | "transfer" | "delegate" | "add_before" | "add_after" | "remove_signer" | "take_back" | "urge" | "read" | "escalate" | "extend" | "send_back";
+            /** @description of urge: also everybody else who has not answered in the stage of this task, and can be urged now */
+            all?: boolean;
             answer?: string;
             /** Format: int64 */
             days?: number;
@@ -9820,7 +9823,10 @@ export interface operations {
     };
     download: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description a PDF is shown in the browser; any other file is downloaded all the same */
+                inline?: boolean;
+            };
             header?: never;
             path: {
                 id: string;

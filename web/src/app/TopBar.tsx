@@ -6,8 +6,10 @@ import { Link, useNavigate } from "react-router";
 import { api, data } from "../api/client";
 import { errorMessage } from "../api/errors";
 import { keys } from "../api/keys";
+import type { Me } from "../api/types";
 import { Inbox } from "../features/inbox/Inbox";
 import { isTyping } from "../lib/keyboard";
+import { appointments } from "../lib/posts";
 import { DemoClock } from "./DemoClock";
 import { useMe, useSignOut, useSwitchPost } from "./session";
 
@@ -78,13 +80,16 @@ export function useCounts() {
   });
 }
 
-/** Unit and post one acts in; a person with two posts switches here. */
+/** The user's posts and account. The preferred post is used where several posts fit. */
 function PostMenu() {
   const me = useMe();
   const navigate = useNavigate();
   const { message } = App.useApp();
   const switchPost = useSwitchPost();
   const signOut = useSignOut();
+
+  const posts = appointments(me.posts);
+  const isActive = (p: Me["active"]) => p.unit === me.active.unit && p.role_name === me.active.role_name;
 
   const go = async (id: string) => {
     try {
@@ -98,11 +103,11 @@ function PostMenu() {
     {
       type: "group",
       key: "posts",
-      label: me.posts.length > 1 ? "切换岗位" : "当前岗位",
-      children: me.posts.map((p) => ({
+      label: posts.length > 1 ? "我的岗位（不用切换）" : "我的岗位",
+      children: posts.map((p) => ({
         key: `post:${p.id}`,
-        label: `${p.unit_name} · ${p.role_name}${p.id === me.active.id ? "（当前）" : ""}`,
-        disabled: p.id === me.active.id,
+        label: `${p.unit_name} · ${p.role_name}${isActive(p) && posts.length > 1 ? "（常用）" : ""}`,
+        disabled: isActive(p),
         onClick: () => go(p.id),
       })),
     },
@@ -137,6 +142,7 @@ function PostMenu() {
           <span className="who-name">{me.user.name}</span>
           <span className="who-post">
             {me.active.unit_name} · {me.active.role_name}
+            {posts.length > 1 && ` 等 ${posts.length} 个岗位`}
           </span>
         </span>
         <DownOutlined aria-hidden />

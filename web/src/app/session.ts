@@ -38,9 +38,9 @@ export function useSwitchPost() {
   const client = useQueryClient();
   return async (post: string) => {
     const me = await data(api.PUT("/api/v1/session/post", { params: { header: once() }, body: { post } }));
-    // Another post sees other cases: nothing of the old view may stay.
-    client.clear();
     client.setQueryData(keys.me, me);
+    notifyOtherTabs();
+    await client.invalidateQueries(); // defaults and checks depend on the preferred post
     notifyOtherTabs();
   };
 }

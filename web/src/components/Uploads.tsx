@@ -96,9 +96,7 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
         {value.map((f) => (
           <li key={f.id} className="file">
             <PaperClipOutlined aria-hidden />
-            <a href={attachmentUrl(f.id)} className="file-name">
-              {f.name}
-            </a>
+            <FileLink file={f} />
             <span className="muted num">{formatBytes(f.size)}</span>
             <Button
               type="text"
@@ -135,6 +133,25 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
   );
 }
 
+/** A PDF opens in a new tab. Browsers cannot show the other documents, so their link says that it downloads. */
+function FileLink({ file }: { file: Attachment }) {
+  if (file.type === "application/pdf") {
+    return (
+      <a href={`${attachmentUrl(file.id)}?inline=true`} target="_blank" rel="noreferrer" className="file-name" title="在新窗口打开">
+        {file.name}
+      </a>
+    );
+  }
+  return (
+    <>
+      <a href={attachmentUrl(file.id)} className="file-name">
+        {file.name}
+      </a>
+      {!file.type.startsWith("image/") && <span className="muted">下载后打开</span>}
+    </>
+  );
+}
+
 /** A picture that is small enough to be shown without being asked for. */
 const isShown = (f: Attachment) => /^image\/(jpeg|png)$/.test(f.type) && f.size < 1 << 20;
 
@@ -144,9 +161,7 @@ export function FileList({ files, pictures }: { files: Attachment[]; pictures?: 
       {files.map((f) => (
         <li key={f.id} className="file">
           <PaperClipOutlined aria-hidden />
-          <a href={attachmentUrl(f.id)} className="file-name">
-            {f.name}
-          </a>
+          <FileLink file={f} />
           <span className="muted num">{formatBytes(f.size)}</span>
           {pictures && isShown(f) && (
             <span className="file-picture">

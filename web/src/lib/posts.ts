@@ -20,3 +20,9 @@ export function appointments<P extends Row>(rows: P[]): P[] {
   }
   return [...all.values()];
 }
+
+/** Returns the post in which a user with several appointments holds a task. With one appointment there is nothing to tell apart. */
+export function postFor<P extends Row>(rows: P[], holder: { unit: string; role?: string }): P | undefined {
+  const inUnit = appointments(rows).length > 1 ? rows.filter((p) => p.unit === holder.unit) : [];
+  return inUnit.find((p) => p.role === holder.role) ?? inUnit[0];
+}

@@ -1,20 +1,36 @@
 import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
+import { useMe } from "../../app/session";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
 import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
 import { hourOf, shortDay } from "../../lib/dates";
+import { postFor } from "../../lib/posts";
 
-/** What is asked of the decider, until when, and on which basis. */
+/** What is asked of the decider, until when, in which post, and on which basis. */
 export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }) {
-  const basis = detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
+  const post = postFor(useMe().posts, task.holder);
+  const basis = !task.added && detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
+  const late = !task.paused && (task.card === "red" || task.left?.tone === "red");
+  const due = task.day && `${shortDay(task.day)}${hourOf(task.due)}`;
   return (
     <section aria-label="请您办什么">
       <p className="asked-text">
-        请您{task.day && task.card !== "red" ? `在${shortDay(task.day)}${hourOf(task.due)}以前` : ""}
+        请您{late ? "尽快" : due ? `在${due}以前` : ""}
         {task.does}。
       </p>
+      {late && (
+        <p className="act-late">
+          {task.left?.text.includes("超期") ? task.left.text : "已超期"}
+          {due && `：期限是${due}`}。
+        </p>
+      )}
+      {post && !task.for && (
+        <p className="muted">
+          以「{post.unit_name} · {post.role_name}」的名义办理
+        </p>
+      )}
       {basis && <p className="muted">依据：{basis}</p>}
     </section>
   );

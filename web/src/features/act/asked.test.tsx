@@ -3,8 +3,10 @@ import { App } from "antd";
 import { renderToStaticMarkup } from "react-dom/server";
 import { MemoryRouter } from "react-router";
 import { afterAll, expect, it, vi } from "vitest";
-import type { ActionOffer, CaseDetail } from "../../api/types";
-import { ActForm } from "./ActDrawer";
+import type { ActionOffer, Attachment, CaseDetail, Me } from "../../api/types";
+import { MeContext } from "../../app/session";
+import { ActTask } from "./ActTask";
+import { opinionDraft } from "./opinionDraft";
 
 const offer = { action: "answer", answer: "agree", label: "同意", task: "t1", allowed: true, needs: {} };
 const asked = { by: "示例-张三", how: "前加签", text: "请看依据是否充分" };
@@ -13,6 +15,7 @@ const detail = {
   procedure: { kind: "admission", stages: [] },
   filing: { attachments: [], form: { title: "消费券宣传" }, schema: { properties: { title: { title: "事项" } } }, ui: {}, files: [] },
   tasks: [{ id: "t1", title: "形式审查", added: "before", asked }],
+  actions: [],
 };
 
 const drawer = (of: object, offers: object[] = [offer]) =>
@@ -20,18 +23,25 @@ const drawer = (of: object, offers: object[] = [offer]) =>
     <QueryClientProvider client={new QueryClient()}>
       <MemoryRouter>
         <App component={false}>
-          <ActForm
-            detail={of as unknown as CaseDetail}
-            offers={offers as ActionOffer[]}
-            onDone={() => undefined}
-            onClose={() => undefined}
-          />
+          <MeContext.Provider value={{ user: { id: "li" }, posts: [] } as unknown as Me}>
+            <ActTask
+              detail={of as unknown as CaseDetail}
+              offers={offers as ActionOffer[]}
+              onDone={() => undefined}
+              onClose={() => undefined}
+            />
+          </MeContext.Provider>
         </App>
       </MemoryRouter>
     </QueryClientProvider>,
   );
 
-vi.stubGlobal("sessionStorage", { getItem: () => null });
+const stored = new Map<string, string>();
+vi.stubGlobal("sessionStorage", {
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem: (key: string, value: string) => stored.set(key, value),
+  removeItem: (key: string) => stored.delete(key),
+});
 afterAll(() => vi.unstubAllGlobals());
 
 it("puts the question of a 加签 before everything else", () => {
@@ -45,4 +55,31 @@ it("chooses the only answer there is, and none of several, though only one is op
   expect(drawer(detail, [{ ...offer, allowed: false, why_not: "还有 1 件异议未答复" }, renew])).toContain(
     "请先选择办理结果",
   );
+});
+
+it("says the day of an overdue task, and that it is late", () => {
+  const task = { id: "t1", does: "审查", day: "2026-09-01", state: "open", holder: { unit: "XW-SG" } };
+  expect(drawer({ ...detail, tasks: [task] })).not.toContain("超期");
+  const late = { ...task, card: "red", left: { tone: "red", text: "超期 6 个工作日" } };
+  expect(drawer({ ...detail, tasks: [late] })).toMatch(/超期 6 个工作日：期限是[^。]*9月1日/);
+});
+
+it("offers the ways to hand the task on that are allowed", () => {
+  const actions = [
+    { action: "transfer", label: "转办", task: "t1", allowed: true },
+    { action: "add_after", label: "后加签", task: "t1", allowed: false },
+    { action: "delegate", label: "委派", task: "t2", allowed: true },
+  ];
+  const text = drawer({ ...detail, actions }).replace(/<[^>]+>|\s/g, "");
+  expect(text).toContain("要交给别人：转办");
+  expect(text).not.toMatch(/后加签|委派/);
+});
+
+it("brings back the uploaded files, to the user who uploaded them", () => {
+  const files = [{ id: "f1", name: "会议纪要.pdf", type: "application/pdf", size: 9 }] as Attachment[];
+  opinionDraft("wang:XW-ZR-2026-014:t1:answer").keep("", files);
+  expect(drawer(detail)).not.toContain("会议纪要.pdf");
+  opinionDraft("li:XW-ZR-2026-014:t1:answer").keep("", files);
+  expect(drawer(detail)).toContain('href="/api/v1/attachments/f1?inline=true"');
+  stored.clear();
 });

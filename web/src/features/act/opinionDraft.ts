@@ -1,4 +1,5 @@
 import { useMemo } from "react";
+import type { Attachment } from "../../api/types";
 
 const prefix = "opinion:";
 
@@ -7,20 +8,26 @@ export function hasOpinionDraft(): boolean {
   return Object.keys(sessionStorage).some((key) => key.startsWith(prefix));
 }
 
-/** Keeps a half-written opinion over a conflict, a reload and a lost line, in this tab only. */
+function store(key: string, value: string) {
+  if (value) {
+    sessionStorage.setItem(key, value);
+  } else {
+    sessionStorage.removeItem(key);
+  }
+}
+
+/** A half-written opinion and the files uploaded with it, kept in this tab over a conflict, a reload and an expired sign-in. */
+export function opinionDraft(name: string) {
+  const textKey = `${prefix}${name}`;
+  const filesKey = `${prefix}files:${name}`;
+  const keep = (text: string, files: Attachment[]) => {
+    store(textKey, text);
+    store(filesKey, files.length > 0 ? JSON.stringify(files) : "");
+  };
+  const files: Attachment[] = JSON.parse(sessionStorage.getItem(filesKey) ?? "[]");
+  return { text: sessionStorage.getItem(textKey) ?? "", files, keep, forget: () => keep("", []) };
+}
+
 export function useOpinionDraft(name: string) {
-  return useMemo(() => {
-    const key = `${prefix}${name}`;
-    return {
-      text: sessionStorage.getItem(key) ?? "",
-      keep: (text: string) => {
-        if (text) {
-          sessionStorage.setItem(key, text);
-        } else {
-          sessionStorage.removeItem(key);
-        }
-      },
-      forget: () => sessionStorage.removeItem(key),
-    };
-  }, [name]);
+  return useMemo(() => opinionDraft(name), [name]);
 }

@@ -18,6 +18,8 @@ export interface ActInput {
   removed?: string;
   notice?: string;
   days?: number;
+  /** 催办 goes to everybody who has not answered in the task's stage. */
+  all?: boolean;
   /** The application as corrected. */
   form?: Record<string, unknown>;
   /** Fields of the application that must be corrected. */

@@ -1,93 +1,87 @@
-import { App, Button, Tooltip } from "antd";
+import { App, Button, Select } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useFilters } from "../../components/useFilters";
+import { holderTitle } from "../../lib/names";
 import { ActionButton } from "../act/ActionButton";
-import { type ActionGroup, groupActions, isQuick, openTaskOf } from "../act/actions";
-import { useAct } from "../act/useAct";
+import { type ActionGroup, isQuick } from "../act/actions";
+import { type ActInput, useAct } from "../act/useAct";
+import { allowedOf, panelOf, type StageRow } from "./panel";
 
 interface Props {
   detail: CaseDetail;
   onAct: (offers: ActionOffer[]) => void;
 }
 
-/** Every action, by task, what one can do oneself first; one that may not be used stays visible and says why. */
+/** What the user can do now, own tasks first. Actions that are not possible now appear on request, with the reason. */
 export function ActionPanel({ detail, onAct }: Props) {
-  // The page says «read» by itself, and an amendment that is open has the buttons of its task.
-  const groups = groupActions(detail.actions.filter((a) => a.action !== "read" && !openTaskOf(detail, a.stage)));
   const [all, setAll] = useState(false);
-  const mine = groups.filter((g) => g.answers.some((a) => a.allowed || a.first));
-  const whole = groups.filter((g) => !g.task);
-  const others = groups.filter((g) => g.task && !mine.includes(g));
-  const usable = others.filter((g) => allowedOf(g).some((o) => o.action !== "urge"));
-  const urges = others.flatMap((g) => allowedOf(g).filter((o) => o.action === "urge" && !usable.includes(g)));
-  // Of a suspended case the sentence above says why nobody can do anything; a wall of buttons would say it again.
-  const nothing = mine.length + usable.length + urges.length === 0 && !detail.case.suspended;
-  const shown = all || nothing;
+  const { mine, few, stages, whole } = panelOf(detail);
+  const rest = whole ? [whole] : [];
+  const usable = (g: ActionGroup) => all || allowedOf(g).length > 0;
+  const refused = !detail.case.closed_at && [...mine, ...few, ...rest].some((g) => g.others.some((o) => !o.allowed));
+  const group = (g: ActionGroup) => <Group key={g.key} group={g} detail={detail} onAct={onAct} all={all} />;
   return (
     <aside className="panel actions" aria-labelledby="actions-title">
       <h2 id="actions-title">办理</h2>
-      {groups.length === 0 && <p className="muted actions-none">这件事没有可以进行的操作。</p>}
-      {[...mine, ...usable].map((g) => (
-        <Group key={g.key} group={g} detail={detail} onAct={onAct} whole={shown || mine.includes(g)} />
+      {mine.length + stages.length === 0 && ![...few, ...rest].some(usable) && (
+        <p className="muted actions-none">{detail.case.closed_at ? "这件事已经结束。" : "现在没有需要您办理的事。"}</p>
+      )}
+      {mine.map(group)}
+      {few.filter(usable).map(group)}
+      {stages.map((row) => (
+        <Stage key={row.stage} row={row} detail={detail} onAct={onAct} all={all} />
       ))}
-      {whole.map((g) => (
-        <Group key={g.key} group={g} detail={detail} onAct={onAct} whole />
-      ))}
-      {!shown && urges.length > 0 && <Urges offers={urges} detail={detail} />}
-      {shown &&
-        others
-          .filter((g) => !usable.includes(g))
-          .map((g) => <Group key={g.key} group={g} detail={detail} onAct={onAct} whole />)}
-      {others.length > 0 && !nothing && (
+      {rest.filter(usable).map(group)}
+      {refused && (
         <Button type="link" size="small" className="actions-all" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "收起不能使用的操作" : "查看其他人的待办和不能使用的操作"}
+          {all ? "收起现在不能使用的操作" : "查看现在不能使用的操作"}
         </Button>
       )}
     </aside>
   );
 }
 
-function allowedOf(g: ActionGroup): ActionOffer[] {
-  return [...g.answers, ...g.others].filter((o) => o.allowed);
-}
-
-function holderOf(detail: CaseDetail, id: string | undefined) {
-  const task = detail.tasks.find((t) => t.id === id);
-  return { task, who: task ? task.holder.user_name || task.holder.unit_name : "" };
-}
-
-/** Everyone who can be reminded, one to a line. */
-function Urges({ offers, detail }: { offers: ActionOffer[]; detail: CaseDetail }) {
+/** Many tasks of one stage: their number, one reminder for all, and the actions on a single one once it is chosen. */
+function Stage({ row, detail, onAct, all }: Props & { row: StageRow; all: boolean }) {
   const { run, isRunning } = useQuick(detail);
+  const [chosen, setChosen] = useState<string>();
+  const holders = new Map(detail.tasks.map((t) => [t.id, holderTitle(t.holder)]));
+  const one = row.groups.find((g) => g.key === chosen);
+  const [urge] = row.urges;
+  const skipped = row.groups.length - row.urges.length;
+  const why = row.groups.flatMap((g) => g.others).find((o) => o.action === "urge" && !o.allowed)?.why_not;
   return (
-    <section className="action-group" aria-label="催办">
-      <h3>等别人办理，可以催办</h3>
-      <ul className="urges">
-        {offers.map((o) => {
-          const { task, who } = holderOf(detail, o.task);
-          return (
-            <li key={o.task}>
-              <span>
-                {who} <span className="muted">{task?.title}</span>
-              </span>
-              <Tooltip title={o.next}>
-                <Button
-                  size="small"
-                  loading={isRunning(o)}
-                  onClick={() => run(o)}
-                  aria-label={`催办${who}：${task?.title}`}
-                >
-                  催办
-                </Button>
-              </Tooltip>
-            </li>
-          );
-        })}
-      </ul>
-    </section>
+    <>
+      <section className="action-group" aria-label={row.title}>
+        <h3>
+          {row.title} · {row.groups.length} 家未答
+        </h3>
+        {urge && (
+          <Button block loading={isRunning(urge)} onClick={() => void run(urge, { all: true }, `已催办 ${row.urges.length} 家`)}>
+            催办未答的 {row.urges.length} 家
+          </Button>
+        )}
+        {why && (
+          <p className="action-next">
+            {urge && `另有 ${skipped} 家现在不能催办，例如：`}
+            {why}
+          </p>
+        )}
+        <Select
+          allowClear
+          showSearch={{ optionFilterProp: "label" }}
+          placeholder="只处理其中一家"
+          aria-label={`${row.title}：只处理其中一家`}
+          value={one?.key}
+          onChange={setChosen}
+          options={row.groups.map((g) => ({ value: g.key, label: holders.get(g.key) }))}
+        />
+      </section>
+      {one && <Group group={one} detail={detail} onAct={onAct} all={all || allowedOf(one).length === 0} />}
+    </>
   );
 }
 
@@ -96,13 +90,13 @@ function useQuick(detail: CaseDetail) {
   const { message } = App.useApp();
   const act = useAct(detail.case.number);
   const [, set] = useFilters();
-  const run = async (offer: ActionOffer) => {
+  const run = async (offer: ActionOffer, input: ActInput = {}, done = `已${offer.label.replace(/^已/, "")}`) => {
     try {
-      await act.mutateAsync({ offer, input: {} });
+      await act.mutateAsync({ offer, input });
       if (offer.stage) {
         set({ amend: offer.stage }); // the page opens the drawer as soon as it has the task
       } else {
-        message.success(`已${offer.label.replace(/^已/, "")}`);
+        message.success(done);
       }
     } catch (error) {
       message.warning(errorMessage(error), 6);
@@ -111,12 +105,11 @@ function useQuick(detail: CaseDetail) {
   return { run, isRunning: (offer: ActionOffer) => act.isPending && act.variables?.offer === offer };
 }
 
-/** Of somebody else's task only what may be used is shown, unless the whole is asked for. */
-function Group({ group: all, detail, onAct, whole }: Props & { group: ActionGroup; whole: boolean }) {
+/** The actions on one task, or on the whole case. With `all`, also those that are not possible now. */
+function Group({ group, detail, onAct, all }: Props & { group: ActionGroup; all: boolean }) {
   const { run, isRunning } = useQuick(detail);
-  const group = whole ? all : { ...all, answers: [], others: all.others.filter((o) => o.allowed) };
-  const { task, who } = holderOf(detail, group.task);
-  const title = task ? `${task.title} · ${who}` : "整件事";
+  const task = detail.tasks.find((t) => t.id === group.task);
+  const title = task ? `${task.title} · ${task.holder.user_name || task.holder.unit_name}` : "整件事";
   const decidable = group.answers.some((a) => a.allowed);
   const main = group.answers.find((a) => a.main && a.allowed);
   const first = group.answers.find((a) => a.first)?.first;
@@ -142,22 +135,18 @@ function Group({ group: all, detail, onAct, whole }: Props & { group: ActionGrou
           </Button>
         </Link>
       )}
-      {!decidable && group.answers.length > 0 && (
-        <div className="action-buttons">
-          {group.answers.map((o) => (
-            <ActionButton key={`${o.action}:${o.answer}`} offer={o} onClick={() => onAct(group.answers)} />
-          ))}
-        </div>
-      )}
+      {task?.my && !decidable && group.answers[0] && <p className="action-next">{group.answers[0].why_not}</p>}
       <div className="action-buttons">
-        {group.others.map((o) => (
-          <ActionButton
-            key={`${o.action}:${o.stage ?? ""}`}
-            offer={o}
-            loading={isRunning(o)}
-            onClick={() => (isQuick(o) ? void run(o) : onAct([o]))}
-          />
-        ))}
+        {group.others
+          .filter((o) => all || o.allowed)
+          .map((o) => (
+            <ActionButton
+              key={`${o.action}:${o.stage ?? ""}`}
+              offer={o}
+              loading={isRunning(o)}
+              onClick={() => (isQuick(o) ? void run(o) : onAct([o]))}
+            />
+          ))}
       </div>
     </section>
   );

@@ -1,6 +1,10 @@
 import { Link } from "react-router";
 import type { Family as Relatives } from "../../api/types";
-import { StateTag } from "../../components/Tags";
+import { CardTag, StateTag } from "../../components/Tags";
+import { standingsOf } from "./family";
+
+/** More cases than this are counted by segment. */
+const listed = 6;
 
 /** The cases linked with this one: the one that opened it, those it has opened, and the others of the same parent. */
 export function LinkedCases({ of }: { of?: Relatives }) {
@@ -22,19 +26,45 @@ export function LinkedCases({ of }: { of?: Relatives }) {
       {shown.map(([title, cases]) => (
         <div key={title} className="family">
           <h3>{title}</h3>
-          <ul>
-            {cases.map((c) => (
-              <li key={c.number}>
-                <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
-                <StateTag state={c.state} name={c.state_name} />
-                <span className="muted">
-                  {c.kind_name} · {c.result || c.next_who || c.unit_name}
-                </span>
-              </li>
-            ))}
-          </ul>
+          {cases.length > listed ? <Counted cases={cases} /> : <List cases={cases} />}
         </div>
       ))}
     </section>
+  );
+}
+
+function Counted({ cases }: { cases: Relatives["children"] }) {
+  return standingsOf(cases).map(({ kind, total, standings }) => (
+    <div key={kind} className="family-kind">
+      <strong>
+        {kind} {total} 件
+      </strong>
+      {standings.map((s) => (
+        <details key={s.place}>
+          <summary>
+            {s.place} <span className="num">{s.cases.length}</span> 件{" "}
+            {s.late > 0 && <span className="tag tag-red">{s.late} 件超期</span>}
+          </summary>
+          <List cases={s.cases} />
+        </details>
+      ))}
+    </div>
+  ));
+}
+
+function List({ cases }: { cases: Relatives["children"] }) {
+  return (
+    <ul>
+      {cases.map((c) => (
+        <li key={c.number}>
+          <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
+          <StateTag state={c.state} name={c.state_name} />
+          <CardTag card={c.card} />
+          <span className="muted">
+            {[c.kind_name, !c.closed_at && c.segment, c.result || c.next_who || c.unit_name].filter(Boolean).join(" · ")}
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -2,15 +2,17 @@ import { useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Modal } from "antd";
 import { useRef, useState } from "react";
 import { idempotent } from "../../api/client";
-import { errorMessage } from "../../api/errors";
 import type { ActionOffer, TaskRow } from "../../api/types";
 import { refresh } from "../../app/live";
 import { newKey } from "../../lib/ids";
 import { OpinionBox } from "../act/OpinionBox";
 import { sendAction } from "../act/useAct";
-import { bulkAnswersOf, sharedAnswers } from "./tasks";
+import { answerEach, type Refused, sharedAnswers } from "./tasks";
 
 interface Props {
+  /** The rows as they were when they were ticked. */
+  ticked: TaskRow[];
+  /** Those of them that are still on the desk. */
   chosen: TaskRow[];
   /** Other tasks that could get the same answer. */
   alike: TaskRow[];
@@ -18,15 +20,29 @@ interface Props {
 }
 
 /** What can be done with the ticked tasks. */
-export function AnswerMany({ chosen, alike, onChoose }: Props) {
-  const [answer, setAnswer] = useState<ActionOffer>();
+export function AnswerMany({ ticked, chosen, alike, onChoose }: Props) {
+  // The dialog keeps the rows that it was opened with: the list below it loses those that colleagues do meanwhile.
+  const [batch, setBatch] = useState<{ answer: ActionOffer; rows: TaskRow[] }>();
+  return (
+    <>
+      {ticked.length > 0 && (
+        <Bar ticked={ticked} chosen={chosen} alike={alike} onChoose={onChoose} onAnswer={(answer) => setBatch({ answer, rows: ticked })} />
+      )}
+      {batch && <Confirm answer={batch.answer} rows={batch.rows} onClose={() => setBatch(undefined)} onLeft={onChoose} />}
+    </>
+  );
+}
+
+function Bar({ ticked, chosen, alike, onChoose, onAnswer }: Props & { onAnswer: (answer: ActionOffer) => void }) {
   const answers = sharedAnswers(chosen);
+  const gone = ticked.length - chosen.length;
   return (
     <section className="many" aria-label="一起办理">
       <strong className="num">已选 {chosen.length} 件</strong>
-      {answers.length === 0 && <span className="muted">环节不同，不能一起办理</span>}
+      {gone > 0 && <span className="muted">另有 {gone} 件已办理或已转走</span>}
+      {answers.length === 0 && chosen.length > 0 && <span className="muted">环节不同，不能一起办理</span>}
       {answers.map((a) => (
-        <Button key={a.answer} type="primary" size="small" onClick={() => setAnswer(a)}>
+        <Button key={a.answer} type="primary" size="small" onClick={() => onAnswer(a)}>
           {a.label}
         </Button>
       ))}
@@ -39,7 +55,6 @@ export function AnswerMany({ chosen, alike, onChoose }: Props) {
       <Button type="link" size="small" onClick={() => onChoose([])}>
         取消选择
       </Button>
-      {answer && <Confirm answer={answer} rows={chosen} onClose={() => setAnswer(undefined)} onLeft={onChoose} />}
     </section>
   );
 }
@@ -53,12 +68,14 @@ interface ConfirmProps {
 }
 
 /** Gives each matter its answer, one after the other: each is a decision of its own, and one that fails stops none of the others. */
-function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
+function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
   const client = useQueryClient();
   const { message } = App.useApp();
+  const [rows, setRows] = useState(all);
   const [opinion, setOpinion] = useState("");
   const [done, setDone] = useState<number>();
-  const [failed, setFailed] = useState<{ row: TaskRow; why: string }[]>([]);
+  const [skipped, setSkipped] = useState<Refused[]>([]);
+  const [failed, setFailed] = useState<Refused[]>([]);
   const keys = useRef(new Map<string, string>());
   const header = (content: string) => {
     const key = keys.current.get(content) ?? newKey();
@@ -67,37 +84,26 @@ function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
   };
 
   const send = async () => {
-    const wrong: typeof failed = [];
     const said = opinion.trim();
     setFailed([]);
-    for (const [i, row] of rows.entries()) {
+    const result = await answerEach(rows, answer.answer, (row, offer, i) => {
       setDone(i);
-      const offer = bulkAnswersOf(row).find((a) => a.answer === answer.answer);
-      try {
-        if (offer) {
-          await sendAction(
-            row.task.case,
-            offer,
-            { opinion: said },
-            header(`${row.task.id} ${answer.answer} ${said}`),
-            () => {},
-          );
-        }
-      } catch (error) {
-        wrong.push({ row, why: errorMessage(error) });
-      }
-    }
+      return sendAction(row.task.case, offer, { opinion: said }, header(`${row.task.id} ${answer.answer} ${said}`), () => {});
+    });
     setDone(undefined);
     refresh(
       client,
       rows.map((r) => r.task.case),
     );
-    if (rows.length > wrong.length) {
-      message.success(`已办理 ${rows.length - wrong.length} 件：${answer.label}`);
+    if (result.done > 0) {
+      message.success(`已办理 ${result.done} 件：${answer.label}`);
     }
-    onLeft(wrong.map((w) => w.row));
-    setFailed(wrong);
-    if (wrong.length === 0) {
+    const left = result.failed.map((f) => f.row);
+    onLeft(left);
+    setRows(left);
+    setFailed(result.failed);
+    setSkipped([...skipped, ...result.skipped]);
+    if (result.failed.length + result.skipped.length === 0) {
       onClose();
     }
   };
@@ -105,7 +111,7 @@ function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
   return (
     <Modal
       open
-      title={`${answer.label}：${rows.length} 件`}
+      title={`${answer.label}：${all.length} 件`}
       onCancel={onClose}
       closable={!busy}
       mask={{ closable: false }}
@@ -116,30 +122,40 @@ function Confirm({ answer, rows, onClose, onLeft }: ConfirmProps) {
       }
       confirmLoading={busy}
       onOk={() => void send()}
+      footer={
+        rows.length === 0 ? (
+          <Button type="primary" onClick={onClose}>
+            知道了
+          </Button>
+        ) : undefined
+      }
     >
       <div className="act">
-        {failed.length > 0 && (
-          <Alert
-            type="warning"
-            showIcon
-            title={`${failed.length} 件没有办成，其余已办理。`}
-            description={failed.map((f) => (
-              <p key={f.row.task.id}>
-                {f.row.task.case_title}：{f.why}
-              </p>
-            ))}
-          />
+        <Refusals type="info" title={`跳过 ${skipped.length} 件，它们已不需要您办理，您的意见没有记入。`} of={skipped} />
+        <Refusals type="warning" title={`${failed.length} 件没有办成。`} of={failed} />
+        {rows.length > 0 && (
+          <>
+            <ol className="many-list">
+              {rows.map(({ task }) => (
+                <li key={task.id}>
+                  {task.case_title} <span className="muted">{task.applicant}</span>
+                </li>
+              ))}
+            </ol>
+            <OpinionBox offer={answer} value={opinion} onChange={setOpinion} required={false} />
+            <p className="muted">每件分别记入经过，意见相同。{answer.next}</p>
+          </>
         )}
-        <ol className="many-list">
-          {rows.map(({ task }) => (
-            <li key={task.id}>
-              {task.case_title} <span className="muted">{task.applicant}</span>
-            </li>
-          ))}
-        </ol>
-        <OpinionBox offer={answer} value={opinion} onChange={setOpinion} required={false} />
-        <p className="muted">每件分别记入经过，意见相同。{answer.next}</p>
       </div>
     </Modal>
   );
+}
+
+function Refusals({ type, title, of }: { type: "info" | "warning"; title: string; of: Refused[] }) {
+  const lines = of.map(({ row, why }) => (
+    <p key={row.task.id}>
+      {row.task.case_title}：{why}
+    </p>
+  ));
+  return of.length > 0 && <Alert type={type} showIcon title={title} description={lines} />;
 }

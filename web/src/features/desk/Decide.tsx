@@ -4,7 +4,8 @@ import { useState } from "react";
 import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
-import { ActForm, ActTitle, useDrawerSize } from "../act/ActDrawer";
+import { ActTitle, useDrawerSize } from "../act/ActDrawer";
+import { ActTask } from "../act/ActTask";
 import { answersOf } from "../act/actions";
 import { useMarkRead } from "../act/useMarkRead";
 import { adjacentTasks } from "./tasks";
@@ -104,7 +105,7 @@ function Form({ detail, task, onDone, onClose }: OneProps & { detail: CaseDetail
       <h2 className="decide-title">
         <ActTitle of={first} detail={detail} />
       </h2>
-      <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
+      <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
     </>
   );
 }

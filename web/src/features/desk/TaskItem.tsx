@@ -2,9 +2,11 @@ import { Button, Checkbox } from "antd";
 import { memo } from "react";
 import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
+import { useMe } from "../../app/session";
 import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { added, holderTitle, signs } from "../../lib/names";
+import { postFor } from "../../lib/posts";
 import { canAnswer } from "./tasks";
 
 interface Props {
@@ -13,7 +15,7 @@ interface Props {
   onDecide: (task: string) => void;
   /** Undefined where several such tasks cannot get one answer. */
   ticked?: boolean;
-  onTick: (task: string, on: boolean) => void;
+  onTick: (row: TaskRow, on: boolean) => void;
 }
 
 /** One task in two lines: the matter, who asks or is waited for, what is left, and one button. */
@@ -28,6 +30,9 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
   const first = mine ? row.actions?.find((a) => a.first)?.first : undefined;
   const direct = canAnswer(row) && !first;
   const unread = mine && !task.read_at;
+  const { posts } = useMe();
+  const post = mine && !task.for ? postFor(posts, task.holder) : undefined;
+  const unit = posts.some((p) => p.unit !== post?.unit) ? `${post?.unit_name} ` : "";
   const whose = task.for ? ` 代 ${task.for}` : "";
   return (
     <li className="task" data-unread={unread || undefined} title={sentence.text}>
@@ -35,7 +40,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
         {ticked !== undefined && (
           <Checkbox
             checked={ticked}
-            onChange={(e) => onTick(task.id, e.target.checked)}
+            onChange={(e) => onTick(row, e.target.checked)}
             aria-label={`选择：${task.case_title}`}
           />
         )}
@@ -52,6 +57,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
             {task.subject ? ` · ${task.subject}` : ""}
           </span>
           <span className="num">{task.case}</span>
+          {post && <span className="tag tag-grey">{unit + post.role_name}</span>}
           {task.sign && signs[task.sign] ? <span>{signs[task.sign]}</span> : null}
           {task.added && added[task.added] ? <span className="tag tag-grey">{added[task.added]}</span> : null}
           {task.urged ? <span className="tag tag-yellow">被催办 {task.urged} 次</span> : null}

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useState } from "react";
-import type { Counts } from "../../api/types";
+import type { Counts, TaskRow } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { useFilters } from "../../components/useFilters";
@@ -13,12 +13,19 @@ import { useRowKeys } from "./useRowKeys";
 export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Counts }) {
   const pages = useTasks(filter);
   const [search, set] = useFilters();
-  const [ticked, setTicked] = useState<string[]>([]);
+  const [ticked, setTicked] = useState<TaskRow[]>([]);
   const rows = pages.data ?? [];
-  const chosen = useMemo(() => rows.filter((r) => ticked.includes(r.task.id)), [rows, ticked]);
+  const chosen = useMemo(() => rows.filter((r) => ticked.some((t) => t.task.id === r.task.id)), [rows, ticked]);
+  // Ticks belong to one list: a row that a filter hides must not be answered unseen.
+  const listed = JSON.stringify(filter);
+  const [tickedIn, setTickedIn] = useState(listed);
+  if (tickedIn !== listed) {
+    setTickedIn(listed);
+    setTicked([]);
+  }
   const decide = useCallback((task: string) => set({ task }), [set]);
   const tick = useCallback(
-    (task: string, on: boolean) => setTicked((old) => (on ? [...old, task] : old.filter((id) => id !== task))),
+    (row: TaskRow, on: boolean) => setTicked((old) => (on ? [...old, row] : old.filter((r) => r.task.id !== row.task.id))),
     [],
   );
   const list = useRowKeys();
@@ -38,7 +45,7 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
                     key={row.task.id}
                     row={row}
                     onDecide={decide}
-                    ticked={bulkAnswersOf(row).length > 0 ? ticked.includes(row.task.id) : undefined}
+                    ticked={bulkAnswersOf(row).length > 0 ? chosen.includes(row) : undefined}
                     onTick={tick}
                   />
                 ))}
@@ -48,13 +55,12 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
           )
         }
       </Loaded>
-      {first && (
-        <AnswerMany
-          chosen={chosen}
-          alike={rows.filter((r) => alike(r, first) && bulkAnswersOf(r).length > 0)}
-          onChoose={(some) => setTicked(some.map((r) => r.task.id))}
-        />
-      )}
+      <AnswerMany
+        ticked={ticked}
+        chosen={chosen}
+        alike={rows.filter((r) => first && alike(r, first) && bulkAnswersOf(r).length > 0)}
+        onChoose={setTicked}
+      />
       {filter.box !== "done" && (
         <Decide
           rows={rows}

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { ApiError } from "../../api/errors";
 import type { TaskRow } from "../../api/types";
-import { adjacentTasks, sharedAnswers } from "./tasks";
+import { answerEach, adjacentTasks, sharedAnswers } from "./tasks";
 
 const row = (id: string, more: object = {}, offer: object = {}) =>
   ({
@@ -39,4 +40,18 @@ describe("one answer for many", () => {
     expect(answers(row("a"), row("b", {}, { many: undefined }))).toEqual([]);
     expect(answers()).toEqual([]);
   });
+});
+
+it("tells what a colleague has done from what has failed, and counts neither as done", async () => {
+  const rows = ["done", "colleague", "broken"].map(
+    (id) => ({ task: { id, state: "open", my: true }, actions: [{ answer: "agree", many: true, allowed: true }] }) as TaskRow,
+  );
+  const result = await answerEach(rows, "agree", async ({ task }) => {
+    if (task.id !== "done") {
+      throw task.id === "colleague" ? new ApiError(409, "task.closed", "王五已先一步「同意」。") : new ApiError(500, "internal", "出错了。");
+    }
+  });
+  expect(result.done).toBe(1);
+  expect(result.skipped.map((s) => [s.row.task.id, s.why])).toEqual([["colleague", "王五已先一步「同意」。"]]);
+  expect(result.failed.map((s) => s.row.task.id)).toEqual(["broken"]);
 });

@@ -1,3 +1,4 @@
+import { ApiError, errorMessage } from "../../api/errors";
 import type { ActionOffer, TaskRow } from "../../api/types";
 
 /** The tasks before and after one that can be decided too. */
@@ -30,4 +31,36 @@ export function sharedAnswers(rows: TaskRow[]): ActionOffer[] {
 
 export function alike(a: TaskRow, b: TaskRow): boolean {
   return a.task.kind === b.task.kind && a.task.stage === b.task.stage;
+}
+
+export interface Refused {
+  row: TaskRow;
+  why: string;
+}
+
+/** Refusals that mean that a task no longer waits for the user, so that a retry is pointless. */
+const settled = ["task.closed", "case.closed", "task.not_holder", "task.not_found"];
+
+/** Sends one answer for each row in turn. Every row ends up as done, skipped or failed. */
+export async function answerEach(
+  rows: TaskRow[],
+  answer: string | undefined,
+  send: (row: TaskRow, offer: ActionOffer, index: number) => Promise<unknown>,
+) {
+  const result = { done: 0, skipped: [] as Refused[], failed: [] as Refused[] };
+  for (const [i, row] of rows.entries()) {
+    const offer = bulkAnswersOf(row).find((a) => a.answer === answer);
+    if (!offer) {
+      result.skipped.push({ row, why: "这件待办没有这个办理结果。" });
+      continue;
+    }
+    try {
+      await send(row, offer, i);
+      result.done++;
+    } catch (error) {
+      const list = error instanceof ApiError && settled.includes(error.code) ? result.skipped : result.failed;
+      list.push({ row, why: errorMessage(error) });
+    }
+  }
+  return result;
 }

@@ -7,7 +7,6 @@ import { awaitCommand } from "../../api/command";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
-import { useMe } from "../../app/session";
 import { Uploads } from "../../components/Uploads";
 import { currentFindings, stillRefused, useSuggestions } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
@@ -18,6 +17,7 @@ import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";
 import { DraftStatus } from "./DraftStatus";
 import { Earlier } from "./Earlier";
+import { FilingPost, useFilingPosts } from "./FilingPost";
 import { FormFields } from "./FormFields";
 import { useDraft } from "./useDraft";
 
@@ -36,7 +36,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
   const client = useQueryClient();
   const { message } = App.useApp();
   const [, setSearch] = useSearchParams();
-  const { role } = useMe().active;
+  const [{ role }] = useFilingPosts(kind);
   const [form, setForm] = useState<FormData>(() =>
     withDefaults(schema, opened?.form ?? startOf(schema, ui, role, about, communities)),
   );
@@ -94,6 +94,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             <Link to="/launch">发起</Link> / {procedure.name}
           </p>
           <h1>{title || schema.title || procedure.name}</h1>
+          <FilingPost kind={kind} />
         </div>
         {draft.state.is === "fresh" && !opened && (
           <CopyLast

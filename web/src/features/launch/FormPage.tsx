@@ -33,7 +33,7 @@ export function Component() {
   return (
     <div className="page">
       <Loaded query={query} rows={10}>
-        {(procedure) => (
+        {(procedure) => !cards.isPending && (
           <Opened
             key={kind}
             procedure={procedure}

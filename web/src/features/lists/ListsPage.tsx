@@ -36,7 +36,7 @@ function Lists({ versions }: { versions: ListVersion[] }) {
   const units = useUnits().data ?? [];
   const [search, set] = useFilters();
   const districts = [...new Set(versions.map((v) => v.district))];
-  const home = units.find((u) => u.code === me.active.unit)?.district ?? "";
+  const home = [me.active, ...me.posts].map((p) => units.find((u) => u.code === p.unit)?.district).find(Boolean) ?? "";
   const wanted = search.get("district") ?? home;
   const district = districts.includes(wanted) ? wanted : home || (districts[0] ?? "");
   const [importing, setImporting] = useState(false);

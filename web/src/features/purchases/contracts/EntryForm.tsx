@@ -125,8 +125,8 @@ const placeOf = (c: Contract, code: string) => c.places.find((p) => p.code === c
 /** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
 export function EntryForm({ contract: c, target, onClose }: { contract: Contract; target: EntryTarget; onClose: () => void }) {
   const today = useToday();
-  const here = useMe().active.unit;
-  const own = c.places.find((p) => p.code === here) ?? (c.places.length === 1 ? c.places[0] : undefined);
+  const { posts } = useMe();
+  const own = c.places.find((p) => posts.some((post) => post.unit === p.code)) ?? (c.places.length === 1 ? c.places[0] : undefined);
   const { header, answered } = useIdempotencyKey();
   const stage = "place" in target ? c.stages[target.place - 1] : undefined;
   const [initial] = useState<Partial<Values>>(() => ({

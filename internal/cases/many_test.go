@@ -1,0 +1,90 @@
+package cases_test
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.AlsoHolds("clerk", "XW-SG", procedure.AdmissionMember)
+	add := func(unit string, change func(*record.Task)) string {
+		task := w.TaskRows[1]
+		task.ID, task.Holder.Unit = fmt.Sprintf("%s.%d", task.Case, 10+len(w.TaskRows)), unit
+		change(&task)
+		w.TaskRows = append(w.TaskRows, task)
+		return task.ID
+	}
+	waited := add("A", func(*record.Task) {})
+	add("XW-SG", func(*record.Task) {}) // the sender's own, in another post
+	add("B", func(t *record.Task) { t.State, t.ClosedAt = record.TaskDone, &w.Now })
+	add("C", func(t *record.Task) { t.Unmanned = true })
+	add("D", func(t *record.Task) { t.UrgedAt = &w.Now })
+	add("E", func(t *record.Task) { t.Stage = "handover" })
+	add("F", func(t *record.Task) { t.State = record.TaskBlocked })
+
+	c, path := w.As("clerk"), w.TaskPath(w.TaskID)+"/actions"
+	require.Equal(t, http.StatusOK, c.Do(http.MethodPost, path, `{"action":"urge"}`).Code)
+	require.Empty(t, w.Sent[0].Others)
+	require.Equal(t, http.StatusOK, c.Do(http.MethodPost, path, `{"action":"urge","all":true}`).Code)
+	require.Equal(t, []string{waited}, w.Sent[1].Others)
+	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, `{"action":"answer","answer":"agree","all":true}`), 422, "all.unexpected")
+}
+
+func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	for login, want := range map[string][]procedure.Action{
+		"member": {procedure.ActCopy},
+		"clerk":  {procedure.ActWithdraw, procedure.ActCopy},
+		"office": {procedure.ActCopy, procedure.ActPause, procedure.ActResume},
+	} {
+		var relevant []procedure.Action
+		for _, a := range servertest.Read[cases.CaseDetail](t, w.As(login).Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)).Actions {
+			require.False(t, a.Irrelevant && a.Allowed)
+			if a.Task == "" && !a.Irrelevant {
+				relevant = append(relevant, a.Action)
+			}
+		}
+		require.Equal(t, want, relevant, login)
+	}
+}
+
+func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
+	t.Parallel()
+	v := servertest.NewStored(t)
+	filed := servertest.Command("filed", "director")
+	filed.Case, filed.Action, filed.Request = servertest.PollNumber, procedure.ActCopy, "digest"
+	_, _, err := v.Store.SubmitCommand(t.Context(), filed)
+	require.NoError(t, err)
+	v.Exec("INSERT INTO filings (case_number, command, title, form, form_hash, reapplies, files, at) VALUES (?, 'filed', '', '{}', '', '', '[]', 0)", filed.Case)
+	open := func(n int) {
+		number := fmt.Sprintf("XW-DZ-2026-%03d", n)
+		filing := procedure.Filing{Case: number, Kind: "party", Version: 1, District: "XW", Initiator: procedure.Actor{Unit: "0101", Role: procedure.PartySecretary}}
+		started := procedure.NewEvent(procedure.CaseStarted, servertest.Monday, procedure.SystemEngine, "", procedure.Started{Filing: filing, Title: "换届"})
+		started.Case, started.Seq = number, 1
+		_, err := v.Store.Append(t.Context(), number, []procedure.Event{started})
+		require.NoError(t, err)
+		v.Happens(procedure.ChildOpened, procedure.Child{Key: number, Case: number})
+	}
+	says := func() string {
+		c := v.As("director")
+		detail := servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
+		require.Contains(t, c.Do(http.MethodGet, "/cases", nil).Body.String(), detail.Waits[0].For, "the list says the same")
+		return detail.Sentence.Text
+	}
+	open(1)
+	v.Happens(procedure.WaitOpened, procedure.Waiting{Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time})
+	require.Equal(t, "现在等 XW-DZ-2026-001办结。", says())
+	open(2)
+	require.Equal(t, "现在等 2 件子办件办结（共 2 件，已结束 0 件）。", says())
+}

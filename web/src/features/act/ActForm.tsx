@@ -1,0 +1,238 @@
+import { Alert, App, Button } from "antd";
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from "react";
+import { ApiError, errorMessage } from "../../api/errors";
+import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
+import { features } from "../../app/features";
+import { Slot } from "../../app/Slot";
+import { useMe } from "../../app/session";
+import { Corrections } from "../../components/Corrections";
+import { Uploads } from "../../components/Uploads";
+import { stillRefused } from "../../lib/findings";
+import { ListPreview } from "../lists/ListPreview";
+import { SimilarCases } from "../lists/SimilarCases";
+import { NoticePreviews } from "../notices/NoticePreviews";
+import { ActionFields } from "./ActionFields";
+import { AnswerChoice } from "./AnswerChoice";
+import { AskedNote } from "./AskedNote";
+import { defaultInput } from "./actions";
+import { CaseSummary } from "./CaseSummary";
+import { DisputedSelect } from "./DisputedSelect";
+import { focusField, missingIn } from "./missing";
+import { OpinionBox } from "./OpinionBox";
+import { useOpinionDraft } from "./opinionDraft";
+import { CaseFiles, OtherAnswers, TaskRequest } from "./TaskContext";
+import { type ActInput, useAct } from "./useAct";
+import { useCorrection } from "./useCorrection";
+import "./act.css";
+
+// The form and its fields are a third of the console: only whoever corrects an application fetches them.
+const CorrectionForm = lazy(() => import("./CorrectionForm"));
+
+interface FormProps {
+  detail: CaseDetail;
+  offers: ActionOffer[];
+  onDone: () => void;
+  onClose: () => void;
+  closeLabel?: string;
+  /** Shown below the answer. */
+  children?: ReactNode;
+}
+
+/** The answers of one task, or one other action, with what the user must know and say. */
+export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", children }: FormProps) {
+  const { message } = App.useApp();
+  const act = useAct(detail.case.number);
+  const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
+    // Of several answers none is chosen beforehand, even when only one is open today: it may be the one that begins a period anew.
+    const allowed = offers.filter((o) => o.allowed);
+    return offers.length === 1 ? allowed[0] : allowed.find((o) => o.needs.form);
+  });
+  const task = detail.tasks.find((t) => t.id === offers[0]?.task);
+  const corrects = chosen?.needs.form ?? false;
+  const correction = useCorrection(detail, task, corrects);
+  const me = useMe();
+  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}`);
+  const kept = offers[0]?.action === "answer" ? task?.kept : undefined;
+  const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
+  const [files, setFiles] = useState<Attachment[]>(memory.files.length > 0 ? memory.files : (kept?.attachments ?? []));
+  const [input, setInput] = useState<ActInput>(() => (chosen ? defaultInput(chosen) : {}));
+  const [tried, setTried] = useState(false);
+  const [uploading, setUploading] = useState(false);
+
+  useEffect(() => memory.keep(opinion, files), [opinion, files, memory]);
+  const needs = chosen?.needs;
+  const missing = useMemo(
+    () =>
+      chosen
+        ? [
+            ...(corrects && correction.judged ? blocksOf(correction.findings) : []),
+            ...missingIn(chosen, { ...input, opinion }, files.length),
+          ]
+        : [{ field: "answers", text: "请选择办理结果" }],
+    [chosen, corrects, correction.judged, correction.findings, input, opinion, files.length],
+  );
+
+  const submit = async () => {
+    setTried(true);
+    if (!chosen || missing[0]) {
+      focusField(missing[0]?.field ?? "answers");
+      return;
+    }
+    if (uploading) {
+      return;
+    }
+    try {
+      await act.mutateAsync({
+        offer: chosen,
+        input: {
+          ...input,
+          opinion: opinion.trim(),
+          files: files.map((f) => f.id),
+          form: corrects ? correction.sent : undefined,
+          disputed: chosen.needs.disputed ? input.disputed : undefined,
+        },
+      });
+      memory.forget();
+      correction.forget();
+      message.success(`已办理：${chosen.label}`);
+      onDone();
+    } catch {
+      // The alert below says what happened; the text stays where it is.
+    }
+  };
+  const held = act.error instanceof ApiError ? act.error.fields : [];
+  const refused = stillRefused(held, act.variables?.input.form, correction.sent ?? {});
+  const mended = held.length > 0 && refused.length === 0;
+  const isAnswer = offers[0]?.action === "answer";
+  const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
+  return (
+    <form
+      className={isAnswer && !corrects ? "act act-beside" : "act"}
+      noValidate
+      onKeyDown={(e) => {
+        if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
+          e.preventDefault();
+          e.currentTarget.requestSubmit();
+        } else if (e.key === "Enter" && corrects && e.target instanceof HTMLInputElement) {
+          e.preventDefault(); // it ends a date or an amount, and does not send an answer that takes effect at once
+        }
+      }}
+      onSubmit={(e) => {
+        e.preventDefault();
+        void submit();
+      }}
+    >
+      <div className="act-column">
+        {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
+        {isAnswer && task && <TaskRequest detail={detail} task={task} />}
+        {corrects ? (
+          <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
+            <CorrectionForm
+              detail={detail}
+              disputed={task?.asked?.disputed ?? []}
+              ui={correction.ui}
+              form={correction.form}
+              onChange={correction.setForm}
+              findings={correction.findings}
+              refused={refused}
+              tried={tried}
+            />
+          </Suspense>
+        ) : (
+          <CaseSummary detail={detail} />
+        )}
+        {isAnswer && !corrects && <Corrections filing={detail.filing} last />}
+        {isAnswer && <Slot name="answerBrief" props={{ detail, stage, answer: chosen?.answer }} />}
+        {isAnswer && !corrects && <OtherAnswers detail={detail} />}
+        {isAnswer && !corrects && <CaseFiles detail={detail} />}
+        <SimilarCases detail={detail} />
+        {isAnswer && detail.procedure.lists && <ListPreview number={detail.case.number} stage={stage} />}
+      </div>
+      <div className="act-column">
+        {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {needs && <ActionFields needs={needs} value={input} onChange={setInput} />}
+        {needs?.disputed && (
+          <DisputedSelect
+            filing={detail.filing}
+            value={input.disputed}
+            onChange={(disputed) => setInput({ ...input, disputed })}
+          />
+        )}
+        {chosen && (
+          <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />
+        )}
+        {isAnswer && task && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
+          <NoticePreviews
+            task={task.id}
+            answer={chosen.answer}
+            opinion={opinion}
+            form={corrects ? correction.sent : undefined}
+          />
+        )}
+        {(needs?.attachment || isAnswer || chosen?.action === "complain") && chosen && (
+          <div className="field">
+            <p className="field-label" id="act-files">
+              附件{needs?.attachment ? <span className="must">必须上传</span> : <span className="muted">可不上传</span>}
+            </p>
+            <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
+          </div>
+        )}
+        {chosen?.next && (
+          <p className="act-next" aria-live="polite">
+            {chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}
+          </p>
+        )}
+        {children}
+      </div>
+      <div className="act-foot">
+        <div role="alert">
+          <Trouble
+            missing={tried ? missing.map((m) => m.text) : []}
+            error={mended ? null : act.error}
+            kept={Boolean(opinion)}
+          />
+        </div>
+        <div className="act-buttons">
+          <Button onClick={onClose}>{closeLabel}</Button>
+          <Button
+            title="Ctrl + 回车"
+            type="primary"
+            danger={chosen?.danger}
+            htmlType="submit"
+            loading={act.isPending}
+            disabled={uploading}
+          >
+            {chosen ? chosen.label : "请先选择办理结果"}
+            {task?.for ? ` · 代 ${task.for}` : ""}
+          </Button>
+        </div>
+      </div>
+    </form>
+  );
+}
+
+/** What the running check holds against a corrected application, each at its field. */
+function blocksOf(findings: Finding[]) {
+  return findings
+    .filter((f) => f.level === "block")
+    .map((f) => ({ field: `f_${(f.field ?? "").replaceAll(".", "_")}`, text: f.message.replace(/。$/, "") }));
+}
+
+/** Why nothing has happened yet. It stands at the button that was pressed, where the eye is. */
+function Trouble({ missing, error, kept }: { missing: string[]; error: Error | null; kept: boolean }) {
+  if (missing.length > 0) {
+    return <Alert type="warning" showIcon title={`${missing.join("；")}。`} />;
+  }
+  if (!error) {
+    return null;
+  }
+  const saved = error instanceof ApiError && error.kept;
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={errorMessage(error)}
+      description={kept && !saved ? "您填写的意见仍在上方，没有丢失。" : undefined}
+    />
+  );
+}

@@ -1,0 +1,28 @@
+import type { Family } from "../../api/types";
+
+type Case = Family["children"][number];
+
+/** The cases of one procedure that are in one segment, or have ended in one way. */
+export interface Standing {
+  place: string;
+  cases: Case[];
+  late: number;
+}
+
+/** Counts cases by procedure and segment. Within a procedure, those that have ended come last. */
+export function standingsOf(cases: Case[]): { kind: string; total: number; standings: Standing[] }[] {
+  const kinds = new Map<string, Map<string, Case[]>>();
+  for (const c of cases) {
+    const places = kinds.get(c.kind_name) ?? new Map<string, Case[]>();
+    const place = (c.closed_at ? c.state_name : c.segment) || (c.closed_at ? "已结束" : "尚未开始");
+    kinds.set(c.kind_name, places.set(place, [...(places.get(place) ?? []), c]));
+  }
+  const ended = (s: Standing) => Number(Boolean(s.cases[0]?.closed_at));
+  return [...kinds].map(([kind, places]) => ({
+    kind,
+    total: [...places.values()].flat().length,
+    standings: [...places]
+      .map(([place, all]) => ({ place, cases: all, late: all.filter((c) => c.card === "red").length }))
+      .sort((a, b) => ended(a) - ended(b)),
+  }));
+}

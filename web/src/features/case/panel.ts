@@ -1,0 +1,58 @@
+import type { ActionOffer, CaseDetail, Task } from "../../api/types";
+import { isOpen } from "../../lib/answers";
+import { type ActionGroup, groupActions, openTaskOf } from "../act/actions";
+
+/** From this many tasks of one stage on, the panel shows one row for them all. */
+const many = 3;
+
+/** The tasks that other people hold in one stage. */
+export interface StageRow {
+  stage: string;
+  title: string;
+  groups: ActionGroup[];
+  /** The reminders that can be sent now, to those who are waited for. */
+  urges: ActionOffer[];
+}
+
+export interface Panel {
+  /** The user's own tasks. */
+  mine: ActionGroup[];
+  /** Other people's tasks, where a stage has few. */
+  few: ActionGroup[];
+  stages: StageRow[];
+  whole?: ActionGroup;
+}
+
+/** Sorts the actions of a case for its panel. Dangerous ones come last in their group. */
+export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
+  // The page says «read» by itself, and an amendment that is open has the buttons of its task.
+  const offers = detail.actions.filter((a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage));
+  const tasks = new Map(detail.tasks.map((t) => [t.id, t]));
+  const panel: Panel = { mine: [], few: [], stages: [] };
+  const byStage = new Map<string, { task: Task; group: ActionGroup }[]>();
+  for (const group of groupActions(offers)) {
+    group.others.sort((a, b) => Number(a.danger) - Number(b.danger));
+    const task = tasks.get(group.task ?? "");
+    if (!task) {
+      panel.whole = group;
+    } else if (task.my || !isOpen(task)) {
+      panel.mine.push(group);
+    } else {
+      byStage.set(task.stage, [...(byStage.get(task.stage) ?? []), { task, group }]);
+    }
+  }
+  for (const [stage, held] of byStage) {
+    const groups = held.map((h) => h.group);
+    if (held.length < many) {
+      panel.few.push(...groups);
+      continue;
+    }
+    const urges = held.flatMap((h) => (h.task.state === "open" ? h.group.others.filter((o) => o.action === "urge" && o.allowed) : []));
+    panel.stages.push({ stage, title: held[0]?.task.title ?? "", groups, urges });
+  }
+  return panel;
+}
+
+export function allowedOf(g: ActionGroup): ActionOffer[] {
+  return [...g.answers, ...g.others].filter((o) => o.allowed);
+}

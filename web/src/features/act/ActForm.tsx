@@ -1,11 +1,13 @@
 import { Alert, App, Button } from "antd";
 import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
+import { type Preparation, refOf } from "../../api/preparations";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { Corrections } from "../../components/Corrections";
+import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { stillRefused } from "../../lib/findings";
 import { ListPreview } from "../lists/ListPreview";
@@ -34,28 +36,36 @@ interface FormProps {
   onDone: () => void;
   onClose: () => void;
   closeLabel?: string;
+  /** The user is an assistant, and hands the answer to the task's holder. */
+  preparing?: boolean;
   /** Shown below the answer. */
   children?: ReactNode;
 }
 
 /** The answers of one task, or one other action, with what the user must know and say. */
-export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", children }: FormProps) {
+export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", preparing, children }: FormProps) {
   const { message } = App.useApp();
-  const act = useAct(detail.case.number);
+  const act = useAct(detail.case.number, preparing);
+  const task = detail.tasks.find((t) => t.id === offers[0]?.task);
+  // As it was when the form opened: the fields below start from it.
+  const [prepared] = useState(offers[0]?.action === "answer" ? task?.preparation : undefined);
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     // Of several answers none is chosen beforehand, even when only one is open today: it may be the one that begins a period anew.
     const allowed = offers.filter((o) => o.allowed);
+    if (prepared) {
+      return allowed.find((o) => o.answer === prepared.content.answer);
+    }
     return offers.length === 1 ? allowed[0] : allowed.find((o) => o.needs.form);
   });
-  const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   const corrects = chosen?.needs.form ?? false;
   const correction = useCorrection(detail, task, corrects);
   const me = useMe();
-  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}`);
-  const kept = offers[0]?.action === "answer" ? task?.kept : undefined;
+  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}${prepared?.at ?? ""}`);
+  const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
+  const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
   const [files, setFiles] = useState<Attachment[]>(memory.files.length > 0 ? memory.files : (kept?.attachments ?? []));
-  const [input, setInput] = useState<ActInput>(() => (chosen ? defaultInput(chosen) : {}));
+  const [input, setInput] = useState<ActInput>(() => (chosen ? { ...defaultInput(chosen), ...preparedInput(prepared) } : {}));
   const [tried, setTried] = useState(false);
   const [uploading, setUploading] = useState(false);
 
@@ -90,11 +100,12 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
           files: files.map((f) => f.id),
           form: corrects ? correction.sent : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
+          preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },
       });
       memory.forget();
       correction.forget();
-      message.success(`已办理：${chosen.label}`);
+      message.success(preparing ? `已交${task?.holder.role_name}签发` : `已办理：${chosen.label}`);
       onDone();
     } catch {
       // The alert below says what happened; the text stays where it is.
@@ -123,6 +134,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       }}
     >
       <div className="act-column">
+        {prepared && <PreparationNote of={prepared} onReturned={onClose} />}
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
         {isAnswer && task && <TaskRequest detail={detail} task={task} />}
         {corrects ? (
@@ -161,7 +173,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         {chosen && (
           <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />
         )}
-        {isAnswer && task && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
+        {isAnswer && task && !preparing && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
           <NoticePreviews
             task={task.id}
             answer={chosen.answer}
@@ -202,13 +214,23 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
             loading={act.isPending}
             disabled={uploading}
           >
-            {chosen ? chosen.label : "请先选择办理结果"}
+            {chosen ? (preparing ? `交${task?.holder.role_name}签发` : chosen.label) : "请先选择办理结果"}
             {task?.for ? ` · 代 ${task.for}` : ""}
           </Button>
         </div>
       </div>
     </form>
   );
+}
+
+/** What an assistant has chosen beside the answer and its opinion. */
+function preparedInput(p?: Preparation): ActInput {
+  const { target, return_to, mode, disputed } = p?.content ?? {};
+  return {
+    ...(target && { target: { unit: target.unit, ...(target.user ? { user: target.user } : { role: target.role }) } }),
+    ...(return_to && { return_to, mode }),
+    ...(disputed && { disputed }),
+  };
 }
 
 /** What the running check holds against a corrected application, each at its field. */

@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App } from "antd";
-import { api, data, type idempotent } from "../../api/client";
+import { api, data, type idempotent, once } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { ApiError } from "../../api/errors";
 import type { ActionOffer } from "../../api/types";
@@ -24,16 +24,23 @@ export interface ActInput {
   form?: Record<string, unknown>;
   /** Fields of the application that must be corrected. */
   disputed?: string[];
+  /** The assistant's answer that this one submits. */
+  preparation?: { id: string; version: number };
 }
 
-/** Sends an action, and follows it to its end. */
-export function useAct(number: string) {
+/** Sends an action, and follows it to its end. An assistant who is preparing hands it to the task's holder instead. */
+export function useAct(number: string, preparing = false) {
   const client = useQueryClient();
   const { message } = App.useApp();
   const { header, answered } = useIdempotencyKey();
 
   return useMutation({
     mutationFn: async ({ offer, input }: { offer: ActionOffer; input: ActInput }) => {
+      if (preparing) {
+        const params = { path: { id: offer.task ?? "" }, header: once() };
+        await api.PUT("/api/v1/tasks/{id}/preparation", { params, body: bodyOf(offer, input) as never });
+        return undefined;
+      }
       const key = "pending";
       try {
         return await sendAction(number, offer, input, header([offer.task, bodyOf(offer, input)]), () =>

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useState } from "react";
 import { api, data } from "../../api/client";
+import { formOfPreparation } from "../../api/preparations";
 import type { CaseDetail, FormData } from "../../api/types";
 import { currentFindings, useSuggestions } from "../../lib/findings";
 import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
@@ -17,10 +18,10 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
   const asks = Boolean(stage?.asks?.length);
   const filed = useMemo(() => withDefaults(schema, unasked(detail.filing.form, stage)), [schema, detail, stage]);
-  const key = `correction:${opened?.id}`;
+  const key = `correction:${opened?.id}${opened?.preparation ? `:${opened.preparation.at}` : ""}`;
   const [typed, setForm] = useState<FormData>(() => {
     const here = sessionStorage.getItem(key);
-    const kept: FormData | undefined = here ? JSON.parse(here) : opened?.kept?.form;
+    const kept: FormData | undefined = here ? JSON.parse(here) : (opened?.kept?.form ?? formOfPreparation(opened?.preparation));
     return kept ? withDefaults(schema, kept) : filed;
   });
   // What the stage does not write follows the case: another stage may change it meanwhile.

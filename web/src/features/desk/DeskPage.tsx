@@ -12,6 +12,7 @@ import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
 import { CopyList } from "./CopyList";
 import { DueCounts } from "./DueCounts";
+import { Preparations } from "./Preparations";
 import { StartedList } from "./StartedList";
 import { TaskList } from "./TaskList";
 import "./desk.css";
@@ -55,6 +56,7 @@ export function Component() {
           </Link>
         )}
       </div>
+      <Preparations />
       <div className="panel desk">
         <search className="only-wide desk-filters" aria-label="筛选工作台">
           {tasks && <KindSelect value={kind} onChange={(k) => set({ kind: k })} />}

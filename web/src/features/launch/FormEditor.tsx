@@ -5,14 +5,16 @@ import { Link, useNavigate, useSearchParams } from "react-router";
 import { api, data, idempotent } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { ApiError, errorMessage } from "../../api/errors";
+import { formOfPreparation, type Preparation, refOf } from "../../api/preparations";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
+import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { currentFindings, stillRefused, useSuggestions } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
 import { FormForecast } from "../forecast/FormForecast";
-import { useCheck } from "./api";
+import { useCheck, useProcedures } from "./api";
 import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";
 import { DraftStatus } from "./DraftStatus";
@@ -20,27 +22,31 @@ import { Earlier } from "./Earlier";
 import { FilingPost, useFilingPosts } from "./FilingPost";
 import { FormFields } from "./FormFields";
 import { useDraft } from "./useDraft";
+import { useHandOver } from "./useHandOver";
 
 interface Props {
   procedure: Procedure;
   draft?: Draft;
+  /** An assistant's filing that the user submits or, as its author, changes. */
+  preparation?: Preparation;
   /** What the matter is about, when the page before already knew. */
   title?: string;
   /** Unit codes of the communities that it is for, when the page before already knew. */
   communities: string[];
 }
 
-export function FormEditor({ procedure, draft: opened, title: about, communities }: Props) {
+export function FormEditor({ procedure, draft: opened, preparation, title: about, communities }: Props) {
   const { kind, schema, ui } = procedure;
   const navigate = useNavigate();
   const client = useQueryClient();
   const { message } = App.useApp();
   const [, setSearch] = useSearchParams();
-  const [{ role }] = useFilingPosts(kind);
+  const [{ role, role_name: signer }] = useFilingPosts(kind);
+  const preparing = useProcedures().data?.find((c) => c.kind === kind)?.may_prepare;
   const [form, setForm] = useState<FormData>(() =>
-    withDefaults(schema, opened?.form ?? startOf(schema, ui, role, about, communities)),
+    withDefaults(schema, formOfPreparation(preparation) ?? opened?.form ?? startOf(schema, ui, role, about, communities)),
   );
-  const [files, setFiles] = useState(opened?.attachments ?? []);
+  const [files, setFiles] = useState((preparation ?? opened)?.attachments ?? []);
   const [uploading, setUploading] = useState(false);
   const [tried, setTried] = useState(false);
   const [key] = useState(newKey);
@@ -50,7 +56,9 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
   const title = typeof subject === "string" ? subject.slice(0, 80) : "";
   const content = { title: title || procedure.name, form: sent, files: files.map((f) => f.id) };
   const onCreated = useCallback((id: string) => setSearch({ draft: id }, { replace: true }), [setSearch]);
-  const draft = useDraft(kind, opened, content, onCreated);
+  // A preparation is not copied into the drafts: filed from there, it would not name its author.
+  const [atFirst] = useState(content);
+  const draft = useDraft(kind, opened, preparation ? atFirst : content, onCreated);
   const check = useCheck(kind, sent, draft.id());
   useSuggestions(check.data?.proposed, form, setForm);
   // What was wrong with the empty form says nothing about one that has just been filled in.
@@ -65,14 +73,14 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
   const stops = blocks.filter((f) => f.stops);
   const listed = stops.length > 0 ? stops : tried ? blocks : [];
 
-  const submit = useMutation({
+  const file = useMutation({
     mutationFn: async (filed: FormData) => {
       await draft.save();
       const result = await data(
         api.POST("/api/v1/cases", {
           // The key stands for this form as it is: a repetition files it once, a corrected form is another request.
           params: { header: idempotent(keyOf(key, content)) },
-          body: { kind, form: filed, files: content.files, ...(draft.id() ? { draft: draft.id() } : {}) },
+          body: { kind, form: filed, files: content.files, draft: draft.id(), preparation: preparation && refOf(preparation) },
         }),
       );
       return awaitCommand(result, () => message.loading("已收到，正在登记，请稍候…"));
@@ -83,6 +91,8 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
       navigate(`/cases/${encodeURIComponent(result.number)}`, { replace: true });
     },
   });
+  const handOver = useHandOver(kind, content.files, draft, preparation);
+  const submit = preparing ? handOver : file;
   const held = submit.error instanceof ApiError ? submit.error.fields : [];
   const refused = stillRefused(held, submit.variables, sent);
 
@@ -96,7 +106,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
           <h1>{title || schema.title || procedure.name}</h1>
           <FilingPost kind={kind} />
         </div>
-        {draft.state.is === "fresh" && !opened && (
+        {draft.state.is === "fresh" && !opened && !preparation && (
           <CopyLast
             procedure={procedure}
             onCopy={(earlier) => {
@@ -105,18 +115,22 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
             }}
           />
         )}
-        <DraftStatus
-          state={draft.state}
-          onRetry={() => void draft.save()}
-          onResolve={(mine) => {
-            const newer = draft.resolve(mine);
-            if (newer) {
-              setForm(withDefaults(schema, newer.form));
-              setFiles(newer.attachments);
-            }
-          }}
-        />
+        {!preparation && (
+          <DraftStatus
+            state={draft.state}
+            onRetry={() => void draft.save()}
+            onResolve={(mine) => {
+              const newer = draft.resolve(mine);
+              if (newer) {
+                setForm(withDefaults(schema, newer.form));
+                setFiles(newer.attachments);
+              }
+            }}
+          />
+        )}
       </header>
+      {preparation && <PreparationNote of={preparation} onReturned={() => navigate("/desk", { replace: true })} />}
+      {preparing && <Alert type="info" showIcon title={`您在替${signer}代拟。填好以后交他签发，他提交了才算发起。`} />}
       <div className="form-columns">
         <form
           className="stack"
@@ -161,7 +175,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
                     ))}
                   </ul>
                 ) : (
-                  "填写的内容仍在草稿中。"
+                  !preparation && "填写的内容仍在草稿中。"
                 )
               }
             />
@@ -176,7 +190,7 @@ export function FormEditor({ procedure, draft: opened, title: about, communities
               className={ready ? undefined : "button-off"}
               aria-describedby="submit-why"
             >
-              {ui.submit ?? "提交申请"}
+              {preparing ? `交${signer}签发` : (ui.submit ?? "提交申请")}
             </Button>
             <div id="submit-why" aria-live="polite">
               {uploading && <p>附件正在上传，完成后即可提交。</p>}

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, useParams, useSearchParams } from "react-router";
-import { api, dataAs } from "../../api/client";
+import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, Procedure } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -15,6 +15,7 @@ export function Component() {
   const [search] = useSearchParams();
   // Only the draft the page was opened with: the one it creates itself must not load the page anew.
   const query = useProcedure(kind);
+  const preparation = search.get("preparation");
   const cards = useProcedures();
   const card = cards.data?.find((c) => c.kind === kind);
   if (card && !card.may_start) {
@@ -30,6 +31,9 @@ export function Component() {
       </div>
     );
   }
+  if (preparation && query.data && card) {
+    return <Prepared key={preparation} procedure={query.data} id={preparation} />;
+  }
   return (
     <div className="page">
       <Loaded query={query} rows={10}>
@@ -42,6 +46,29 @@ export function Component() {
             communities={search.getAll("community")}
           />
         )}
+      </Loaded>
+    </div>
+  );
+}
+
+/** The form with what an assistant has filled in. */
+function Prepared({ procedure, id }: { procedure: Procedure; id: string }) {
+  const query = useQuery({
+    queryKey: ["preparation", id],
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    queryFn: () => data(api.GET("/api/v1/preparations/{id}", { params: { path: { id } } })),
+  });
+  return (
+    <div className="page">
+      <Loaded query={query} rows={10}>
+        {(p) =>
+          p.state === "submitted" ? (
+            <EmptyState title={`${p.signer}已经签发`} action={<Link to={`/cases/${p.case}`}>{p.case}</Link>} />
+          ) : (
+            <FormEditor procedure={procedure} preparation={p} communities={[]} />
+          )
+        }
       </Loaded>
     </div>
   );

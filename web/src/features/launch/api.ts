@@ -8,6 +8,8 @@ export function useProcedures() {
   return useQuery({
     queryKey: keys.procedures,
     queryFn: () => data(api.GET("/api/v1/procedures")),
+    // An assistant opens the same form as whoever files it.
+    select: (cards) => cards.map((c) => (c.may_prepare ? { ...c, may_start: true, start: "代拟" } : c)),
     staleTime: 60_000,
   });
 }

@@ -1,0 +1,67 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Input, Modal } from "antd";
+import { useState } from "react";
+import { api, once } from "../api/client";
+import { errorMessage } from "../api/errors";
+import { type Preparation, preparationsKey } from "../api/preparations";
+
+/** Stands above a prepared form: who wrote it, or why it came back. The signer can return it. */
+export function PreparationNote({ of: p, onReturned }: { of: Preparation; onReturned: () => void }) {
+  if (p.own) {
+    return p.state === "returned" ? <Alert type="warning" showIcon title={`${p.signer}退回：${p.reason}`} /> : null;
+  }
+  return (
+    <Alert
+      type="info"
+      showIcon
+      title={`这是${p.by_name}代拟的。请您看过再提交，可以直接改；记录里写两个人的名字。`}
+      action={<ReturnButton of={p} onReturned={onReturned} />}
+    />
+  );
+}
+
+function ReturnButton({ of: p, onReturned }: { of: Preparation; onReturned: () => void }) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const [open, setOpen] = useState(false);
+  const [reason, setReason] = useState("");
+  const send = useMutation({
+    mutationFn: () =>
+      api.POST("/api/v1/preparations/{id}/return", { params: { header: once(), path: { id: p.id } }, body: { reason } }),
+    onSuccess: () => {
+      client.invalidateQueries({ queryKey: preparationsKey });
+      client.invalidateQueries({ queryKey: ["case"] });
+      message.success(`已退回${p.by_name}`);
+      onReturned();
+    },
+  });
+  return (
+    <>
+      <Button size="small" onClick={() => setOpen(true)}>
+        退回代拟人
+      </Button>
+      <Modal
+        open={open}
+        title={`退回${p.by_name}`}
+        okText="退回"
+        cancelText="取消"
+        confirmLoading={send.isPending}
+        onOk={() => send.mutate()}
+        onCancel={() => setOpen(false)}
+      >
+        <div className="stack">
+          <Input.TextArea
+            aria-label="要改什么"
+            placeholder="要改什么"
+            maxLength={500}
+            autoSize={{ minRows: 3 }}
+            value={reason}
+            onChange={(e) => setReason(e.target.value)}
+            onKeyDown={(e) => e.stopPropagation()} // Ctrl + Enter must not submit the answer behind the dialog
+          />
+          {send.error && <Alert type="warning" showIcon title={errorMessage(send.error)} />}
+        </div>
+      </Modal>
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { App } from "antd";
+import { useNavigate } from "react-router";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { type Preparation, refOf } from "../../api/preparations";
+import type { FormData } from "../../api/types";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import type { useDraft } from "./useDraft";
+
+/** Hands an assistant's filing to the post that submits it, in place of an earlier version if there is one. */
+export function useHandOver(kind: string, files: string[], draft: ReturnType<typeof useDraft>, earlier?: Preparation) {
+  const navigate = useNavigate();
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const { header } = useIdempotencyKey();
+  return useMutation({
+    mutationFn: async (form: FormData) => {
+      await draft.save();
+      const body = { kind, form, files, draft: draft.id(), replaces: earlier && refOf(earlier) };
+      return data(api.POST("/api/v1/preparations", { params: { header: header(body) }, body }));
+    },
+    onSuccess: (p) => {
+      client.invalidateQueries({ queryKey: keys.drafts, exact: true });
+      message.success(`已交${p.role_name}签发，他在工作台上能看到`);
+      navigate("/desk", { replace: true });
+    },
+  });
+}

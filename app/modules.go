@@ -8,7 +8,6 @@ import (
 	"gongzhi/internal/features/elections"
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/features/purchases"
-	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/module"
 	"gongzhi/procedure/catalog"
 	"gongzhi/server"
@@ -52,9 +51,8 @@ func (c *services) elections() (module.Module, error) {
 }
 
 func (c *services) purchases() (module.Module, error) {
-	keep, err := bidding.Keep()
-	return purchases.New(purchases.Deps{Store: c.store, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs, KeepFormer: keep,
-		Channels: c.notifying.Channels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), err
+	return purchases.New(purchases.Deps{Store: c.store, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
+		Channels: c.notifying.Channels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), nil
 }
 
 // assemble builds the services of the core and all modules. It calls none of the dependencies.
@@ -93,7 +91,7 @@ func (c *services) assemble(list []feature) error {
 		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Clock: c.clock, Logger: c.log}).Module(),
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock}).Module(),
 		admin.New(admin.Deps{
-			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Clock: c.clock, Logger: c.log,
+			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
 			Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		messages,

@@ -13,8 +13,8 @@ import (
 // places are those whose rules the procedures were made after. They bind nobody elsewhere.
 var places = regexp.MustCompile("北京|上海|成都|杭州|四川|川建|浙江|海南|西城|二七|清远|达州|济南|潍坊|河南")
 
-// Official forms print what a stage stands on: a rule of another place is no basis there, unless it is said to be followed by choice. What
-// no law says is called 本平台设定.
+// Official forms print what a stage stands on: a rule of another place is no basis there. What no law
+// says is called 本平台设定.
 func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 	t.Parallel()
 	all := map[string]procedure.Basis{}
@@ -35,7 +35,7 @@ func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 		}
 	}
 	for where, basis := range all {
-		if places.MatchString(basis.Text) && !strings.Contains(basis.Text, "本平台设定，参照") {
+		if places.MatchString(basis.Text) {
 			t.Errorf("%s stands on a rule of another place: %s", where, basis.Text)
 		}
 		if strings.Contains(basis.Text, "产品默认") || strings.HasPrefix(basis.Text, "本平台设定") && basis.Tag != "D" {

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"math"
 	"time"
+
+	"gongzhi/rules"
 )
 
 // Filing is a case workflow's input: ids and the few facts that it decides on. Texts, forms and files stay in the database.
@@ -15,8 +17,9 @@ type Filing struct {
 	Initiator  Actor            `json:"initiator"`
 	Pack       string           `json:"pack"`
 	PackDigest string           `json:"pack_digest"`
-	Figures    map[string]int64 `json:"figures"` // pinned: a change of law never changes a running case
-	Facts      json.RawMessage  `json:"facts"`   // the kind's own facts
+	Figures    map[string]int64 `json:"figures"`           // pinned: a change of law never changes a running case
+	Sources    rules.Sources    `json:"sources,omitempty"` // pinned too: the provincial and district rules among them
+	Facts      json.RawMessage  `json:"facts"`             // the kind's own facts
 	Clock      Clock            `json:"clock"`
 	Command    string           `json:"command"`          // id of the command that started it
 	Parent     *Parent          `json:"parent,omitempty"` // the case that opened it

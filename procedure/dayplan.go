@@ -48,7 +48,7 @@ type DayStep struct {
 type DayPlanner interface {
 	// PlanDays computes the schedule of the current application. done maps stage names to the days on which they finished, and the empty name to the
 	// filing day. other tries a day different from the form's.
-	PlanDays(cal *calendar.Calendar, form []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date) (DayPlan, error)
+	PlanDays(cal *calendar.Calendar, form []byte, filed Filing, done map[string]calendar.Date, other, today calendar.Date) (DayPlan, error)
 }
 
 // RecordPlanner is an Intake whose cases are planned from one day and from their event log: what was announced keeps its days.

@@ -184,6 +184,7 @@ type Opened struct {
 	Lane        string     `json:"lane,omitempty"`    // its parallel branch, as an outline number: 1, and below it 1.1; empty: not said
 	Seat        *Holder    `json:"seat,omitempty"`    // the post whose task it is, where the holder is another
 	Recused     *Recused   `json:"recused,omitempty"` // in whose place the holder acts
+	Basis       Basis      `json:"basis,omitzero"`    // where a local rule replaces that of the stage
 	Overdue     *Overdue   `json:"overdue,omitempty"`
 }
 

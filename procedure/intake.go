@@ -30,6 +30,8 @@ type Comparer interface {
 type Filer struct {
 	Actor    Actor
 	District string // unit code
+	// Rules are the district's rules for a new application, and the case's own for a correction; nil: the embedded packs.
+	Rules Rules
 	// For an application that is being corrected (补正): its case, and when it was filed. Its own case does not count as a conflicting one,
 	// and its lead time counts from the filing day.
 	Case  string
@@ -86,9 +88,9 @@ type AlikeCase struct {
 	Visible  bool      `json:"visible" doc:"the caller may open it"`
 }
 
-// Law returns what every application is validated against: the current rule pack of its procedure and the current working calendar.
-func Law(ctx context.Context, c Calendars, pack string) (rules.Pack, *calendar.Calendar, error) {
-	figures, err := rules.Load(pack)
+// Law returns what every application is validated against: the rule pack of its procedure and the current working calendar.
+func Law(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
+	figures, err := r.Load(pack)
 	if err != nil {
 		return figures, nil, err
 	}
@@ -96,9 +98,9 @@ func Law(ctx context.Context, c Calendars, pack string) (rules.Pack, *calendar.C
 	return figures, cal, err
 }
 
-// File builds a Filing and pins the current figures of the rule pack in it, so that a change of law never changes a running case.
+// File builds a Filing and pins the figures and local sources of the filer's rule pack in it, so that a change of law never changes a running case.
 func (p Procedure) File(who Filer, facts any) (Filing, error) {
-	pack, err := rules.Load(p.Pack)
+	pack, err := who.Load(p.Pack)
 	if err != nil {
 		return Filing{}, err
 	}
@@ -107,13 +109,13 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 		return Filing{}, err
 	}
 	return Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor,
-		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Facts: raw}, nil
+		Pack: pack.ID, PackDigest: pack.Digest(), Figures: Figures(pack), Sources: pack.Local, Facts: raw}, nil
 }
 
-// Period returns the length of a span for a case filed today. known is false if the rule pack has no such figure, or only the case can tell.
+// Period returns the length of a span by the rules that Under has applied, or else by the embedded pack. known is false if the rule pack has no such figure, or only the case can tell.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
-	n := p.Figures[span.Figure]
-	if p.Pack != "" {
+	n, applied := p.Figures[span.Figure]
+	if !applied && p.Pack != "" {
 		pack, _ := rules.Load(p.Pack) // one that cannot be read has no figures
 		n = pack.Figures[span.Figure].Value
 	}

@@ -38,6 +38,8 @@ func (l Level) Title() string { return levelTitles[l] }
 type Basis struct {
 	Text string `json:"text"`
 	Tag  string `json:"tag"`
+	// Figure is the key of the figure or provision that the basis states, unless that is the period it is given for: see Under.
+	Figure string `json:"-"`
 }
 
 // Procedure is one 事项: its stages, form and figures. The order of the stages is defined by the workflow of the same kind.
@@ -106,7 +108,7 @@ type Procedure struct {
 	// For a procedure that a district has defined as data (package flow):
 	District   string           `json:"-"` // whose it is
 	Definition string           `json:"-"` // the digest of its text
-	Figures    map[string]int64 `json:"-"` // in the place of a rule pack
+	Figures    map[string]int64 `json:"-"` // in the place of a rule pack; Under sets those of a pack
 	Public     bool             `json:"-"` // residents file it too
 	Retired    bool             `json:"-"` // it takes no new cases
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/rules"
 )
 
 // PlanStep is who will act, and until when, should the application be filed now.
@@ -25,13 +26,14 @@ type Timetable struct {
 	Calendar    *calendar.Calendar
 	Who         Filer
 	Figures     map[string]int64
+	Sources     rules.Sources
 	Communities []string
 	Plan        []PlanStep
 }
 
 // Stage adds a stage that begins at a moment and returns the moment by which it ends.
 func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) (time.Time, error) {
-	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Basis}
+	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Under(t.Sources).Basis}
 	end := from
 	if s.Within != nil {
 		period, err := s.Within.Period(t.Figures)
@@ -67,6 +69,6 @@ func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.T
 	if err != nil {
 		return from, err
 	}
-	t.Plan = append(t.Plan, PlanStep{Title: title, Who: []string{by}, From: calendar.DateOf(from).String(), DueDay: d.Day.String(), Basis: basis})
+	t.Plan = append(t.Plan, PlanStep{Title: title, Who: []string{by}, From: calendar.DateOf(from).String(), DueDay: d.Day.String(), Basis: basis.Under(t.Sources, &span)})
 	return d.Due, nil
 }

@@ -28,12 +28,12 @@ func TestConsentFigures(t *testing.T) {
 		"scheme_publicity":   {7, UnitDay, Default, false},
 		"voting_period":      {30, UnitDay, Default, false},
 		"voting_extension":   {0, UnitStated, Default, false},
-		"proxies_per_agent":  {3, UnitCount, TextRead, false},
+		"proxies_per_agent":  {3, UnitCount, Default, false},
 		"counting":           {3, UnitDay, Default, false},
-		"result_publication": {3, UnitDay, TextRead, false},
-		"result_display":     {30, UnitDay, TextRead, false},
-		"result_opinions":    {7, UnitDay, TextRead, false},
-		"lift_publicity":     {15, UnitDay, TextRead, false},
+		"result_publication": {3, UnitDay, Default, false},
+		"result_display":     {30, UnitDay, Default, false},
+		"result_opinions":    {7, UnitDay, Default, false},
+		"lift_publicity":     {15, UnitDay, Default, false},
 		"cool_off":           {90, UnitDay, Default, false},
 	}
 	require.Len(t, p.Figures, len(want))
@@ -45,6 +45,6 @@ func TestConsentFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
-	require.Len(t, p.Unconfirmed(), 7, "every default is shown to be confirmed locally")
+	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
 	require.Len(t, load(t, "cn.cc278.consent").Figures, 6, "the national pack stands alone")
 }

@@ -8,9 +8,8 @@ import (
 // The laws that elections are counted by, as refusals and tests name them.
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	// lawSichuan is the only measure for residents' committees of the new generation that was read whole. It settles what the
-	// national law leaves open.
-	lawSichuan = "四川省城市居民委员会选举条例"
+	// countingRules is cited for the checks of a count that national law does not spell out. They are the same in every province.
+	countingRules = "计票规则"
 )
 
 // ElectionMode says who elects a residents' committee (居民委员会). One is fixed before voters register (art. 14).
@@ -141,13 +140,13 @@ func (e Election) Faults() []Fault {
 		if most := e.Rule.margin(c.Office); more < 1 {
 			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）", label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {
-			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可以多 %d 人：先预选（%s第二十二条）", label, more, most, lawSichuan)
+			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可以多 %d 人：先预选", label, more, most)
 		}
 		for _, name := range c.Candidates {
 			if strings.TrimSpace(name) == "" {
 				f.add(CodeSheetNames, c.Office, name, "%s的候选人缺少姓名", label)
 			} else if other, twice := standing[name]; twice {
-				f.add(CodeSheetNames, c.Office, name, "%s已是%s候选人：一人只能接受一个职务的提名（%s第十九条、第二十条）", name, other.Label(), lawSichuan)
+				f.add(CodeSheetNames, c.Office, name, "%s已是%s候选人：一人只能接受一个职务的提名", name, other.Label())
 			}
 			standing[name] = c.Office
 		}

@@ -227,7 +227,7 @@ func TestMoreReturnedThanIssued(t *testing.T) {
 	require.NoError(t, err, "the numbers are possible; the vote is void")
 	require.Equal(t, ElectionVoid, r.State)
 	require.Equal(t, NextAnew, r.Next)
-	require.Equal(t, []ElectionTest{{Rule: "sc2025.returned", Article: "四川省城市居民委员会选举条例第三十条", Part: 1510, Whole: 1511, Ratio: Ratio{Num: 1, Den: 1}}}, r.Tests)
+	require.Equal(t, []ElectionTest{{Rule: "sc2025.returned", Article: countingRules, Part: 1510, Whole: 1511, Ratio: Ratio{Num: 1, Den: 1}}}, r.Tests)
 	require.Empty(t, r.Offices)
 	s.Returned = 1510
 	r, err = e.Count(s)

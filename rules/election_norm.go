@@ -36,7 +36,7 @@ func (n norm) test(about string, part, whole int64) ElectionTest {
 // The comparisons of the election of a residents' committee. For its representatives the law says 超过三分之二 here and 三分之二以上 of
 // their ordinary meetings: exactly two thirds are not enough for an election.
 var (
-	normReturned  = norm{"sc2025.returned", lawSichuan + "第三十条", Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
+	normReturned  = norm{"sc2025.returned", countingRules, Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
 	normVoters    = norm{"rcl2025.turnout", lawCommittee + "第十九条", MoreThanHalf}
 	normReps      = norm{"rcl2025.turnout_reps", lawCommittee + "第十九条", MoreThan2of3}
 	normElected   = norm{"rcl2025.elected", lawCommittee + "第十九条", MoreThanHalf}

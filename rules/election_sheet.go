@@ -84,7 +84,7 @@ func (e Election) Check(s CountSheet) []Fault {
 func (e Election) sheetCheck() sheetCheck {
 	return sheetCheck{
 		contests: e.Contests, voters: e.Voters, who: "选民名单上", roll: lawCommittee + "第十七条",
-		turnout: lawCommittee + "第十九条", marks: lawSichuan + "第三十条",
+		turnout: lawCommittee + "第十九条", marks: countingRules,
 	}
 }
 

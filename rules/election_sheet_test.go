@@ -33,12 +33,12 @@ func TestSheetFaults(t *testing.T) {
 		code    string
 		article string
 	}{
-		"more returned than issued": {func(s *CountSheet) { s.Returned = 1511 }, CodeSheetReturned, "四川省城市居民委员会选举条例第三十条"},
+		"more returned than issued": {func(s *CountSheet) { s.Returned = 1511 }, CodeSheetReturned, countingRules},
 		"more issued than signed":   {func(s *CountSheet) { s.Issued = 1521 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十九条"},
 		"more signed than voters":   {func(s *CountSheet) { s.SignedIn = 2401 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十七条"},
 		"more issued than voters":   {func(s *CountSheet) { s.SignedIn, s.Issued = 0, 2401 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十七条"},
-		"more void than returned":   {func(s *CountSheet) { s.Offices[1].Void = 1451 }, CodeSheetParts, "四川省城市居民委员会选举条例第三十条"},
-		"one mark too many":         {func(s *CountSheet) { s.Offices[1].Votes[3].For = 51 }, CodeSheetMarks, "四川省城市居民委员会选举条例第三十条"},
+		"more void than returned":   {func(s *CountSheet) { s.Offices[1].Void = 1451 }, CodeSheetParts, countingRules},
+		"one mark too many":         {func(s *CountSheet) { s.Offices[1].Votes[3].For = 51 }, CodeSheetMarks, countingRules},
 		"more votes than ballots":   {func(s *CountSheet) { s.Offices[1].Votes = votes("A", 1351) }, CodeSheetVotes, "城市居民委员会组织法（2025年修订）第十九条"},
 		"for and against together":  {func(s *CountSheet) { s.Offices[0].Votes[0].Against = 591 }, CodeSheetVotes, "城市居民委员会组织法（2025年修订）第十九条"},
 		"a name twice":              {func(s *CountSheet) { s.Offices[0].Votes[1].Name = "P" }, CodeSheetNames, "城市居民委员会组织法（2025年修订）第十九条"},

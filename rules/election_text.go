@@ -46,7 +46,7 @@ func (r OfficeResult) String() string {
 }
 
 // voidText is what comes of more ballots than were given out.
-const voidText = "收回的选票多于发出的选票，投票无效，须重新投票（" + lawSichuan + "第三十条）。"
+const voidText = "收回的选票多于发出的选票，投票无效，须重新投票。"
 
 // String describes the result in Chinese, for the minutes and the notice.
 func (r ElectionResult) String() string {

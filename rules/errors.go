@@ -9,6 +9,8 @@ const (
 	CodeFigureUnknown  = "rules.unknown_figure"
 	CodeFigureFixed    = "rules.fixed_figure"
 	CodeFigureValue    = "rules.invalid_value"
+	CodeFigureConflict = "rules.conflicting_figures"
+	CodePackVersion    = "rules.other_version"
 	CodeOverrideReason = "rules.override_without_reason"
 	CodeListUnknown    = "rules.unknown_list"
 	CodeListInvalid    = "rules.invalid_list"

@@ -63,6 +63,11 @@ type Figure struct {
 	Title  string `json:"title"` // in Chinese, for screens
 	// Choices are the options of a UnitChoice figure, in Chinese. Cases store the index, so new options must be appended.
 	Choices []string `json:"choices,omitempty"`
+	// Least and Most bound what a locality may set; nil: only the unit does.
+	Least *int64 `json:"least,omitempty"`
+	Most  *int64 `json:"most,omitempty"`
+	// Informative marks a figure that is shown for reference. No procedure computes with it.
+	Informative bool `json:"informative,omitempty"`
 }
 
 // Override records a local change of a figure.
@@ -85,6 +90,8 @@ type Pack struct {
 	Figures map[string]Figure `json:"figures"`
 	// Overrides lists the local changes, in order.
 	Overrides []Override `json:"overrides,omitempty"`
+	// Local holds the provincial and district rules that apply: see District.Load.
+	Local Sources `json:"-"`
 }
 
 //go:embed data
@@ -109,12 +116,19 @@ var parsed sync.Map
 func (p Pack) clone() Pack {
 	p.Figures, p.Overrides = maps.Clone(p.Figures), slices.Clone(p.Overrides)
 	for key, f := range p.Figures {
-		if f.Choices != nil {
-			f.Choices = slices.Clone(f.Choices)
+		if f.Choices != nil || f.Least != nil || f.Most != nil {
+			f.Choices, f.Least, f.Most = slices.Clone(f.Choices), cloned(f.Least), cloned(f.Most)
 			p.Figures[key] = f
 		}
 	}
 	return p
+}
+
+func cloned(n *int64) *int64 {
+	if n == nil {
+		return nil
+	}
+	return new(*n)
 }
 
 func parseEmbedded(id string) (Pack, error) {
@@ -201,12 +215,14 @@ func (f Figure) validate() error {
 	return f.check(f.Value)
 }
 
-// check refuses a value that the unit cannot have.
-func (f Figure) check(value int64) error {
-	low, high := int64(0), int64(largestValue)
+// unitRange returns the values that the figure's unit can have. A period can be 0, which means none, only where Least says so.
+func (f Figure) unitRange() (low, high int64, known bool) {
+	high = largestValue
 	switch f.Unit {
 	case UnitHour, UnitDay, UnitWorkday, UnitMonth, UnitYear:
-		low = 1
+		if f.Least == nil || *f.Least != 0 {
+			low = 1
+		}
 	case UnitCount:
 	case UnitPercent:
 		high = 100
@@ -219,6 +235,15 @@ func (f Figure) check(value int64) error {
 	case UnitChoice:
 		high = int64(len(f.Choices)) - 1
 	default:
+		return 0, 0, false
+	}
+	return low, high, true
+}
+
+// check refuses a value that the unit cannot have.
+func (f Figure) check(value int64) error {
+	low, high, known := f.unitRange()
+	if !known {
 		return refuse(CodePackInvalid, "数值 %q 的单位 %q 无效", f.Key, f.Unit)
 	}
 	if value < low || value > high {

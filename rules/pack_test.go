@@ -37,16 +37,16 @@ func TestAdmissionFigures(t *testing.T) {
 	}{
 		"cost_borne_by_department": {1, UnitFlag, TextRead, true},
 		"legal_basis_required":     {1, UnitFlag, TextRead, true},
-		"filing_lead":              {30, UnitWorkday, ExcerptRead, false},
+		"filing_lead":              {30, UnitWorkday, Default, false},
 		"acceptance":               {3, UnitWorkday, Default, false},
 		"hearing":                  {5, UnitWorkday, Default, false},
-		"decision":                 {15, UnitWorkday, ExcerptRead, false},
+		"decision":                 {15, UnitWorkday, Default, false},
 		"publication":              {5, UnitWorkday, Default, false},
 		"progress_interval":        {1, UnitMonth, Default, false},
 		"reapplications":           {1, UnitCount, Default, false},
 		"urgent_regularisation":    {10, UnitWorkday, Default, false},
-		"temporary_period":         {0, UnitStated, ExcerptRead, false},
-		"refusal_right":            {1, UnitFlag, TextRead, false},
+		"temporary_period":         {0, UnitStated, Default, false},
+		"refusal_right":            {1, UnitFlag, Default, false},
 		"list_revision":            {1, UnitYear, Default, false},
 	}
 	require.Len(t, p.Figures, len(want))
@@ -59,7 +59,7 @@ func TestAdmissionFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
-	require.Len(t, p.Unconfirmed(), 7, "every default is shown to be confirmed locally")
+	require.Len(t, p.Unconfirmed(), 11, "every default is shown to be confirmed locally")
 	for _, f := range p.Unconfirmed() {
 		require.Equal(t, Default, f.Source.Tag)
 	}

@@ -153,7 +153,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 			return err
 		}
 		if row.Incident == nil {
-			if row.Request, err = s.settleWatched(tx, row.Request, state == ops.Confirmed); err != nil {
+			if row.Request, err = s.settleWatched(tx, row.Request, p); err != nil {
 				return err
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -93,15 +94,17 @@ func apart(tx *gorm.DB, p postRow) error {
 		procedure.Role(others[0].Role).Title(), procedure.Role(p.Role).Title())
 }
 
-// settleWatched does what was asked for about one of the three officers, if it is confirmed, and returns what is kept of the request: a
+// settleWatched does what was asked for about an officer or the rules, if it is confirmed, and returns what is kept of the request: a
 // password stays nowhere but with its account.
-func (s *Store) settleWatched(tx *gorm.DB, request string, confirmed bool) (string, error) {
+func (s *Store) settleWatched(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {
 		return "", err
 	}
 	switch {
-	case !confirmed:
+	case p.State != ops.Confirmed:
+	case w.Rules != nil:
+		err = addRuleVersion(tx, *w.Rules, p)
 	case w.Post != nil:
 		err = savePost(tx, *w.Post)
 	case w.Factor:

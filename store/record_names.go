@@ -30,12 +30,12 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return fmt.Errorf("read the filing: %w", err)
 	}
-	answers, err := earlier(tx, e.Case, procedure.TaskAnswered, before)
+	answers, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered)
 	if err != nil {
 		return err
 	}
 	if _, reads := writer.(procedure.OutcomeWriter); reads {
-		all, err := earlierOf(tx, e.Case, before, procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.ChildEnded)
+		all, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.ChildEnded)
 		if err == nil {
 			e.Note, err = writer.Names(n, corrected(filing.Form, answers), all)
 		}

@@ -181,7 +181,7 @@ func (c Case) enter(r *round, a asking) bool {
 		if name == "" {
 			name = fmt.Sprintf("%s#%d%s", r.stage.Name, r.n, a.target)
 		}
-		r.clock = c.begin(name, r.stage.Title, r.stage.Basis, *p.Deadline, p.Alarms)
+		r.clock = c.begin(name, r.stage.Title, r.stage.Under(c.filing.Sources).Basis, *p.Deadline, p.Alarms)
 		r.clock.reminds, r.clock.fixed = reminds, !a.on.IsZero()
 	}
 	c.seats(r, p, a)

@@ -137,12 +137,14 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	if c.park(w.Until, w.For, enough); c.over() && w.What == procedure.WaitChild && !enough() {
 		w.For = "不再等待" + w.For
 	}
+	w.Basis = w.Basis.Under(c.filing.Sources, nil)
 	c.emit(c.ctx, procedure.WaitClosed, procedure.SystemEngine, "", w)
 }
 
 // Expect records that the case waits for something, without blocking. Settle records that it has happened.
 func (c Case) Expect(w procedure.Waiting) {
 	if !c.over() {
+		w.Basis = w.Basis.Under(c.filing.Sources, nil)
 		c.emit(c.ctx, procedure.WaitOpened, procedure.SystemEngine, "", w)
 	}
 }
@@ -179,7 +181,7 @@ func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basi
 	}
 	least, err := span.Period(c.filing.Figures)
 	c.fail(err)
-	n.Least, n.Basis = &least, basis
+	n.Least, n.Basis = &least, basis.Under(c.filing.Sources, &span)
 	c.Post(n)
 }
 

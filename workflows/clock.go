@@ -109,7 +109,7 @@ func (c Case) startFrom(anchor time.Time, name, title string, span procedure.Spa
 	if !ok {
 		return nil
 	}
-	return c.begin(name, title, basis, *p.Deadline, p.Alarms)
+	return c.begin(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
 }
 
 // Pause pauses a named clock for a ground; wait says on whom the case waits.

@@ -66,7 +66,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	return c.carryOut()
 }
 
-var window = procedure.Basis{Text: "本平台设定：表决期 30 日；本地另有规定的，从其规定", Tag: "D"}
+var window = procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
 
 type consentCase struct {
 	Case

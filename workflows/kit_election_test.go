@@ -88,7 +88,7 @@ func (f *fakeCount) RecountBallot(context.Context, string, int) error {
 func electionForm(change func(*election.Form)) json.RawMessage {
 	f := election.Form{Community: "0201", Term: 7, Day: date("2026-11-22"), Chooser: election.Representatives}
 	change(&f)
-	facts, err := f.Facts(calendar.Official(), "潮声社区", "望潮街道")
+	facts, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 	if err != nil {
 		panic(err)
 	}

@@ -74,7 +74,7 @@ func byElectionFacts(change func(*byelection.Form)) json.RawMessage {
 	var f byelection.Form
 	f.Community, f.Partial, f.Enrolled = "0201", true, true
 	change(&f)
-	facts, err := f.Facts(calendar.Official(), "潮声社区", "望潮街道办事处")
+	facts, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	if err != nil {
 		panic(err)
 	}

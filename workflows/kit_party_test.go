@@ -11,7 +11,7 @@ import (
 func partyFacts(change func(*party.Form)) json.RawMessage {
 	f := party.Form{Term: 5, Day: date("2026-11-10"), Seats: 5}
 	change(&f)
-	facts, err := f.Facts("槐荫社区", "0101")
+	facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 	if err != nil {
 		panic(err)
 	}

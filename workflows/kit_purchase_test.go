@@ -16,7 +16,7 @@ func homeCare() purchase.Form {
 }
 
 func purchaseFacts(f purchase.Form) json.RawMessage {
-	facts, err := f.Facts("梧桐里街道")
+	facts, err := f.Facts(rules.District{}, "梧桐里街道")
 	if err != nil {
 		panic(err)
 	}

@@ -94,7 +94,7 @@ func (c Case) window(v voting) (*clock, time.Time) {
 	}
 	now := c.now(c.ctx)
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
-		return c.begin(procedure.VotingClock, "表决期", v.basis, *v.dates.Voting, nil), v.dates.Notice.Due
+		return c.begin(procedure.VotingClock, "表决期", v.basis.Under(c.filing.Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
 	}
 	k := c.Start(procedure.VotingClock, "表决期", v.span, v.basis)
 	if k != nil && v.dates != nil {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"slices"
 
@@ -119,7 +118,8 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 		return nil, procedure.Filer{}, err
 	}
 	who := starters[0]
-	return FilingIntake{intake, p}, procedure.Filer{Actor: who.Actor(), District: who.District}, nil
+	filer, err := s.FilerIn(ctx, who.District, who.Actor())
+	return FilingIntake{intake, p}, filer, err
 }
 
 // IsBlocking reports whether a finding prevents filing.
@@ -156,12 +156,8 @@ func blockedFiling(c procedure.Check) error {
 // Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day.
 func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, error) {
 	events, err := s.Reader.Events(ctx, number, 0, 1)
-	if err != nil || len(events) == 0 {
+	if err != nil {
 		return procedure.Filing{}, err
 	}
-	var p procedure.Started
-	if err := json.Unmarshal(events[0].Data, &p); err != nil {
-		return procedure.Filing{}, fmt.Errorf("the filing of %s: %w", number, err)
-	}
-	return p.Filing, nil
+	return procedure.FilingOf(events)
 }

@@ -146,7 +146,7 @@ func (m Loaded) applicant(t record.Task) procedure.Filer {
 	stage, _ := m.proc.Stage(t.Stage)
 	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
 	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
-	return procedure.Filer{Actor: by, District: m.Case.District, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage}
+	return procedure.Filer{Actor: by, District: m.Case.District, Rules: m.filed, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage}
 }
 
 // amending reads the application that comes with an answer. An answer without one leaves it as it is.

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules"
 )
 
 // Service reads cases and acts on them. The principal comes with the context: see access.NewContext.
@@ -57,6 +58,8 @@ type Reader interface {
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
+	// DistrictRules returns the rules in force in a district.
+	DistrictRules(ctx context.Context, district string) (rules.District, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	// Family returns the linked cases that are within the scope, or nil if there are none.

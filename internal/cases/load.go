@@ -54,8 +54,9 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 // Loaded is a case with the data from which its actions are computed. It is pure data, with no reader and no clock.
 type Loaded struct {
 	who       *access.Principal
-	now       time.Time // case time
-	proc      procedure.Procedure
+	now       time.Time           // case time
+	proc      procedure.Procedure // under the rules of filed
+	filed     procedure.Filing    // zero for a procedure that is defined as data
 	Case      record.Case
 	Tasks     []record.Task
 	stages    []record.Stage
@@ -84,6 +85,9 @@ func (m Loaded) withSnapshot() Loaded {
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
 	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages}
 	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
+		return m, err
+	}
+	if m, err = s.pinned(ctx, m); err != nil {
 		return m, err
 	}
 	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number)

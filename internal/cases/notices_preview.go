@@ -108,7 +108,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	return previews, nil
 }
 
-// wouldBeRecorded is what the record will hold when the notices of an answer are written: the earlier answers, this one with its opinion, and
+// wouldBeRecorded is what the record will hold when the notices of an answer are written: the filing, the earlier answers, this one with its opinion, and
 // the last count with its names.
 func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
@@ -116,7 +116,9 @@ func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t 
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err
 	}
-	before = append(slices.DeleteFunc(before, func(e procedure.Event) bool { return e.Type != procedure.TaskAnswered }), answered)
+	before = append(slices.DeleteFunc(before, func(e procedure.Event) bool {
+		return e.Type != procedure.TaskAnswered && e.Type != procedure.CaseStarted
+	}), answered)
 	lastCount := s.extension(p).LastCount
 	if lastCount == nil {
 		return before, nil, nil

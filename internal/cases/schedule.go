@@ -70,7 +70,7 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 			out.Plan, err = planner.PlanFrom(cal, out.Form, events, other, today)
 		}
 	case procedure.DayPlanner:
-		out.Plan, err = planner.PlanDays(cal, out.Form, out.Filed.Figures, out.Done, other, today)
+		out.Plan, err = planner.PlanDays(cal, out.Form, out.Filed, out.Done, other, today)
 	}
 	out.Line = marks(out.Plan, out.Done, today)
 	return out, err

@@ -45,6 +45,9 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		m := s.taskOnly(who, t)
 		if by := filers[t.Case]; t.Unfinished() && m.mine(t) {
 			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
+			if m, err = s.pinned(ctx, m); err != nil {
+				return nil, err
+			}
 			if m.parties, err = s.parties(ctx, m.proc, t.Case); err != nil {
 				return nil, err
 			}

@@ -1,6 +1,7 @@
 package ops
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -67,7 +68,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 			by = "超期 " + overdue.String()
 		}
 		found = append(found, Finding{
-			Cause: t.ID, Since: *t.Due, Court: court, Unit: t.Holder.Unit, Basis: stage.Basis,
+			Cause: t.ID, Since: *t.Due, Court: court, Unit: t.Holder.Unit, Basis: cmp.Or(t.Basis, stage.Basis),
 			Sentence: say(procedure.ToneRed, "", court, fmt.Sprintf("%s未办「%s」（应于%s前），最近一次查看：%s。", by, t.Title, lastDay(*t.Due).Seen(now), looked)),
 			Facts:    map[string]string{"task": t.ID, "stage": t.Stage}, Cases: []Affected{{Number: t.Case, Title: t.CaseTitle, Task: t.ID}},
 		})

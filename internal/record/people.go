@@ -20,13 +20,14 @@ type Post struct {
 	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`
 }
 
-// Watched is an administrator's change to a post or account of a separated role (procedure.Separated), pending a
-// second person's approval.
+// Watched is an administrator's change to a post or account of a separated role (procedure.Separated), or to a district's rules,
+// pending a second person's approval.
 type Watched struct {
-	Post     *Post  `json:"post,omitempty"`     // to be given
-	User     string `json:"user,omitempty"`     // whose account it is about otherwise
-	Password string `json:"password,omitempty"` // the hash of a new password
-	Factor   bool   `json:"factor,omitempty"`   // the second factor is taken away
+	Post     *Post        `json:"post,omitempty"`     // to be given
+	User     string       `json:"user,omitempty"`     // whose account it is about otherwise
+	Password string       `json:"password,omitempty"` // the hash of a new password
+	Factor   bool         `json:"factor,omitempty"`   // the second factor is taken away
+	Rules    *RuleVersion `json:"rules,omitempty"`    // to be put in force
 }
 
 // Subject returns the login of the affected user.

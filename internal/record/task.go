@@ -76,6 +76,9 @@ type Task struct {
 	VacatedAt  *time.Time         `json:"vacated_at,omitempty"`  // when it became unmanned, if that was after it opened
 	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
 	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is his own then
+
+	// Basis is set where a local rule replaces the legal basis of the stage.
+	Basis procedure.Basis `json:"basis,omitzero"`
 }
 
 // Post returns the post to which the stage assigned the task, whoever holds the task now.

@@ -78,7 +78,7 @@ var (
 		Silence: procedure.Noted, Options: opinions}
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
 	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", Recall: true,
-		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D"},
+		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All,
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 5, EscalateTo: government,
 		Options: []procedure.Option{
@@ -88,7 +88,7 @@ var (
 			back,
 		}}
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D"},
+		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 3, EscalateTo: government,
 		Options: []procedure.Option{
@@ -113,7 +113,7 @@ var (
 			{Answer: procedure.Missing, Label: "费未到，不接收", Said: "费未到", Effect: procedure.Forward, Danger: true, Then: []string{"funding"}},
 		}}
 	Progress = procedure.Stage{Name: "progress", Title: "执行进展", Segment: "执行", Does: "报送本期进展", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：每月报送进展", Tag: "D"}, Seat: community, RemindDays: 3,
+		Basis: procedure.Basis{Text: "本平台设定：每月报送进展", Tag: "D", Figure: ProgressInterval}, Seat: community, RemindDays: 3,
 		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}, Silence: procedure.Noted,
 		Undated: "到期日为本期最后一日",
 		Options: []procedure.Option{{Answer: procedure.Report, Label: "报送本期进展", Effect: procedure.Forward, Opinion: true}}}

@@ -16,6 +16,7 @@ type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
 	Figures     map[string]int64
+	Sources     rules.Sources
 	Items       []rules.Item // the three lists in force
 	NoList      bool         // the district has none yet
 	Running     []Running    // what others, and this department, have applied for
@@ -103,14 +104,14 @@ func (k *checker) dates(f Form, c Context) {
 		if strings.TrimSpace(f.Declaration) == "" {
 			k.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
 		}
-		k.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效", c.Figures[Regularisation])
+		k.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s", c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
 	lead := int(c.Figures[FilingLead])
 	earliest, provisional := c.earliest()
 	switch {
 	case f.Start.Before(earliest):
-		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始", lead, earliest.Long())
+		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s", lead, earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
 		k.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
@@ -204,7 +205,7 @@ func (k *checker) earlier(f Form, c Context) {
 	case e.State != procedure.Rejected:
 		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
-		k.Block("admission.reapplies_again", "reapplies", "未通过的事项只能再申请 %d 次，办件 %s 已再次申请过", c.Figures[Reapplications], f.Reapplies)
+		k.Block("admission.reapplies_again", "reapplies", "未通过的事项只能再申请 %d 次，办件 %s 已再次申请过%s", c.Figures[Reapplications], f.Reapplies, c.Sources.Note(Reapplications))
 	case strings.TrimSpace(f.NewFacts) == "":
 		k.Block("admission.new_facts", "new_facts", "再次申请须写明新的事实")
 	}

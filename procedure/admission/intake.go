@@ -39,11 +39,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	pack, cal, err := procedure.Law(ctx, i, PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: procedure.Figures(pack), Filed: filedOn(who)}
+	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: procedure.Figures(pack), Sources: pack.Local, Filed: filedOn(who)}
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return procedure.Check{}, err
@@ -76,7 +76,7 @@ func withMissingFunds(found []procedure.Finding, raw []byte) []procedure.Finding
 
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Communities: chosen}
+	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
 	accepted, err := t.Stage(ctx, FormalReview, now)
 	if err != nil {
 		return nil, err

@@ -171,7 +171,7 @@ func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "改造事项表决",
 		Summary:  "业主、居民（户）对改造事项的表决：清册、公告、三种渠道投票、计票、询异、公布，通过后才能启动；居民表决先协商，实施后评议。",
-		Duration: "清册公示和会议通知各不少于 15 日，表决期默认 30 日；居民表决的结果居务公开不少于 15 日",
+		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
 		Prepare:  []string{"业主或居民（户）清册（可下载模板）", "改造方案、预算和费用分摊", "提议书（业主联名的，附签名并备齐联名和全体的人数、面积）", "协商记录（居民表决）"},
 		Decides:  []string{"社区党组织、居委会提出意见", "业主或居民表决", "居务监督委员会监票", "居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）"},
 		Voters:   "业主或居民",
@@ -185,11 +185,11 @@ func Procedure() procedure.Procedure {
 			Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
 		Displays: []procedure.Display{
 			{What: PaperRoll, Title: "清册公示", Before: []string{Scheme.Name},
-				Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理", Tag: "T"}},
+				Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理", Tag: "T", Figure: RollPublication}},
 			{What: PaperVote, Title: "表决公告", Before: []string{procedure.VotingClock, Certify.Name},
 				Basis: procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: "T"}},
 			{What: PaperResult, Title: "表决结果公告", Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
-				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D"}},
+				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D", Figure: ResultDisplay}},
 		},
 		Segments: []string{"提议", "清册", "公告", "表决", "结果", "实施"},
 		Elsewhere: []string{

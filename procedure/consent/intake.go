@@ -7,7 +7,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
-	"gongzhi/rules"
 )
 
 // reads is the read access needed to validate a vote before it begins.
@@ -34,7 +33,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	pack, cal, err := procedure.Law(ctx, i, PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -45,7 +44,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
 	check := procedure.Check{Findings: Check(form, against)}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = plan(ctx, t, form, now)
 	return check, err
 }
@@ -110,7 +109,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	pack, err := rules.Load(PackID)
+	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

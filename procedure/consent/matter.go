@@ -37,7 +37,7 @@ var ofResidents = map[string]procedure.Basis{
 	Advice.Name:         {Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日", Tag: "D"},
 	Roll.Name:           {Text: "本平台设定：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},
 	RollObjections.Name: {Text: "本平台设定：有异议的，表决前复核并答复，比照业主清册", Tag: "D"},
-	Scheme.Name:         {Text: "本平台设定：居民表决前公示方案 7 日", Tag: "D"},
+	Scheme.Name:         {Text: "本平台设定：居民表决前公示方案 7 日", Tag: "D", Figure: SchemePublicity},
 	opinions:            {Text: "本平台设定：初步结果征求意见 7 日，比照业主表决", Tag: "D"},
 	Settle.Name:         {Text: "本平台设定：征求意见期满后 3 日内公布，比照业主表决", Tag: "D"},
 	Works.Name:          disclosure,

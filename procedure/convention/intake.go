@@ -58,11 +58,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 
 // plan is the timetable of a revision that is filed now, if everybody uses their full period.
 func (i intake) plan(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	pack, cal, err := procedure.Law(ctx, i, PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Communities: []string{who.Actor.Unit}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
 	at := now
 	stage := func(s procedure.Stage) {
 		if err == nil {

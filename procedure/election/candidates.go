@@ -21,7 +21,8 @@ func orNominate(options []procedure.Option, label string) []procedure.Option {
 // The stages of a further nomination: too few are left of those who were vetted (四川 art. 23).
 var (
 	Renomination = procedure.Stage{Name: "renomination", Title: "补充提名", Segment: "候选人", Does: "登记补充提名的人", Undated: "须在投票以前办完",
-		Basis: Like("第二十三条"), Seat: organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
+		Basis: procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
+		Seat:  organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
 	Revetting = procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
 		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: candidatesRecuse, Options: []procedure.Option{
@@ -66,7 +67,7 @@ func (k *checker) unchanged(p, vetted Person, remedy string) {
 // withoutDuty refuses a new candidate who has been published as staff or as an agent.
 func (k *checker) withoutDuty(p Person, remedy string) {
 	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.is(s.Name, s.No) }) {
-		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s第二十六条）。%s", p.Name, LikeSichuan, remedy)
+		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
 	}
 	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.is(o.Agent, o.AgentNo) }) {
 		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, lawCommittee, remedy)
@@ -117,8 +118,8 @@ func (k *checker) enoughCandidates(h history) []rules.Contest {
 	next := h.last.next(list)
 	for _, c := range next {
 		if c.Short() {
-			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s第二十三条）；不补充的，选民可以另选他人",
-				c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
+			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
+				c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
 		}
 	}
 	return next

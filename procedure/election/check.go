@@ -87,6 +87,9 @@ func (k *planner) remedy() string {
 
 func (k *planner) disorder(r row, s Step) {
 	next := k.step(r.next)
+	if r.provision != "" {
+		r.order = k.pack.Local.Cite(r.provision)
+	}
 	switch {
 	case r.order != "":
 		k.block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.said(next.Day), r.order)

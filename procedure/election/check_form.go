@@ -14,6 +14,7 @@ import (
 type checker struct {
 	form    Form
 	figures map[string]int64
+	sources rules.Sources
 	today   calendar.Date
 	procedure.Findings
 	// nominating tells that the announced window for nominations is still open.
@@ -64,7 +65,7 @@ func (k *checker) names(field, what string, list []string, least, most int64) {
 		}
 	}
 	if n := int64(len(list)); n < least || n > most {
-		k.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人", what, n, least, most)
+		k.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人%s", what, n, least, most, k.sources.Note(field+"_least", field+"_most"))
 	}
 }
 
@@ -160,7 +161,7 @@ func (k *checker) distinct() {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			k.Block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s第十九条、第二十条）。是两位同名选民的，请各自填写名单编号", p.Name, LikeSichuan)
+			k.Block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
 		}
 	}
 }
@@ -179,6 +180,9 @@ func (k *checker) faults(allowed margin) {
 	for _, f := range e.Faults() {
 		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
+		if key := marginFigure(f.Office); tooFew && slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
+			f.Text += "（" + k.sources.Cite(key) + "）" // too many
+		}
 		switch {
 		case twice, tooFew && allowed == anyFewer:
 		case tooFew && k.nominating && len(k.form.People) > 0:
@@ -207,7 +211,7 @@ func (k *checker) place() {
 	}
 	for _, s := range k.form.Staff {
 		if k.form.stands(s.Name, s.No) {
-			k.Block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s第二十六条）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, LikeSichuan)
+			k.Block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
@@ -242,7 +246,7 @@ func (k *checker) proxies() {
 	}
 	for _, p := range k.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			k.Block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, LikeSichuan)
+			k.Block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
 		}
 	}
 }
@@ -258,10 +262,10 @@ func (k *checker) next() {
 	case k.form.Next.Before(k.today):
 		k.Block("election.next", "next", "再次投票的日期不能早于今天")
 	case k.figures["postponement"] > 0 && k.form.Next.After(limit):
-		k.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s第十七条、第三十五条）：请尽早安排，不能晚于%s",
-			last.Seen(k.today.Start()), LikeSichuan, limit.Seen(k.today.Start()))
+		k.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
+			last.Seen(k.today.Start()), k.sources.Cite("second_ballot"), limit.Seen(k.today.Start()))
 	case k.form.Next.After(last):
-		k.Warn("election.next", "next", "另行选举最迟%s（%s第三十五条）", last.Seen(k.today.Start()), LikeSichuan)
+		k.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(k.today.Start()), k.sources.Cite("second_ballot"))
 	}
 }
 

@@ -95,18 +95,21 @@ var (
 		}}
 	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: planned,
 		Excludes: candidatesRecuse,
-		Basis:    Like("第二十一条"), Seat: organisers, EscalateTo: street,
+		Basis:    procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
 	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，留下得票多的", Undated: planned,
 		Writes: []string{"people"}, Excludes: candidatesRecuse,
-		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: submit("登记预选结果")}
+		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street, Corrects: true,
+		Options: submit("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: planned,
 		Writes: []string{"people", "voters", "roll_note", "representatives", "women"}, Excludes: candidatesRecuse,
-		Basis: Like("第二十二条"), Seat: organisers, EscalateTo: street, Corrects: true, Options: orNominate(submit("公布正式候选人"), "补充提名")}
+		Basis: procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street, Corrects: true,
+		Options: orNominate(submit("公布正式候选人"), "补充提名")}
 
 	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: planned,
 		Excludes: candidatesRecuse,
-		Basis:    Like("第二十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"hours", "stations", "staff"}, Options: submit("公布投票时间和地点")}
+		Basis:    procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
+		Seat:     organisers, EscalateTo: street, Corrects: true, Asks: []string{"hours", "stations", "staff"}, Options: submit("公布投票时间和地点")}
 	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: planned,
 		Excludes: candidatesRecuse,
 		Basis:    law(lawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"proxies"}, Options: submit("公布委托投票名单")}
@@ -127,7 +130,7 @@ var (
 		}}
 	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期", Undated: "另行选举最迟在选举日后 10 日",
 		Excludes: candidatesRecuse,
-		Basis:    Like("第三十五条"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"},
+		Basis:    procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"},
 		Options: orNominate(submit("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		Writes: []string{"day"}, Excludes: candidatesRecuse,
@@ -135,7 +138,7 @@ var (
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
 		Excludes: candidatesRecuse,
-		Basis:    Like("第三十三条、第三十七条"), Seat: street, Options: []procedure.Option{
+		Basis:    procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
 		}}
@@ -150,7 +153,8 @@ var (
 		Excludes: candidatesRecuse,
 		Basis:    law(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submit("已移交，移交清单随附")}
 	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布名单", Undated: planned,
-		Basis: Like("第三十八条"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"}, Options: submit("公布名单")}
+		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
+		Seat:  Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"}, Options: submit("公布名单")}
 )
 
 // Procedure returns the procedure's definition for the catalogue.

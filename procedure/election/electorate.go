@@ -165,8 +165,9 @@ func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchis
 
 // Franchise returns the eligibility rules for the roll of an election or a by-election.
 func (f Form) Franchise(figures map[string]int64) (electing.Franchise, error) {
-	pack, err := rules.Load(PackID)
-	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Months: pack.WithValues(figures).Values()["worker_months"], Partial: f.Partial}
+	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
+	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial,
+		Months: pack.Figures["worker_months"].Value, Residence: pack.Figures[electing.ResidenceFigure].Value}
 	for _, p := range f.Proxies {
 		of.Proxies = append(of.Proxies, electing.Proxy(p))
 	}

@@ -236,10 +236,7 @@ func (f Form) contests() []rules.Contest {
 // crowded reports whether there are more nominees for an office than may stand: a pre-selection is needed.
 func (f Form) crowded(figures map[string]int64) bool {
 	return slices.ContainsFunc(f.contests(), func(c rules.Contest) bool {
-		margin := figures["margin_members"]
-		if c.Office != rules.Member {
-			margin = figures["margin_head"]
-		}
+		margin := figures[marginFigure(c.Office)]
 		return int64(len(c.Candidates)) > c.Seats+margin
 	})
 }
@@ -286,6 +283,9 @@ type Facts struct {
 	Writers         int               `json:"writers,omitempty"`
 	Mobile          int               `json:"mobile,omitempty"` // boxes
 	Partial         bool              `json:"partial,omitempty"`
+
+	// Residence is how many months residents without local hukou must have lived in the community; 0: no minimum.
+	Residence int64 `json:"residence,omitempty"`
 }
 
 // title is the name of the case.
@@ -311,4 +311,12 @@ func (f Form) stepping() []string {
 func (f Form) successors() []string {
 	free := slices.DeleteFunc(slices.Clone(f.Reserves), func(name string) bool { return f.stands(name, "") })
 	return free[:min(len(free), len(f.stepping()))]
+}
+
+// marginFigure returns the key of the figure that says how many more candidates than seats an office may have (差额).
+func marginFigure(o rules.Office) string {
+	if o == rules.Chair || o == rules.ViceChair {
+		return "margin_head"
+	}
+	return "margin_members"
 }

@@ -29,8 +29,9 @@ type history struct {
 	// nominating is the stage that last asked for a further nomination.
 	nominating string
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
-	last   *counted
-	voting bool
+	last      *counted
+	voting    bool
+	countedOn calendar.Date // of the latest count
 	// decided tells that a ballot was valid: whatever follows is about the seats that it left open.
 	decided bool
 }
@@ -124,7 +125,7 @@ func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history,
 		case procedure.BallotCounted:
 			var c procedure.Counted
 			err = json.Unmarshal(e.Data, &c)
-			h.voting, h.decided = true, h.decided || c.State == rules.ElectionValid
+			h.voting, h.decided, h.countedOn = true, h.decided || c.State == rules.ElectionValid, calendar.DateOf(e.At)
 		}
 		if err != nil {
 			return h, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)
@@ -140,7 +141,7 @@ func (h *history) started(e procedure.Event) error {
 		return err
 	}
 	if figures := started.Filing.Figures; len(figures) > 0 {
-		h.figures, h.progress.pack = figures, h.progress.pack.WithValues(figures)
+		h.figures, h.progress.pack = figures, h.progress.pack.WithValues(figures).WithSources(started.Filing.Sources)
 	}
 	if !h.progress.draft.Partial {
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(e.At)

@@ -51,7 +51,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" {
 		return form.Review(ctx, i, who, now)
 	}
-	pack, cal, err := procedure.Law(ctx, i, PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -190,7 +190,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts, err := form.Facts(cal, names[0], names[1])
+	facts, err := form.Facts(who, cal, names[0], names[1])
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -203,8 +203,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 }
 
 // Facts returns what the workflow decides on.
-func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, error) {
-	pack, err := rules.Load(PackID)
+func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
+	pack, err := r.Load(PackID)
 	if err != nil {
 		return Facts{}, err
 	}
@@ -217,7 +217,7 @@ func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, er
 		Day: f.Day, Days: daysOf(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
 		Crowded: f.crowded(pack.Values()), Next: f.Next, Replace: len(f.stepping()), Nominated: len(f.People), Delegates: f.Delegates,
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.with(WriterFor)), Staff: len(f.Staff) - len(f.with(WriterFor)),
-		Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
+		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {
@@ -243,8 +243,8 @@ func (intake) Renews(raw []byte) (string, error) {
 }
 
 // TermRules implements electing.Renewer.
-func (intake) TermRules() (electing.TermRules, error) {
-	pack, err := rules.Load(PackID)
+func (intake) TermRules(r procedure.Rules) (electing.TermRules, error) {
+	pack, err := r.Load(PackID)
 	if err != nil {
 		return electing.TermRules{}, err
 	}

@@ -45,7 +45,7 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segmen
 
 // MoveNext is the amendment that moves the announced day of another ballot.
 var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", Segment: "投票", Does: "写明理由，另定再次投票的日期并公布", Undated: "需要改期才办理，到投票日为止",
-	Basis: procedure.Basis{Text: "本平台设定：再次投票改期须公告，期限不变（" + LikeSichuan + "第三十五条）", Tag: string(rules.Default)},
+	Basis: procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
 	Seat:  organisers, EscalateTo: street, Corrects: true, Optional: true, Binding: true, Writes: []string{"next"}, Excludes: candidatesRecuse,
 	Options: procedure.AmendmentOptions("写明理由，公布新的日期"),
 	Amends: &procedure.Amendment{During: []string{WaitNextBallot},
@@ -71,7 +71,7 @@ func (k *checker) anotherDay(h history, stage string) error {
 		return k.refuseDay(h, stage, tooSoon)
 	}
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
-		k.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s第十七条）", k.figures["postponement"], LikeSichuan)
+		k.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）", k.figures["postponement"], k.sources.Cite("postponement"))
 	} else if k.form.Day.Before(p.draft.RollFor) {
 		k.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
 	}
@@ -127,4 +127,28 @@ func (f Facts) Due(stage string) calendar.Date {
 		return f.Days[nominations.to]
 	}
 	return f.Days[stage]
+}
+
+// newElection holds the day of a repeated election to the local limit, if there is one: that of a new election day after too few have
+// voted, and that of a vote which replaces a void one. A later day is only warned of once no day within the limit is possible.
+func (k *checker) newElection(h history, stage string) {
+	days := k.figures["new_election"]
+	field, day := "day", k.form.Day
+	switch {
+	case days == 0 || h.last == nil:
+		return
+	case (stage == Arrange.Name || stage == MoveNext.Name) && h.last.Result.Next == rules.NextRevote:
+		field, day = "next", k.form.Next
+	case stage != NewDay.Name && stage != MoveDay.Name:
+		return
+	}
+	last := h.countedOn.AddDays(int(days))
+	if !day.After(last) {
+		return
+	}
+	report := k.Warn
+	if _, tooSoon, err := k.tryDay(h, stage, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
+		report = k.Block
+	}
+	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), k.sources.Cite("new_election"))
 }

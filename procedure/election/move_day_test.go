@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // stubRecords is a case with some events and no imported roll.
@@ -39,7 +40,7 @@ func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 	} {
 		figures := pack(t).Values()
 		figures[DeciderFigure] = tc.decider
-		facts, err := f.Facts(calendar.Official(), "潮声社区", "望潮街道")
+		facts, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 		require.NoError(t, err)
 		who := procedure.Filer{Case: "XW-XJ-2026-001", Stage: tc.stage}
 		facts, err = f.Replan(t.Context(), stubRecords{events: record(t, f, figures)}, who, day(t, "2026-09-24").Start(), facts)

@@ -46,13 +46,17 @@ func (f Facts) fill(text, result string) procedure.Posted {
 	if f.OnRoll > 0 {
 		corrected = fmt.Sprintf("，更正后共 %d 人，按居民小组重新张贴", f.OnRoll)
 	}
+	residence := "经常在本社区居住"
+	if f.Residence > 0 {
+		residence = fmt.Sprintf("在本社区居住 %d 个月以上", f.Residence)
+	}
 	values := map[string]string{
 		"社区": f.Name, "届": number(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(), "推选日": day(Committee.Name),
 		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
 		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
 		"主任": number(f.Chairs), "副主任": number(f.Vices), "委员": number(f.Members), "选民": number(f.Voters),
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": number(f.Delegates),
-		"代表人数": delegates(f.Chosen, f.Women), "流动票箱": number(int64(f.Mobile)),
+		"代表人数": delegates(f.Chosen, f.Women), "流动票箱": number(int64(f.Mobile)), "居住条件": residence,
 	}
 	text = strings.ReplaceAll(text, "{更正后}", corrected) // a clause that may be absent
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })

@@ -24,7 +24,7 @@ func day(t testing.TB, s string) calendar.Date {
 
 func pack(t testing.TB) rules.Pack {
 	t.Helper()
-	p, err := rules.Load(PackID)
+	p, err := rules.District{Province: "四川"}.Load(PackID)
 	require.NoError(t, err)
 	return p
 }
@@ -174,7 +174,7 @@ func TestPostponed(t *testing.T) {
 	old, _ := later.Step(rollStep)
 	require.Equal(t, "2026-10-28", old.Day.String(), "what was published stays")
 	require.Equal(t, []string{"warn election.roll_again roll_again"}, found(later))
-	require.Contains(t, later.Findings[0].Message, "超过 30 日，选民名单须重新核实并公布（本平台设定，参照四川省城市居民委员会选举条例第十七条）")
+	require.Contains(t, later.Findings[0].Message, "超过 30 日，选民名单须重新核实并公布（四川省城市居民委员会选举条例第十七条）")
 
 	moves := p.Moves(later)
 	require.Contains(t, moves, procedure.DayMove{Key: RollAgain, Title: "重新核实并公布选民名单", To: roll.Day})

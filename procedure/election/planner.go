@@ -2,7 +2,6 @@ package election
 
 import (
 	"fmt"
-	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -30,15 +29,7 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 	if err != nil && k.err == nil {
 		k.err = fmt.Errorf("plan of an election: %w", err)
 	}
-	return int(f.Value), basisOf(f.Source)
-}
-
-// basisOf says where a figure comes from: an article of another province does not bind here.
-func basisOf(s rules.Source) procedure.Basis {
-	if s.Tag != rules.Default && strings.HasPrefix(s.Article, lawSichuan) {
-		return Like(strings.TrimPrefix(s.Article, lawSichuan))
-	}
-	return procedure.BasisOf(s)
+	return int(f.Value), procedure.BasisOf(f.Source)
 }
 
 func (k *planner) step(key string) *Step { return &k.steps[k.at[key]] }

@@ -16,7 +16,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	k := checker{form: f, figures: h.progress.pack.Values(), today: calendar.DateOf(now), vetted: h.vetted}
+	k := checker{form: f, figures: h.progress.pack.Values(), sources: h.progress.pack.Local, today: calendar.DateOf(now), vetted: h.vetted}
 	proposed, err := k.onRoll(ctx, r, who, h)
 	if err != nil {
 		return procedure.Check{}, err
@@ -39,6 +39,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	case Leaders.Name:
 		k.independent(h)
 	}
+	k.newElection(h, who.Stage)
 	switch {
 	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
 		err = k.anotherDay(h, who.Stage)

@@ -17,7 +17,7 @@ func facts(t *testing.T, change func(*Form)) Facts {
 	f := Form{Community: "0201", Term: 7, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Chooser: Representatives,
 		Mode: rules.AllVoters, Chairs: 1, Vices: 1, Members: 3, Voters: 2400}
 	change(&f)
-	all, err := f.Facts(calendar.Official(), "潮声社区", "望潮街道")
+	all, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 	require.NoError(t, err)
 	return all
 }

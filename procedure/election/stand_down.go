@@ -106,7 +106,7 @@ func (k *checker) shortage(h history) {
 				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
 			continue
 		}
-		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s第二十三条）",
-			c.Office.Label(), c.Seats, len(c.Candidates), LikeSichuan)
+		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）",
+			c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
 	}
 }

@@ -1,11 +1,6 @@
 package election
 
-import (
-	"slices"
-
-	"gongzhi/procedure"
-	"gongzhi/rules"
-)
+import "slices"
 
 // The keys of steps that other code refers to.
 const (
@@ -32,10 +27,11 @@ type row struct {
 	usual bool
 	// through makes the step the first day of a window that ends with another one.
 	through string
-	// next is the step that must come later, or not earlier where same is set. order is the law that says so; without it, it is only sense.
-	next  string
-	same  bool
-	order string
+	// next is the step that must come later, or not earlier where same is set. order is the national law that says so, and provision the
+	// key of a rule that the platform or the province sets. Without either, another order is only a warning.
+	next             string
+	same             bool
+	order, provision string
 	// after and within make the step the last day of a period that begins with another step. fixed: it does not move over days off.
 	after, within string
 	fixed         bool
@@ -46,27 +42,30 @@ type row struct {
 // free reports whether people choose the day: nobody chooses when a right ends.
 func (r row) free() bool { return r.key != Vote && r.key != "objection" && r.key != "decision" }
 
-const (
-	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	lawSichuan   = "四川省城市居民委员会选举条例"
-	// LikeSichuan cites Sichuan's regulation as a model: it binds only in that province, and is followed here where national law is silent.
-	LikeSichuan = "本平台设定，参照" + lawSichuan
-)
+const lawCommittee = "城市居民委员会组织法（2025年修订）"
 
-// Like returns the basis of a rule modelled on an article of that regulation.
-func Like(article string) procedure.Basis {
-	return procedure.Basis{Text: LikeSichuan + article, Tag: string(rules.Default)}
-}
+// The keys of rules without a number that a province may have written into law: see rules.Sources.
+const (
+	provisionAudit        = "audit"
+	provisionMethod       = "method"
+	provisionOneOffice    = "one_office"
+	provisionPreselection = "preselection"
+	provisionRenomination = "renomination"
+	provisionStaff        = "staff"
+	provisionCertificates = "certificates"
+	// ProvisionVoid voids a vote with more ballots returned than issued.
+	ProvisionVoid = "void"
+)
 
 // rows lists the steps in the order in which people go through them. again adds the second publication of the roll.
 func rows(again bool) []row {
 	roll := rollStep
 	all := []row{
 		{key: "programme", title: "部署选举，印发工作方案", act: true, plan: "plan_programme", next: "meeting_notice"},
-		{key: "audit", title: "公布离任审计结果", act: true, plan: "plan_audit", next: "committee", order: LikeSichuan + "第十一条"},
+		{key: "audit", title: "公布离任审计结果", act: true, plan: "plan_audit", next: "committee", provision: provisionAudit},
 		{key: "meeting_notice", title: "通知居民会议（由居民会议推选选举委员会的）", act: true, limit: "meeting_notice", of: "committee", usual: true},
 		{key: "committee", title: "推选居民选举委员会", act: true, plan: "plan_committee", next: "method"},
-		{key: "method", title: "通过选举办法", act: true, plan: "plan_method", next: "registration_from", order: LikeSichuan + "第十三条"},
+		{key: "method", title: "通过选举办法", act: true, plan: "plan_method", next: "registration_from", provision: provisionMethod},
 		{key: "registration_from", title: "选民登记第一天", plan: "plan_registration_from", through: "registration_to", next: "registration_to", same: true},
 		{key: "registration_to", title: "选民登记最后一天", plan: "plan_registration_to", next: rollStep},
 		{key: rollStep, title: "公布选民名单", act: true, plan: "plan_roll", limit: "roll_notice", next: "nomination_from"},
@@ -82,7 +81,7 @@ func rows(again bool) []row {
 		row{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
 		row{key: "vetting", title: "资格审查结束", act: true, plan: "plan_vetting", next: "nominees", same: true},
 		row{key: "nominees", title: "公布被提名人名单", act: true, plan: "plan_nominees", limit: "nominees_notice", next: "preselection"},
-		row{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", order: LikeSichuan + "第二十二条"},
+		row{key: "preselection", title: "预选（被提名人过多的）", act: true, plan: "plan_preselection", next: "final", provision: provisionPreselection},
 		row{key: "final", title: "公布正式候选人名单", act: true, plan: "plan_final", limit: "final_notice", next: meetingStep},
 		row{key: "place", title: "公布投票时间、地点和方式", act: true, plan: "plan_place", limit: "place_notice", next: Vote},
 		row{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},

@@ -39,7 +39,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	pack, err := rules.Load(PackID)
+	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -128,7 +128,7 @@ func (i intake) plan(ctx context.Context, pack rules.Pack, who procedure.Filer, 
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Communities: []string{home}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local, Communities: []string{home}}
 	at := now
 	stage := func(s procedure.Stage) {
 		if err == nil {
@@ -162,7 +162,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts, err := form.Facts(names[0], home)
+	facts, err := form.Facts(who, names[0], home)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -171,8 +171,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 }
 
 // Facts returns what the workflow decides on.
-func (f Form) Facts(community, code string) (Facts, error) {
-	pack, err := rules.Load(PackID)
+func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
+	pack, err := r.Load(PackID)
 	if err != nil {
 		return Facts{}, err
 	}
@@ -194,7 +194,11 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	case PaperCandidates:
 		return strings.Join(f.People, "、"), nil
 	case PaperResult:
-		pack, err := rules.Load(PackID)
+		filed, err := procedure.FilingOf(before)
+		if err != nil {
+			return "", err
+		}
+		pack, err := filed.Load(PackID)
 		if err != nil {
 			return "", err
 		}

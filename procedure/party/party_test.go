@@ -59,7 +59,7 @@ func TestMeeting(t *testing.T) {
 			if c.field != "" {
 				require.Equal(t, c.field, findings[0].Field)
 			}
-			facts, err := f.Facts("槐荫社区", "0101")
+			facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 			require.NoError(t, err)
 			require.Equal(t, c.elected > 0, facts.Valid)
 			if facts.Valid {

@@ -87,7 +87,7 @@ func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
 	t.Parallel()
 	f, agreed := met(35, 34, 33, 30, 20, 20), ruled(procedure.Agree)
 	require.Empty(t, blocked(t, f, Assembly.Name))
-	facts, err := f.Facts("槐荫社区", "0101")
+	facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 	require.NoError(t, err)
 	require.Equal(t, []any{int64(4), int64(0), true}, []any{facts.Elected, facts.Confirm, facts.Tied})
 
@@ -169,7 +169,7 @@ func TestAMeetingThatElectsNobodyIsHeldAgain(t *testing.T) {
 	f := met(18, 17, 16, 15, 14, 13)
 	f.Fewer = 30
 	require.Empty(t, blocked(t, f, Assembly.Name))
-	facts, err := f.Facts("槐荫社区", "0101")
+	facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 	require.NoError(t, err)
 	require.False(t, facts.Valid)
 }

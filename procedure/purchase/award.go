@@ -12,9 +12,9 @@ import (
 	"gongzhi/rules"
 )
 
-// currentRule reads the figures in force.
-func currentRule() (rules.PurchaseRule, rules.Pack, error) {
-	pack, err := rules.Load(PackID)
+// ruleOf reads the figures of a purchase.
+func ruleOf(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
+	pack, err := r.Load(PackID)
 	if err != nil {
 		return rules.PurchaseRule{}, pack, err
 	}
@@ -45,7 +45,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if err != nil || r == nil {
 		return "", err
 	}
-	rule, _, err := currentRule()
+	rule, _, err := ruleOf(r.History.Pinned)
 	if err != nil {
 		return "", err
 	}
@@ -78,7 +78,7 @@ func (i intake) awardedFirm(ctx context.Context, number string, raw []byte, even
 	if err != nil {
 		return firm, false, err
 	}
-	rule, _, err := currentRule()
+	rule, _, err := ruleOf(h.Pinned)
 	if err != nil {
 		return firm, false, err
 	}
@@ -107,7 +107,7 @@ func (f Form) signingDay(h History) calendar.Date {
 
 // HasNextCandidate reports whether somebody is ranked after the candidate that the purchase has come to.
 func (f Form) HasNextCandidate(h History) (bool, error) {
-	rule, pack, err := currentRule()
+	rule, pack, err := ruleOf(h.Pinned)
 	if err != nil || h.Candidate == 0 || f.failed(rule, pack) {
 		return false, err
 	}

@@ -82,7 +82,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 
 // unlawfulAward finds an announced result that the report does not support. Earlier releases announced such results.
 func (f Form) unlawfulAward(h History) (*procedure.Error, error) {
-	rule, pack, err := currentRule()
+	rule, pack, err := ruleOf(h.Pinned)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (f Form) unlawfulAward(h History) (*procedure.Error, error) {
 
 // unansweredChallenge finds a timely 质疑 that is still a letter, or a case that has not ended.
 func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, f Form, h History, today calendar.Date) (*procedure.Error, error) {
-	pack, cal, err := procedure.Law(ctx, i, PackID)
+	pack, cal, err := procedure.Law(ctx, i, h.Pinned, PackID)
 	if err != nil {
 		return nil, err
 	}

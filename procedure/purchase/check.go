@@ -17,7 +17,6 @@ type Context struct {
 	Today    calendar.Date
 	Calendar *calendar.Calendar
 	Pack     rules.Pack
-	Limits   []rules.Limits
 	Earlier  []rules.Bought // other purchases of the same street
 	// Communities are those of the street, in use.
 	Communities []string
@@ -40,11 +39,11 @@ type checker struct {
 	procedure.Findings
 }
 
-// ruled takes up what package rules refuses.
-func (k *checker) ruled(field string, err error) {
+// ruled takes up what package rules refuses. It cites the local documents that set any of the figures.
+func (k *checker) ruled(field string, err error, figures ...string) {
 	var own *rules.Error
 	switch {
-	case errors.As(err, &own):
+	case errors.As(k.Pack.Local.Annotate(err, figures...), &own):
 		k.Block(own.Code, field, "%s", own.Text)
 	case err != nil:
 		k.Block("purchase.rule", field, "%v", err)
@@ -120,7 +119,7 @@ func (k *checker) term() {
 		k.Block("form.required", "until", "请填写服务开始和结束的日期")
 		return
 	}
-	k.ruled("until", k.rule.CheckTerm(f.period()))
+	k.ruled("until", k.rule.CheckTerm(f.period()), "term", "term_long")
 }
 
 // choice is in which ways the sum may be spent, together with what was bought of the same item for the same year: that in which the service begins.
@@ -130,12 +129,8 @@ func (k *checker) choice() (rules.ChannelChoice, error) {
 	if !f.Start.IsZero() {
 		day = f.Start
 	}
-	limits, err := rules.FindLimits(k.Limits, "", rules.CountyLevel, rules.Services, day.String())
-	if err != nil {
-		return rules.ChannelChoice{}, err
-	}
 	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: f.Budget, BudgetYear: f.From.Year,
-		Approved: strings.TrimSpace(f.Approval) != ""}, k.Earlier, limits)
+		Approved: strings.TrimSpace(f.Approval) != ""}, k.Earlier, k.Pack.Limits())
 }
 
 func (k *checker) method() {
@@ -148,7 +143,7 @@ func (k *checker) method() {
 	if err == nil {
 		err = choice.Check(k.form.Channel)
 	}
-	k.ruled("channel", err)
+	k.ruled("channel", err, rules.PurchaseLimit, rules.TenderThreshold)
 	if err == nil {
 		k.similarItems()
 	}

@@ -61,8 +61,6 @@ func (k *checker) evaluation() {
 // committee checks its size, and that nobody judges a bidder to whom he is tied.
 func (k *checker) committee() {
 	f := k.form
-	limits, err := rules.FindLimits(k.Limits, "", rules.CountyLevel, rules.Services, k.Today.String())
-	k.ruled("", err)
 	var names []string
 	codes := map[string]string{} // names by credit code
 	for _, b := range f.Bidders {
@@ -70,7 +68,7 @@ func (k *checker) committee() {
 		code, _ := identity.CreditCode(k.recorded(b).Code)
 		codes[code] = b.Name
 	}
-	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= limits.Tender*100, Members: f.Judges}, names) {
+	for _, fault := range k.rule.CheckCommittee(rules.Committee{Channel: f.Channel, Budget: f.Budget, AtTender: f.Budget >= k.Pack.Limits().Tender*100, Members: f.Judges}, names) {
 		k.Block(fault.Code, "judges", "%s", fault.Text)
 	}
 	for _, judge := range f.Judges {

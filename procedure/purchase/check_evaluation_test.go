@@ -57,7 +57,7 @@ func (r *trial) finds(stage string, level procedure.Weight, code, words string) 
 func (r *trial) ranking() any { return proposals(r.Form, Reported, r.c)["ranking"] }
 
 func (r *trial) candidates() int {
-	facts, err := r.Facts("")
+	facts, err := r.Facts(rules.District{}, "")
 	require.NoError(r.t, err)
 	return facts.Ranked
 }
@@ -250,7 +250,7 @@ func TestTies(t *testing.T) {
 		r.TieBy = c.allowed
 		r.passes(Reported)
 		require.Regexp(t, "^1. 乙.*并列.*\n2. 甲.*并列.*\n3. 丙[^（]*$", r.ranking())
-		rule, _, err := currentRule()
+		rule, _, err := ruleOf(rules.District{})
 		require.NoError(t, err)
 		require.Contains(t, r.result(rule, 1), "供应商：乙；成交价：900,000.00 元；与其他供应商并列，"+tieBreakTitles[c.allowed])
 		r.TieNote = ""

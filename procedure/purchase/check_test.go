@@ -32,9 +32,7 @@ func contextOf(t testing.TB, today string) Context {
 	t.Helper()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	limits, err := rules.PurchaseLimits()
-	require.NoError(t, err)
-	return Context{Limits: limits, Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t), Communities: []string{"0101", "0102"},
+	return Context{Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Stored: homeCare(t), Communities: []string{"0101", "0102"},
 		History: History{Award: 1, Days: map[string]calendar.Date{Start: day(t, "2026-09-24")}}}
 }
 
@@ -163,18 +161,18 @@ func TestEnough(t *testing.T) {
 	for channel, n := range map[rules.Channel]int{rules.Tender: 3, rules.Talks: 2, rules.Negotiation: 3, rules.SoleSource: 1, rules.BelowLimit: 3} {
 		f := homeCare(t)
 		f.Channel, f.Bidders = channel, f.Bidders[:n]
-		facts, err := f.Facts("")
+		facts, err := f.Facts(rules.District{}, "")
 		require.NoError(t, err)
 		require.True(t, facts.Enough, channel)
 		f.Bidders = f.Bidders[:n-1]
-		facts, err = f.Facts("")
+		facts, err = f.Facts(rules.District{}, "")
 		require.NoError(t, err)
 		require.False(t, facts.Enough, channel)
 	}
 	for n, enough := range map[int]bool{2: false, 3: true} {
 		f := homeCare(t)
 		f.Reserve, f.Bidders = KeptWhole, f.Bidders[:n]
-		facts, err := f.Facts("")
+		facts, err := f.Facts(rules.District{}, "")
 		require.NoError(t, err)
 		require.Equal(t, enough, facts.Enough, "two are too few where the purchase is reserved")
 	}
@@ -235,7 +233,7 @@ func TestNames(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
 	f.Checked[1], f.SignedOn = Checked{Item: "助浴", Note: "人手不足"}, day(t, "2026-11-18")
-	facts, err := f.Facts("梧桐里街道")
+	facts, err := f.Facts(rules.District{}, "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, "五个社区居家养老服务：竞争性磋商公告", facts.Paper(PaperStart).Title)
 	require.Equal(t, []int{2, 0, 0}, []int{awardOf("result-2"), awardOf("result"), awardOf(PaperVoid)})

@@ -15,17 +15,17 @@ import (
 
 // PlanDays implements procedure.DayPlanner: a purchase is planned from the day of its notice.
 func (intake) PlanDays(
-	cal *calendar.Calendar, raw []byte, figures map[string]int64, done map[string]calendar.Date, other, today calendar.Date,
+	cal *calendar.Calendar, raw []byte, filed procedure.Filing, done map[string]calendar.Date, other, today calendar.Date,
 ) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	pack, err := rules.Load(PackID)
+	pack, err := filed.Load(PackID)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.plan(cal, pack.WithValues(figures), done, other, today)
+	return f.plan(cal, pack, done, other, today)
 }
 
 // plan takes the steps that were taken for what they are. A purchase that was started again has forgotten the days of its first round.
@@ -77,8 +77,10 @@ func (f Form) plan(cal *calendar.Calendar, pack rules.Pack, done map[string]cale
 
 // History is the state of a purchase, derived from its events.
 type History struct {
-	Days  map[string]calendar.Date // on which its stages ended, by name
-	Award int                      // which of the ranked suppliers was told that it has won, from 1
+	// Pinned is its filing, which has the rules that it runs on.
+	Pinned procedure.Filing
+	Days   map[string]calendar.Date // on which its stages ended, by name
+	Award  int                      // which of the ranked suppliers was told that it has won, from 1
 	// AwardNotice is what the notice of that result says of the winner.
 	AwardNotice string
 	// Announced is the day of the result that no later notice has declared void; zero: there is none. Contracted tells that a contract was
@@ -106,6 +108,9 @@ const CandidateSubject = "第 %d 名候选供应商"
 // HistoryOf derives a History from a case's events.
 func HistoryOf(events []procedure.Event) (h History, err error) {
 	h.Days = map[string]calendar.Date{}
+	if h.Pinned, err = procedure.FilingOf(events); err != nil {
+		return h, err
+	}
 	var heldSince calendar.Date
 	for _, e := range events {
 		switch e.Type {

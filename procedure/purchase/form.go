@@ -91,13 +91,13 @@ type Facts struct {
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts returns what the workflow decides on.
-func (f Form) Facts(street string) (Facts, error) {
+func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts := Facts{Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: f.refused()}
 	for _, p := range f.Parts {
 		facts.Parts = append(facts.Parts, p.Day)
 	}
-	rule, pack, err := currentRule()
+	rule, pack, err := ruleOf(r)
 	if err != nil {
 		return facts, err
 	}
@@ -132,7 +132,7 @@ func (f Form) tooFew(rule rules.PurchaseRule, pack rules.Pack, passed int64) err
 	case passed == 0:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "没有合格的供应商：终止采购，重新开始")
 	case f.Channel == rules.BelowLimit && passed < pack.Figures["quotes_least"].Value:
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（本平台设定）", pack.Figures["quotes_least"].Value)
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（%s）", pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
 	case f.Reserve == KeptWhole && f.competes():
 		return rule.CheckReserved(passed)
 	}

@@ -50,10 +50,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	c := Context{Today: calendar.DateOf(now)}
-	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, PackID); err != nil {
-		return procedure.Check{}, err
-	}
-	if c.Limits, err = rules.PurchaseLimits(); err != nil {
+	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
@@ -164,7 +161,7 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.B
 
 // timetable lays out the reviews, if everybody uses their full period, and then the days of the purchase, which cannot begin earlier.
 func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Communities: f.Communities}
+	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local, Communities: f.Communities}
 	at, start := now, f.Start
 	later := func(d calendar.Date) {
 		if start.Before(d) {
@@ -206,7 +203,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts, err := form.Facts(names[0])
+	facts, err := form.Facts(who, names[0])
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -62,11 +62,11 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	if err != nil {
 		return "", err
 	}
-	rule, pack, err := currentRule()
+	h, err := HistoryOf(before)
 	if err != nil {
 		return "", err
 	}
-	h, err := HistoryOf(before)
+	rule, pack, err := ruleOf(h.Pinned)
 	if err != nil {
 		return "", err
 	}

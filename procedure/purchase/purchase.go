@@ -105,7 +105,7 @@ var (
 			back("合同文本须修改，退回"),
 		}}
 	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
-		Basis: by("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X"), Undated: "公开满 30 日才能开始采购，越早越好",
+		Basis: by("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").Of("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
 		Options: publish("公开采购意向")}
 	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
 		Basis:  by(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),

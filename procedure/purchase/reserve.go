@@ -53,11 +53,11 @@ func (k *checker) reserve() {
 	}
 	switch f.Reserve {
 	case KeptWhole:
-		k.ruled("reserve", k.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits))
+		k.ruled("reserve", k.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptPart:
-		k.ruled("kept", k.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits))
+		k.ruled("kept", k.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptOpen:
-		k.ruled("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits))
+		k.ruled("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
 	default:
 		k.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
 	}

@@ -70,7 +70,7 @@ const SigningClock = "signing"
 
 // The legal bases of displaying the need, and of the waits before the signing.
 var (
-	Hearing  = by("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条", "D")
+	Hearing  = by("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条", "D").Of("opinions")
 	Protests = by("政府采购质疑和投诉办法（财政部令第94号）第十条；本平台设定：质疑期满后签订合同", "D")
 	Shown    = by("本平台设定：拟定供应商公示 3 个工作日", "D")
 	Held     = by(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")

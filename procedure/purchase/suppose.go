@@ -5,7 +5,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/rules"
 )
 
 // Suppose implements procedure.Supposer.
@@ -32,11 +31,11 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	if err := json.Unmarshal(s.Facts, &f); err != nil {
 		return procedure.Supposed{}, err
 	}
-	pack, err := rules.Load(PackID)
+	pack, err := procedure.Filing{Figures: s.Figures}.Load(PackID)
 	if err != nil {
 		return procedure.Supposed{}, err
 	}
-	plan, err := Make(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack.WithValues(s.Figures))
+	plan, err := Make(s.Calendar, Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	for _, step := range plan.Steps {
 		if step.Key == Open {
 			return procedure.Supposed{Facts: map[string]any{"open": step.Day}, Text: "在日程排出的那一天开标"}, err

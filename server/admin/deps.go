@@ -1,4 +1,4 @@
-// Package admin has the routes of administrators and auditors: units, accounts, posts, the staff import, calendars and the audit log.
+// Package admin has the routes of administrators and auditors: units, accounts, posts, the staff import, calendars, rules and the audit log.
 package admin
 
 import (
@@ -26,6 +26,7 @@ type Deps struct {
 	People    People
 	Audit     AuditLog
 	Proposals Proposals
+	Rules     Rules
 	Channels  []notify.Channel // the external notification channels that are configured; may be empty
 	PublicURL string           // may be empty
 	Clock     clock.Clock

@@ -68,6 +68,16 @@ func (s *Service) routes() []rest.Route {
 			Described("哪些天会变，哪些在办期限由哪天到哪天。什么也不保存。"),
 		rest.Put("/calendars/{year}", "saveCalendar", access.Administers, "载入年度工作日历", rest.Once(s.saveCalendar)).
 			Described("暂定的期限随后自动重算，已经确定的不动。version 写空串则由服务器编号。"),
+
+		rest.Get("/rules", "rules", access.Administers, "本区现行的规则和历次版本", rest.Bind(s.districtRules)),
+		rest.Post("/rules/check", "checkRules", access.Administers, "修改本区的规则会改变什么", rest.Bind(s.checkRules)).WithoutKey().
+			Described("什么也不保存。problems 为空才能提出。"),
+		rest.Post("/rules/proposal", "proposeRules", access.Administers, "提出修改本区的规则", rest.Once(s.proposeRules)).
+			Described("系统管理、运行监控、审计中的另一人在 /remedies 复核以后生效，只用于此后发起的办件。一个区同时只有一项等复核。"),
+		rest.Delete("/rules/proposal", "withdrawRules", access.Administers, "撤回等复核的规则修改", rest.Once(s.withdrawRules)),
+		rest.Get("/rules/file", "exportRules", access.Administers, "导出本区的规则", rest.Bind(s.exportRules)),
+		rest.Post("/rules/import", "importRules", access.Administers, "读取规则文件", rest.Bind(s.importRules)).WithoutKey().
+			Described("text 是导出的文件，或者本程序的一个规则包。什么也不保存：得到的 choices 仍须提出、复核。"),
 		rest.Post("/rules/preview", "previewRules", access.Administers, "新版规则包会改变什么", rest.Bind(s.previewRules)).WithoutKey(),
 	}
 }

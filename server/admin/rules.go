@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -19,10 +17,10 @@ import (
 
 // PackText is the file of a rule pack.
 type PackText struct {
-	Text string `json:"text" minLength:"1" maxLength:"200000"`
+	Text string `json:"text" minLength:"1" maxLength:"200000" text:"lines"`
 }
 
-// PackChanges is what a rule pack would change. Packs ship with the program, and a case keeps the figures with which it
+// PackChanges is what the rule pack of another release would change in the embedded one. A case keeps the figures with which it
 // was filed.
 type PackChanges struct {
 	Name    string         `json:"name"`
@@ -52,33 +50,57 @@ func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*r
 	next, err := rules.Parse([]byte(strings.TrimPrefix(in.Body.Text, "\ufeff")))
 	now, unknown := rules.Load(next.ID)
 	if err = cmp.Or(err, unknown); err != nil {
-		if no := (*rules.Error)(nil); errors.As(err, &no) {
-			err = rest.Invalid(no.Code, "%s", procedure.FullStop(no.Text))
-		}
-		return nil, err
+		return nil, invalidPack(err)
 	}
 	v := PackChanges{Name: next.Name, Was: now.Version, Version: next.Version, Figures: figureChanges(now, next)}
-	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
-	for _, p := range s.Cases.Catalog() {
-		if pack, err := rules.Load(p.Pack); err == nil && (pack.ID == next.ID || pack.Base == next.ID) {
-			running.Kinds = append(running.Kinds, p.Kind)
+	changed := map[string]rules.Pack{}
+	for _, id := range rules.DistrictPacks() {
+		if pack, err := rules.Load(id); err == nil && (pack.ID == next.ID || pack.Base == next.ID) {
+			changed[id] = next
 		}
 	}
-	if len(running.Kinds) == 0 {
-		return rest.Answer(v), nil
+	v.Cases, v.More, err = s.pinnedCases(ctx, access.From(ctx).Scope, changed)
+	return rest.Answer(v), err
+}
+
+// invalidPack turns a refusal of package rules into one of the request.
+func invalidPack(err error) error {
+	if no := (*rules.Error)(nil); errors.As(err, &no) {
+		return rest.Invalid(no.Code, "%s", procedure.FullStop(no.Text))
 	}
-	page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, running)
-	v.More = page.Next != ""
+	return err
+}
+
+// pinnedCases returns those of the newest running cases that keep other values than changed has for their pack. more reports that there
+// are older ones.
+func (s *Service) pinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
+	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
+	packs := map[procedure.Kind]string{}
+	for _, p := range s.Cases.Catalog() {
+		if _, concerned := changed[p.Pack]; concerned {
+			running.Kinds, packs[p.Kind] = append(running.Kinds, p.Kind), p.Pack
+		}
+	}
+	if list = []PinnedCase{}; len(running.Kinds) == 0 {
+		return list, false, nil
+	}
+	page, err := s.Reader.Cases(ctx, scope, running)
 	for _, c := range page.Items {
 		filed, err := s.Cases.Filed(ctx, c.Number)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
-		if kept := figureChanges(now.WithValues(filed.Figures), next); len(kept) > 0 {
-			v.Cases = append(v.Cases, PinnedCase{c.Number, c.Title, kept})
+		own, err := filed.Load(packs[c.Kind])
+		if err != nil {
+			return nil, false, err
+		}
+		next := changed[own.ID]
+		maps.DeleteFunc(own.Figures, func(key string, _ rules.Figure) bool { return next.Figures[key].Unit == "" })
+		if kept := figureChanges(own, next); len(kept) > 0 {
+			list = append(list, PinnedCase{c.Number, c.Title, kept})
 		}
 	}
-	return rest.Answer(v), err
+	return list, page.Next != "", err
 }
 
 func figureChanges(old, next rules.Pack) (changes []FigureChange) {
@@ -93,20 +115,8 @@ func figureChanges(old, next rules.Pack) (changes []FigureChange) {
 }
 
 func formatFigure(f rules.Figure) string {
-	switch f.Unit {
-	case "":
+	if f.Unit == "" {
 		return "没有这一项"
-	case rules.UnitHour, rules.UnitDay, rules.UnitWorkday, rules.UnitMonth, rules.UnitYear:
-		return calendar.Period{N: int(f.Value), Unit: calendar.Unit(f.Unit)}.String()
-	case rules.UnitPercent:
-		return fmt.Sprintf("%d%%", f.Value)
-	case rules.UnitYuan:
-		return fmt.Sprintf("%d 元", f.Value)
-	case rules.UnitFlag:
-		f.Choices = []string{"否", "是"}
 	}
-	if f.Value >= 0 && f.Value < int64(len(f.Choices)) {
-		return f.Choices[f.Value]
-	}
-	return fmt.Sprint(f.Value)
+	return f.Text()
 }

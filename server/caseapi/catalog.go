@@ -17,8 +17,12 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+	all, err := s.Cases.InForce(ctx, who.District, s.Cases.Catalog()...)
+	if err != nil {
+		return nil, err
+	}
 	cards := []ProcedureCard{}
-	for _, p := range s.Cases.Catalog() {
+	for _, p := range all {
 		offered := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
 		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue
@@ -71,7 +75,11 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), near) {
 		return nil, cases.ErrNoProcedure
 	}
-	var err error
+	under, err := s.Cases.InForce(ctx, access.From(ctx).District, p)
+	if err != nil {
+		return nil, err
+	}
+	p = under[0]
 	if p.UI, err = p.Layout(""); err != nil {
 		return nil, err
 	}

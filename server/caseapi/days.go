@@ -1,6 +1,7 @@
 package caseapi
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -50,7 +51,7 @@ func progress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Tas
 			continue
 		}
 		stage, _ := kind.Stage(t.Stage)
-		line = append(line, cases.DayMark{DayStep: procedure.DayStep{Key: t.ID, Title: t.Title, Stage: t.Stage, Day: day, Basis: stage.Basis}, State: "running"})
+		line = append(line, cases.DayMark{DayStep: procedure.DayStep{Key: t.ID, Title: t.Title, Stage: t.Stage, Day: day, Basis: cmp.Or(t.Basis, stage.Basis)}, State: "running"})
 	}
 	for _, w := range waits {
 		if w.What != procedure.WaitRemedy {

@@ -99,6 +99,9 @@ func (s *Service) checkOpen(ctx context.Context, d *flow.Definition, l flow.Line
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {
 		return flaws, warnings, nil
 	}
+	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
+		return nil, nil, err
+	}
 	samples, refusals := d.ChildSamples(*l.Open), []string{}
 	for _, sample := range samples {
 		form := map[string]json.RawMessage{}

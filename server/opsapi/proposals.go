@@ -26,7 +26,7 @@ func asSecond(ctx context.Context, p ops.Proposal) context.Context {
 
 // mayConfirm returns why the session's user may not decide a proposal, or nil. A remedy needs one of
 // access.Confirmers. A change to a separated role needs a user in another separated role than the proposer's, who is
-// not the affected user.
+// not the affected user. A change to the rules needs any other user in a separated role.
 func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(asSecond(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
@@ -39,6 +39,9 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	var w record.Watched
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
+	}
+	if w.Rules != nil && slices.Contains(procedure.Separated(), who.Active.Role) {
+		return nil, nil
 	}
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil {
@@ -98,7 +101,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	}
 	own := p.By == access.From(ctx).User.ID
 	if own && p.Incident == "" {
-		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中另一岗位的人复核。"
+		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
 		return v, nil
 	}
 	no, err := s.mayConfirm(ctx, p)

@@ -185,7 +185,7 @@ func (s *Service) dueTasks(ctx context.Context, in *boardTasksInput) (*rest.Repl
 		stage, _ := s.Cases.ProcedureAt(t).Stage(t.Stage)
 		list.Items = append(list.Items, DueTask{
 			ID: t.ID, Case: t.Case, CaseTitle: t.CaseTitle, KindName: t.KindName, Title: t.Title, Subject: t.Subject, Holder: t.Holder,
-			Basis: stage.Basis, Due: t.Due, Day: t.Day, Paused: t.Paused, Card: t.Card, Unmanned: t.Unmanned,
+			Basis: cmp.Or(t.Basis, stage.Basis), Due: t.Due, Day: t.Day, Paused: t.Paused, Card: t.Card, Unmanned: t.Unmanned,
 			Left: cases.SayLeft(s.Cases.TaskLeft(t, cal), t.Card),
 		})
 	}

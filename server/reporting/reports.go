@@ -139,7 +139,11 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	}
 	tasks, waits := tasksAndWaits(sums)
 	v.Figures = figuresOf(tasks)
-	v.Kinds = s.kindFigures(tasks, units, in.Kind)
+	catalog, err := s.Cases.InForce(ctx, access.From(ctx).District, s.Cases.Catalog()...)
+	if err != nil {
+		return v, err
+	}
+	v.Kinds = kindFigures(catalog, tasks, units, in.Kind)
 	v.Units = unitFigures(tasks, units, late)
 	v.Waits = waitFigures(waits)
 	cases, err := s.Reader.SpellCases(ctx, scope, f)
@@ -256,9 +260,9 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 }
 
 // kindFigures lists the procedures of which something ended, or the one that was asked for.
-func (s *Service) kindFigures(sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind) []KindFigures {
+func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind) []KindFigures {
 	var list []KindFigures
-	for _, p := range s.Cases.Catalog() {
+	for _, p := range catalog {
 		own := slices.DeleteFunc(slices.Clone(sums), func(sum record.SpellSum) bool { return sum.Kind != p.Kind })
 		if len(own) == 0 && p.Kind != only {
 			continue
@@ -285,7 +289,7 @@ func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 	})
 }
 
-// limitOf is the period of a stage by the rule pack of today; a case keeps the figures of the day on which it was filed.
+// limitOf is the period of a stage by the rules in force in the reader's district; a case keeps the figures of the day on which it was filed.
 func limitOf(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0

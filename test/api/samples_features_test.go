@@ -35,11 +35,19 @@ func staffSamples() map[string]sample {
 	}
 }
 
+const ruleProposal = `{"base":0,"choices":{"province":"甘肃","settings":[]},"reason":"本区在甘肃"}`
+
 func forecastSamples() map[string]sample {
 	return map[string]sample{
-		"caseForecast": {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
-		"formForecast": {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
-		"previewRules": {path: "/rules/preview", by: "admin", body: servertest.PackWith(nil)},
+		"caseForecast":  {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
+		"formForecast":  {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
+		"previewRules":  {path: "/rules/preview", by: "admin", body: servertest.PackWith(nil)},
+		"rules":         {path: "/rules", by: "admin"},
+		"checkRules":    {path: "/rules/check", by: "admin", body: `{"choices":{"province":"甘肃","settings":[]}}`},
+		"proposeRules":  {path: "/rules/proposal", by: "admin", body: ruleProposal},
+		"withdrawRules": {path: "/rules/proposal", by: "admin", prepare: func(w *servertest.World) { w.As("admin").Do("POST", "/rules/proposal", ruleProposal) }},
+		"exportRules":   {path: "/rules/file", by: "admin"},
+		"importRules":   {path: "/rules/import", by: "admin", body: `{"choices":{"settings":[]},"text":"{\"format\":\"gongzhi.rules/1\"}"}`},
 	}
 }
 

@@ -119,7 +119,7 @@ func loadElections(ctx context.Context, s *store.Store, n int) error {
 		}
 		form := election.Form{Community: unit.Code, Term: 7, Day: calendar.DateOf(now).AddDays(30 + i%20), Chooser: election.Representatives,
 			Mode: rules.AllVoters, Chairs: 1, Vices: 1, Members: 3}
-		facts, err := form.Facts(calendar.Official(), unit.Name, "梧桐里街道")
+		facts, err := form.Facts(rules.District{}, calendar.Official(), unit.Name, "梧桐里街道")
 		if err != nil {
 			return err
 		}

@@ -43,7 +43,7 @@ var (
 //	read    console -> server -> store.Reader
 //	ballot  console -> server -> ballot -> store
 var Table = []Rule{
-	{Folder: "rules", Ours: []string{"internal/identity"}, Never: join(frameworks, effects)},
+	{Folder: "rules", Ours: []string{"calendar", "internal/identity"}, Never: join(frameworks, effects)},
 	{Folder: "calendar", Never: join(frameworks, effects)},
 	{Folder: "procedure", Ours: []string{"rules", "calendar", "procedure", "internal/identity"}, Never: join(frameworks, effects)},
 

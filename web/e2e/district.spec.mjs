@@ -195,10 +195,12 @@ describe("a district at work", () => {
     const next = JSON.parse(readFileSync(new URL(`../../rules/data/${pack}.json`, import.meta.url), "utf8"));
     Object.values(next.figures).find((f) => f.value === 15).value = 10;
     await enter(page, "admin.shui", "/admin/rules");
-    await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next)));
+    await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next, null, 2)));
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
     await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
+    await page.getByText(/请写明.*依据的本地文件和文号/).first().waitFor();
     await seen(page, "district-rules");
+    await page.getByRole("button", { name: "放弃修改" }).click();
   });
 
   visit("lets a case leave as an archive that holds without its names", async (page, wide) => {

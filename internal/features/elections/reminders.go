@@ -13,17 +13,12 @@ import (
 // termStore holds the terms of committees, and which streets were reminded of them.
 type termStore interface {
 	Terms(ctx context.Context) ([]electing.Term, error)
-	TermRules() (electing.TermRules, error)
 	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
 }
 
 // remindTerms sends each street one message with its communities that have to elect soon (届满提醒). The reminder is recorded with the
 // message, so a repeated run sends nothing.
 func remindTerms(ctx context.Context, s termStore, now time.Time) error {
-	rules, err := s.TermRules()
-	if err != nil {
-		return err
-	}
 	terms, err := s.Terms(ctx)
 	if err != nil {
 		return err
@@ -33,7 +28,7 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 	var list []notify.Message
 	of := map[string]int{} // street: its message
 	for _, t := range terms {
-		if !t.Due(rules, today) {
+		if !t.Due(t.Rules, today) {
 			continue
 		}
 		n, begun := of[t.Street]

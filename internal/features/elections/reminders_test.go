@@ -20,10 +20,11 @@ type tenures struct {
 }
 
 func (s *tenures) Terms(context.Context) ([]electing.Term, error) {
-	return append([]electing.Term{}, s.terms...), nil
-}
-func (s *tenures) TermRules() (electing.TermRules, error) {
-	return electing.TermRules{Years: 5, Remind: 6, Listed: 12}, nil
+	terms := append([]electing.Term{}, s.terms...)
+	for i := range terms {
+		terms[i].Rules = electing.TermRules{Years: 5, Remind: 6, Listed: 12}
+	}
+	return terms, nil
 }
 func (s *tenures) RemindTerms(_ context.Context, today calendar.Date, list []notify.Message) error {
 	s.messages = append(s.messages, list...)

@@ -26,8 +26,6 @@ type Deps struct {
 	Auth   *auth.Service
 	// Blobs holds the files of offers. It is nil in a worker.
 	Blobs bidding.Blobs
-	// KeepFormer is how long the files of replaced and withdrawn offers are kept: bidding.Keep.
-	KeepFormer time.Duration
 	// Channels and Post are those of api.Deps, and optional.
 	Channels []notify.Channel
 	Post     func(ctx context.Context, way notify.Channel, p notify.Parcel) error
@@ -43,14 +41,16 @@ const clearEvery = 10 * time.Minute
 // New builds the module. It calls none of the dependencies.
 func New(d Deps) module.Module {
 	s := purchasestore.New(d.Store)
-	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Keep: d.KeepFormer}
+	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s,
 		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 	}).Module()
 	r := reads{s.Reader, d.Store.Reader(), safe}
 	m.Reads.Books, m.Reads.Offers = r, r
-	m.Remind = func(ctx context.Context) error { return remindContracts(ctx, s, d.Store, d.Clock.Now()) }
+	m.Remind = func(ctx context.Context) error {
+		return remindContracts(ctx, s, d.Store.Reader(), d.Store, d.Clock.Now())
+	}
 	m.Run = func(ctx context.Context) error {
 		return module.Every(ctx, clearEvery, func(ctx context.Context) {
 			if _, err := safe.Clear(ctx); err != nil && ctx.Err() == nil {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/features/purchases/purchasestest"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
@@ -17,7 +18,7 @@ import (
 func TestContractBook(t *testing.T) {
 	t.Parallel()
 	s := purchasestore.New(storetest.Open(t))
-	limits, err := contracts.LoadLimits()
+	limits, err := contracts.LoadLimits(rules.District{})
 	require.NoError(t, err)
 	today := calendar.DateOf(storetest.Now)
 	terms := purchasestest.AContract("HT-1")

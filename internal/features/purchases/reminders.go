@@ -8,7 +8,9 @@ import (
 	"gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // contractLister lists all contracts.
@@ -16,10 +18,37 @@ type contractLister interface {
 	Contracts(ctx context.Context) ([]contracts.Summary, error)
 }
 
+// districtRules reads the units, and the rules of their districts.
+type districtRules interface {
+	Units(ctx context.Context) ([]record.Unit, error)
+	DistrictRules(ctx context.Context, district string) (rules.District, error)
+}
+
+// reminderLeads returns, by unit, how many days ahead its district reminds of a contract's dates.
+func reminderLeads(ctx context.Context, r districtRules) (map[string]int, error) {
+	units, err := r.Units(ctx)
+	leads, byDistrict := map[string]int{}, map[string]int{}
+	for _, u := range units {
+		if _, read := byDistrict[u.District]; !read {
+			own, err := r.DistrictRules(ctx, u.District)
+			if err != nil {
+				return nil, err
+			}
+			limits, err := contracts.LoadLimits(own)
+			if err != nil {
+				return nil, err
+			}
+			byDistrict[u.District] = limits.Remind
+		}
+		leads[u.Code] = byDistrict[u.District]
+	}
+	return leads, err
+}
+
 // remindContracts tells the buying street what is soon due: a payment, the return of a deposit, a milestone. A message's source names
 // the contract and the day, so the outbox drops repeats.
-func remindContracts(ctx context.Context, s contractLister, outbox api.Outbox, now time.Time) error {
-	limits, err := contracts.LoadLimits()
+func remindContracts(ctx context.Context, s contractLister, districts districtRules, outbox api.Outbox, now time.Time) error {
+	leads, err := reminderLeads(ctx, districts)
 	if err != nil {
 		return err
 	}
@@ -27,9 +56,9 @@ func remindContracts(ctx context.Context, s contractLister, outbox api.Outbox, n
 	if err != nil {
 		return err
 	}
-	last := calendar.DateOf(now).AddDays(limits.Remind)
 	var list []notify.Message
 	for _, c := range all {
+		last := calendar.DateOf(now).AddDays(leads[c.Unit])
 		for _, due := range []struct {
 			key, what string
 			day       calendar.Date

@@ -10,16 +10,25 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // agreements are contracts in memory. A message of a known source is passed over, as in the store.
 type agreements struct {
 	all  []contracts.Summary
 	told map[string]notify.Message
+	own  rules.District
 }
 
 func (s *agreements) Contracts(context.Context) ([]contracts.Summary, error) { return s.all, nil }
+func (s *agreements) Units(context.Context) ([]record.Unit, error) {
+	return []record.Unit{{Code: "01", District: "XW"}, {Code: "02", District: "XW"}}, nil
+}
+func (s *agreements) DistrictRules(context.Context, string) (rules.District, error) {
+	return s.own, nil
+}
 func (s *agreements) Tell(_ context.Context, list []notify.Message) error {
 	for _, m := range list {
 		if _, known := s.told[m.Source]; !known {
@@ -38,13 +47,20 @@ func TestRemindContracts(t *testing.T) {
 	}}
 	now := time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone)
 	for range 3 {
-		require.NoError(t, remindContracts(t.Context(), s, s, now))
+		require.NoError(t, remindContracts(t.Context(), s, s, s, now))
 	}
 	require.Len(t, s.told, 2)
 	require.Equal(t, notify.Message{Source: "contract.c1.pay.2026-09-14", Kind: notify.Owing, At: now, Title: "居家养老", TaskTitle: "付款", Day: "2026-09-14", Contract: "c1",
 		To: procedure.Holder{Unit: "01", Role: procedure.StreetOffice}}, s.told["contract.c1.pay.2026-09-14"])
 	require.Contains(t, s.told, "contract.c2.bond.2026-09-01", "what is late is told, too")
 	now = now.AddDate(0, 0, 1)
-	require.NoError(t, remindContracts(t.Context(), s, s, now))
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
 	require.Len(t, s.told, 3)
+
+	s.all[2].PayBy = on(28)
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	require.Len(t, s.told, 3)
+	s.own.Settings = []rules.Setting{{Pack: contracts.PackID, Key: "contract_reminder", Value: 20, Document: "合同管理办法", Number: "3号"}}
+	require.NoError(t, remindContracts(t.Context(), s, s, s, now))
+	require.Contains(t, s.told, "contract.c3.pay.2026-09-28", "the district reminds earlier")
 }

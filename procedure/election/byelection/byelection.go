@@ -22,7 +22,6 @@ var ui []byte
 
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	lawSichuan   = election.LikeSichuan
 )
 
 var scheme = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}

@@ -118,7 +118,7 @@ func TestElect(t *testing.T) {
 func TestNotices(t *testing.T) {
 	t.Parallel()
 	form, _ := vacant(t)
-	facts, err := form.Facts(calendar.Official(), "潮声社区", "望潮街道办事处")
+	facts, err := form.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	require.NoError(t, err)
 	hung := 0
 	for _, s := range Procedure().Stages {
@@ -136,7 +136,7 @@ func TestNotices(t *testing.T) {
 	// With a roll of its own, the registration is announced with the scheme.
 	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 1)
 	form.Enrolled = true
-	facts, err = form.Facts(calendar.Official(), "潮声社区", "望潮街道办事处")
+	facts, err = form.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	require.NoError(t, err)
 	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 2)
 	require.Contains(t, facts.Paper("registration", "").Text, "自2027年4月20日（周二）起，至2027年4月29日")
@@ -171,8 +171,8 @@ func TestADayBeyondThreeMonthsIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	form, against := vacant(t)
 	form.Day = calendar.Date{Year: 2027, Month: 6, Day: 1}
-	require.Empty(t, form.putOff(election.MoveDay.Name, against.Figures))
+	require.Empty(t, form.putOff(election.MoveDay.Name, against.Figures, nil))
 	form.Day = form.Day.AddDays(1)
-	require.Len(t, form.putOff(election.MoveDay.Name, against.Figures), 1)
-	require.Empty(t, form.putOff(election.Place.Name, against.Figures))
+	require.Len(t, form.putOff(election.MoveDay.Name, against.Figures, nil), 1)
+	require.Empty(t, form.putOff(election.Place.Name, against.Figures, nil))
 }

@@ -55,11 +55,11 @@ func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.V
 type Facts = election.Facts
 
 // Facts returns what the workflow decides on. There are no days while none is chosen.
-func (f Form) Facts(cal *calendar.Calendar, community, street string) (Facts, error) {
+func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
 		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true}, nil
 	}
-	return f.Form.Facts(cal, community, street)
+	return f.Form.Facts(r, cal, community, street)
 }
 
 // Context is what the form of a by-election is validated against.
@@ -107,15 +107,15 @@ func (k *checker) scheme() {
 	}
 	left := int64(len(k.Stay))
 	if latest := k.Since.AddMonths(int(k.Figures["vacancy"])); committee.Short(left, k.Figures) && k.Day.After(latest) {
-		message := "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s第四十三条）"
+		message := "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）"
 		first := "plan_nomination_from"
 		if k.Enrolled {
 			first = "plan_registration_from"
 		}
 		if plan := k.Today.AddDays(int(k.Figures[first])); plan.After(latest) {
-			k.Warn("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), lawSichuan)
+			k.Warn("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), k.Sources.Cite("vacancy"))
 		} else {
-			k.Block("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), lawSichuan)
+			k.Block("by_election.late", "day", message, left, k.Figures["committee_least"], latest.Long(), k.Sources.Cite("vacancy"))
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	against, err := committee.Judge(ctx, i, form.Community, now)
+	against, err := committee.Judge(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -72,7 +72,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	reviewed, err := form.Review(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
-		reviewed.Findings = append(reviewed.Findings, form.putOff(who.Stage, against.Figures)...)
+		reviewed.Findings = append(reviewed.Findings, form.putOff(who.Stage, against.Figures, against.Sources)...)
 		return reviewed, err
 	}
 	check.Findings = append(check.Findings, reviewed.Findings...)
@@ -80,10 +80,10 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 }
 
 // putOff warns of a new day beyond the period for filling a committee that is too small. It is not refused: the vote must still be held.
-func (f Form) putOff(stage string, figures map[string]int64) (found procedure.Findings) {
+func (f Form) putOff(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.Short(left, figures) && f.Day.After(latest) {
-		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s第四十三条）", left, figures["committee_least"], latest.Long(), lawSichuan)
+		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）", left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
 	}
 	return found
 }
@@ -155,7 +155,7 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 	if err != nil || f.Community == "" {
 		return check, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: against.Figures, Communities: []string{f.Community}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: against.Figures, Sources: against.Sources, Communities: []string{f.Community}}
 	_, err = t.Stage(ctx, Scheme, now)
 	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
 		Basis: procedure.Basis{Text: lawCommittee + "第十八条、第十九条", Tag: "T"}})
@@ -183,7 +183,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	h, err := committee.HostsOf(ctx, i, form.Community, who.District, now)
+	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -194,7 +194,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if form.Enrolled, err = i.enrols(ctx, who.Case, h.Figures); err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts, err := form.Facts(cal, h.Community, h.Office)
+	facts, err := form.Facts(who, cal, h.Community, h.Office)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

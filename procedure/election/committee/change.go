@@ -6,7 +6,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/election"
 )
 
 // PaperChange is the notice that a member has left the committee: from then on the seat is vacant.
@@ -24,7 +23,7 @@ func Recused(s procedure.Stage) procedure.Stage {
 // Change returns the stage in which the end of an office is published and filed. segment is its part of the stage bar.
 func Change(segment string) procedure.Stage {
 	return procedure.Stage{Name: "change", Title: "公布和备案", Segment: segment, Does: "公布居民委员会成员变动，办理备案",
-		Basis:      election.Like("第四十四条：成员变动，5 日内公布并备案"),
+		Basis:      procedure.DefaultBasis("change_notice", "成员变动，5 日内公布并备案"),
 		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1, Excludes: []procedure.PartyKind{Concerned},

@@ -24,14 +24,16 @@ type Reads interface {
 type Context struct {
 	Today     calendar.Date
 	Figures   map[string]int64
+	Sources   rules.Sources
 	Committee Committee
 	Rolls     Rolls
 }
 
 // Judge loads the Context for validating a form, as far as its community is chosen.
-func Judge(ctx context.Context, r Reads, community string, now time.Time) (c Context, err error) {
-	c.Today = calendar.DateOf(now)
-	if c.Figures, err = figures(); err != nil || community == "" {
+func Judge(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
+	pack, err := who.Load(election.PackID)
+	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
+	if err != nil || community == "" {
 		return c, err
 	}
 	if c.Committee, err = Of(ctx, r, community); err != nil {
@@ -39,14 +41,6 @@ func Judge(ctx context.Context, r Reads, community string, now time.Time) (c Con
 	}
 	c.Rolls, err = RollsOf(ctx, r, r, community)
 	return c, err
-}
-
-func figures() (map[string]int64, error) {
-	pack, err := rules.Load(election.PackID)
-	if err != nil {
-		return nil, err
-	}
-	return procedure.Figures(pack), nil
 }
 
 // Place refuses a new case about a community that is neither that of whoever files it nor below his street.
@@ -79,20 +73,21 @@ type Hosts struct {
 	Figures   map[string]int64
 }
 
-// HostsOf returns the names of a community and of its street's office, and the current figures.
-func HostsOf(ctx context.Context, r Reads, community, district string, now time.Time) (h Hosts, err error) {
+// HostsOf returns the names of a community and of its street's office, and the filer's figures.
+func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (h Hosts, err error) {
 	names, err := r.UnitNames(ctx, community)
 	if err != nil {
 		return h, err
 	}
 	h.Community, h.Office = names[0], "街道办事处"
-	above, err := streets(ctx, r, community, district, calendar.DateOf(now))
+	above, err := streets(ctx, r, community, who.District, calendar.DateOf(now))
 	if err != nil {
 		return h, err
 	}
 	if len(above) > 0 {
 		h.Office = above[0].UnitName + "办事处"
 	}
-	h.Figures, err = figures()
+	pack, err := who.Load(election.PackID)
+	h.Figures = pack.Values()
 	return h, err
 }

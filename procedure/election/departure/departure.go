@@ -22,7 +22,6 @@ var ui []byte
 
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	lawSichuan   = election.LikeSichuan
 )
 
 var (
@@ -36,7 +35,7 @@ var concerned = []procedure.PartyKind{committee.Concerned}
 // The stages. Somebody who resigns goes through Adopt, and whose office ends by law through Verify.
 var (
 	Adopt = procedure.Stage{Name: "adopt", Title: "审议辞职", Segment: "审议", Does: "召开居民（代表）会议审议辞职，登记结果", Seat: director, EscalateTo: street,
-		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；" + lawSichuan + "，6 个月没有审议的，视为辞职", Tag: "D"},
+		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},
 		Undated: "提出书面辞职后 6 个月内审议", Silence: procedure.Noted, Corrects: true, Anew: true,
 		Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Excludes: concerned,
 		Options: []procedure.Option{

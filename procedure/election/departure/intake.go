@@ -32,7 +32,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	var against Context
-	if against.Context, err = committee.Judge(ctx, i, form.Community, now); err != nil {
+	if against.Context, err = committee.Judge(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Community != "" && who.Case == "" {
@@ -54,12 +54,12 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.plan(ctx, form, who, against.Figures, now)
+	check.Plan, err = i.plan(ctx, form, who, against.Context, now)
 	return check, err
 }
 
 // plan is the timetable, if everybody uses their full period.
-func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures map[string]int64, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
 	}
@@ -67,7 +67,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures m
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Communities: []string{f.Community}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
 	first, at := Verify, now
 	if f.Cause == Resignation {
 		first = Adopt
@@ -75,7 +75,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures m
 	if at, err = t.Stage(ctx, first, at); err != nil {
 		return nil, err
 	}
-	if deemed := f.Facts("", "", figures).Deemed; !deemed.IsZero() {
+	if deemed := f.Facts("", "", c.Figures).Deemed; !deemed.IsZero() {
 		t.Plan[0].DueDay, at = deemed.String(), deemed.End()
 	}
 	_, err = t.Stage(ctx, Change, at)
@@ -88,7 +88,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	h, err := committee.HostsOf(ctx, i, form.Community, who.District, now)
+	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -100,7 +100,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if left.Known { // others may have left since it was filed
 		facts.Serving = left.Members + 1
 	}
-	against, err := committee.Judge(ctx, i, form.Community, now)
+	against, err := committee.Judge(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -13,14 +13,20 @@ type Enroller interface {
 	Franchise(form []byte, figures map[string]int64) (Franchise, error)
 }
 
+// ResidenceFigure is the key of the figure behind Franchise.Residence.
+const ResidenceFigure = "residence_months"
+
 // Franchise is who may vote in an election.
 type Franchise struct {
 	Community string
 	Day       calendar.Date      // on which people have to be of age
 	Mode      rules.ElectionMode // every voter, or one of each household or group
 	Months    int64              // of work here that a community worker from elsewhere needs
+	Residence int64              // months of living here that a resident without local hukou needs; 0: no minimum
 	Proxies   []Proxy            // as far as their list is published
 	Partial   bool               // it fills vacant seats only: the last roll may be taken over, and corrected
+	// ResidenceLaw cites the rule that sets Residence.
+	ResidenceLaw string
 	// Nominees have a name, and a number where the form gives one.
 	Nominees []procedure.RollLine
 }

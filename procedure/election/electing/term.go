@@ -15,8 +15,8 @@ import (
 type Renewer interface {
 	// Renews returns the community whose committee an application renews.
 	Renews(form []byte) (community string, err error)
-	// TermRules returns the local rules on terms.
-	TermRules() (TermRules, error)
+	// TermRules returns a district's rules on terms.
+	TermRules(r procedure.Rules) (TermRules, error)
 }
 
 // TermRules say how long a term is, and how long before its end people hear of it.
@@ -55,6 +55,7 @@ type Term struct {
 	Elected   calendar.Date  // when people voted last; zero: never here
 	Ends      calendar.Date  // zero: nobody knows
 	Entry     TermEntry
+	Rules     TermRules     // of its district
 	Told      calendar.Date // when the street was reminded last; zero: never
 }
 

@@ -12,7 +12,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/party"
-	"gongzhi/rules"
 )
 
 // Form is what a street files.
@@ -109,7 +108,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			}
 		}
 	}
-	order, err := form.order(all.Plan)
+	order, err := form.order(who, all.Plan)
 	all.Findings = append(all.Findings, order...)
 	return all, err
 }
@@ -161,8 +160,8 @@ func named(findings []procedure.Finding, community string, fields map[string]str
 }
 
 // order warns when the members meet only after the residents' candidates are being nominated.
-func (f Form) order(plan []procedure.PlanStep) ([]procedure.Finding, error) {
-	pack, err := rules.Load(election.PackID)
+func (f Form) order(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
+	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {
 		return nil, err
 	}

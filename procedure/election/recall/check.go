@@ -58,7 +58,7 @@ func (k *checker) filing() {
 	case k.Received.IsZero() || k.Received.After(k.Today):
 		k.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
 	case k.latest(k.Figures).Before(k.Today):
-		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s第三十九条）", k.Figures["recall_vote"], k.latest(k.Figures).Long(), lawSichuan)
+		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", k.Figures["recall_vote"], k.latest(k.Figures).Long(), k.Sources.Cite("recall_vote"))
 	}
 	if n := utf8.RuneCountInString(k.Reasons); strings.TrimSpace(k.Reasons) == "" || n > 2000 {
 		k.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", lawCommittee)
@@ -152,7 +152,7 @@ func (k *checker) once(name string) {
 			k.Block("recall.running", "people", "对%s的罢免 %s 还没有办结", name, e.Number)
 		case k.Today.After(e.Again):
 		case strings.TrimSpace(k.Fresh) == "":
-			k.Block("recall.again", "fresh", "对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明", name, e.Number, e.Again.Long(), lawSichuan)
+			k.Block("recall.again", "fresh", "对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明", name, e.Number, e.Again.Long(), k.Sources.Cite("recall_again"))
 		default:
 			k.Warn("recall.again", "fresh", "对%s的罢免 %s 没有通过：请核实这次提出的是新的事实", name, e.Number)
 		}
@@ -172,9 +172,9 @@ func (k *checker) call() {
 	case !k.Day.After(k.Today):
 		k.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case k.Day.After(latest) && k.Today.AddDays(notice).After(latest):
-		k.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s第三十九条）", latest.Long(), lawSichuan)
+		k.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）", latest.Long(), k.Sources.Cite("recall_vote"))
 	case k.Day.After(latest):
-		k.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s第三十九条）", latest.Long(), k.Figures["recall_vote"], lawSichuan)
+		k.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）", latest.Long(), k.Figures["recall_vote"], k.Sources.Cite("recall_vote"))
 	case k.Today.AddDays(notice).After(k.Day):
 		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, lawCommittee)
 	}

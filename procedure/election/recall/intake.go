@@ -39,7 +39,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	var against Context
-	if against.Context, err = committee.Judge(ctx, i, form.Community, now); err != nil {
+	if against.Context, err = committee.Judge(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
 	if form.Community != "" {
@@ -54,7 +54,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err := against.Place(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.plan(ctx, form, who, against.Figures, now)
+	check.Plan, err = i.plan(ctx, form, who, against.Context, now)
 	return check, err
 }
 
@@ -146,7 +146,7 @@ func (i intake) failed(ctx context.Context, e Earlier, figures map[string]int64)
 }
 
 // plan is the timetable, if everybody uses their full period.
-func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures map[string]int64, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
@@ -154,7 +154,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures m
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Communities: []string{f.Community}}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
 	at, err := t.Stage(ctx, Check, now)
 	if err != nil {
 		return nil, err
@@ -163,10 +163,10 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, figures m
 		return nil, err
 	}
 	by := "居民委员会召集"
-	if f.Facts("", "", figures).Chief {
+	if f.Facts("", "", c.Figures).Chief {
 		by = "街道召集"
 	}
-	if latest := f.latest(figures); !latest.IsZero() {
+	if latest := f.latest(c.Figures); !latest.IsZero() {
 		t.Plan = append(t.Plan, procedure.PlanStep{Stage: Count.Name, Title: "投票表决", Who: []string{by}, DueDay: latest.String(), Basis: Call.Basis})
 		_, err = t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
 	}
@@ -179,7 +179,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	h, err := committee.HostsOf(ctx, i, form.Community, who.District, now)
+	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -267,12 +267,13 @@ func recalled(before []procedure.Event) (string, error) {
 }
 
 // PlanDays implements procedure.DayPlanner: a recall has one day, that of the vote.
-func (intake) PlanDays(_ *calendar.Calendar, raw []byte, figures map[string]int64, _ map[string]calendar.Date, other, _ calendar.Date) (procedure.DayPlan, error) {
+func (intake) PlanDays(_ *calendar.Calendar, raw []byte, filed procedure.Filing, _ map[string]calendar.Date, other, _ calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.latest(figures), Basis: Call.Basis}
+	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.latest(filed.Figures),
+		Basis: Call.Under(filed.Sources).Basis}
 	if f.Day.IsZero() {
 		vote.Day, vote.Chosen, vote.Title = vote.Latest, false, "投票表决的最后一天"
 	}
@@ -284,7 +285,7 @@ func (intake) PlanDays(_ *calendar.Calendar, raw []byte, figures map[string]int6
 	}
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
-		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s第三十九条）。", vote.Latest.Long(), lawSichuan)
+		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。", vote.Latest.Long(), filed.Sources.Cite("recall_vote"))
 	}
 	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil
 }

@@ -22,7 +22,6 @@ var ui []byte
 
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	lawSichuan   = election.LikeSichuan
 )
 
 var (
@@ -50,14 +49,14 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记完毕，召集投票", Said: "已登记", Effect: procedure.Forward, Then: []string{"call"}}}}
 	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the street's: see ByStreet.
 	Call = procedure.Stage{Name: "call", Title: "召集投票", Segment: "投票", Does: "定下并公布投票的日期、时间和地点", Seat: director, EscalateTo: street,
-		Basis:   procedure.Basis{Text: lawCommittee + "第二十条；期限为" + lawSichuan + "第三十九条", Tag: "D"},
+		Basis:   procedure.Basis{Text: lawCommittee + "第二十条；期限为本平台设定的 3 个月", Tag: "D", Figure: "recall_vote"},
 		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知", Silence: procedure.Noted, Corrects: true,
 		Asks: []string{"mode", "voters", "day", "hours", "stations"}, Excludes: concerned,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Count     = onRecall(election.Count)
 	Witnesses = onRecall(election.Witnessing)
 	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
-		Basis: election.Like("第三十条：收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限", Corrects: true,
+		Basis: procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限", Corrects: true,
 		Asks: []string{"next"}, Excludes: concerned,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
 	Change = committee.Change("结果")

@@ -48,7 +48,7 @@ order:
             does: 向党员和居民代表述职，把无记名测评表封好交街道
             who: *secretary
             due: day
-            basis: {text: 参照各地双述双评的做法：既向上级述职，也向党员群众述职, tag: X}
+            basis: {text: 本区设定：既向上级述职，也向党员群众述职, tag: D}
             answers: [{answer: done, label: 已述职，上传签到表, said: 已在社区述职, attachment: true}]
   - {name: until_meeting, wait: {title: 街道述职会, until: day, basis: {text: 本区设定：按通知的日期, tag: D}}}
   - name: meeting
@@ -74,7 +74,7 @@ order:
             who: &head {role: street.head, at: initiator}
             above: &organisation {role: organisation, at: district}
             within: [{n: 5, unit: workday}]
-            basis: {text: 四个等次参照各地做法，名称以本区的办法为准；5 个工作日为本区设定, tag: X}
+            basis: {text: 本区设定：分四个等次，5 个工作日内评定, tag: D}
             answers:
               - {answer: competent, label: 定为称职，报区备案, said: 称职}
               - {answer: excellent, label: 定为优秀，报区备案, said: 优秀}
@@ -87,7 +87,7 @@ order:
             does: 备案，需要时抽查
             who: *organisation
             within: [{n: 5, unit: workday}]
-            basis: {text: 备案和抽查参照各地做法；5 个工作日为本区设定, tag: X}
+            basis: {text: 本区设定：5 个工作日内备案和抽查, tag: D}
             answers:
               - {answer: agree, label: 予以备案, said: 已备案}
               - {answer: object, label: 抽查不符，请街道重定等次, said: 重定等次, opinion: true, danger: true, then: grade}

@@ -18,7 +18,7 @@ form:
     title: 初步打算
     type: long
     most: 1000
-    help: 会公开。参照各地办法，不能用于办公开支、人员报酬、还债、改善办公条件，以及应由居民承担或者已有经费的事
+    help: 会公开。不能用于办公开支、人员报酬、还债、改善办公条件，以及应由居民承担或者已有经费的事
   - {name: quota, title: 本年还可使用的额度, type: money, at: allot, help: 区里下达的额度，减去已安排的项目}
   - {name: scheme, title: 项目内容, type: long, most: 1000, at: shortlist, help: 会公开。写明吸收了哪些意见}
   - {name: budget, title: 预算金额, type: money, at: shortlist, within: quota}

@@ -157,7 +157,7 @@ order:
       signed: *signer
       text: "拟聘用 {chosen} 人。有异议的，请在公示期间向区委社会工作部反映。名单按准考证号排列：{list}"
       for: {n: 7, unit: day}
-      basis: {text: 参照各地招录公告：公示 5 至 7 日，这里取 7 日, tag: X}
+      basis: {text: 本区设定：公示 7 日, tag: D}
   - name: objections
     ask:
       title: 异议核查
@@ -178,7 +178,7 @@ order:
       does: 与拟聘用人员签订合同
       who: *office
       within: [{n: 10, unit: workday}]
-      basis: {text: 参照区聘、街管、社区用的做法；10 个工作日为本区设定, tag: X}
+      basis: {text: 本区设定：区聘、街管、社区用，10 个工作日内办理, tag: D}
       answers: [{answer: signed, label: 合同已签，交街道培训, said: 已聘用}]
   - {name: hired, phase: "已聘用，试用至{trial_end}"}
   - name: training

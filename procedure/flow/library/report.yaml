@@ -38,7 +38,7 @@ clocks:
   - name: total
     title: 全程时限
     within: [{n: 5, unit: workday}]
-    basis: {text: 本区设定：自登记起 5 个工作日，上报不重新起算；与济南、唐山、潍坊的 12345 条例相同, tag: D}
+    basis: {text: 本区设定：自登记起 5 个工作日，上报不重新起算, tag: D}
     late: {who: {role: supervision, at: district}, why: 督办：报事超过全程时限，还没有答复居民}
 order:
   - {name: begin, clock: {do: start, clock: total}}
@@ -101,7 +101,7 @@ order:
       who: &hotline {role: hotline, at: district}
       above: &office {role: government.office, at: district}
       within: [{n: 2, unit: hour}]
-      basis: {text: 参照唐山市 12345 条例：2 小时内派单, tag: D}
+      basis: {text: 本区设定：2 小时内派单, tag: D}
       answers:
         - &department {answer: assign, label: 派给部门…, said: 已派单, names: {as: handler, role: department.clerk}}
         - &street {answer: assign_street, label: 派给街道…, said: 已派单, names: {as: handler, role: street.office}}
@@ -113,7 +113,7 @@ order:
       does: 签收
       who: {at: handler}
       within: [{n: 1, unit: workday}]
-      basis: {text: 参照唐山市 12345 条例：1 个工作日内签收或退单, tag: D}
+      basis: {text: 本区设定：1 个工作日内签收或退单, tag: D}
       answers:
         - {answer: sign, label: 签收, said: 已签收}
         - {answer: decline, label: 退单，写明依据和建议的单位, said: 退单, opinion: true, danger: true, then: ruling}
@@ -137,7 +137,7 @@ order:
       who: *hotline
       above: *office
       within: [{n: 3, unit: day}]
-      basis: {text: 本区设定：答复后 3 日内回访；参照北京市接诉即办工作条例第二十三条, tag: D}
+      basis: {text: 本区设定：答复后 3 日内回访, tag: D}
       answers:
         - {answer: satisfied, label: 已解决，居民满意, said: 满意, resident: 解决了，满意}
         - {answer: explained, label: 要求超出规定，已解释, said: 已解释, opinion: true, told: true}
@@ -152,7 +152,7 @@ order:
       who: *hotline
       above: *office
       within: [{n: 1, unit: workday}]
-      basis: {text: 本区设定；裁定后不得再退单，参照潍坊市 12345 条例第二十二条, tag: D}
+      basis: {text: 本区设定：裁定后不得再退单, tag: D}
       answers:
         - {answer: uphold, label: 维持，由原单位办理, said: 仍由原单位办理, opinion: true, then: handle}
         - {<<: *department, label: 改派给部门…, said: 已改派, then: handle}
@@ -165,7 +165,7 @@ order:
       who: *hotline
       above: *office
       within: [{n: 1, unit: workday}]
-      basis: {text: 本区设定：一件只能申请一次延期，延长 5 个工作日；参照保定市接诉即办条例, tag: D}
+      basis: {text: 本区设定：一件只能申请一次延期，延长 5 个工作日, tag: D}
       answers:
         - answer: agree
           label: 同意延期，告知居民
@@ -183,7 +183,7 @@ order:
       who: *hotline
       above: *office
       within: [{n: 1, unit: workday}]
-      basis: &lasts {text: 本区设定：挂账的每 30 日报告一次进展；参照保定市接诉即办条例第十九条, tag: D}
+      basis: &lasts {text: 本区设定：挂账的每 30 日报告一次进展, tag: D}
       answers:
         - {answer: agree, label: 同意挂账，告知居民, said: 同意挂账, opinion: true, told: true, clocks: [{do: pause, clock: total, why: 解决挂账的长期问题}]}
         - {answer: object, label: 不同意，按原期限办理, said: 不同意挂账, opinion: true, danger: true, then: back}

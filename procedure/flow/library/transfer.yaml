@@ -21,7 +21,7 @@ clocks:
   - name: letter
     title: 介绍信有效期
     within: [{n: 90, unit: day}]
-    basis: {text: 参照各地做法：介绍信一般不超过 90 日；跨省的有的放宽到 6 个月，以上级组织部门的规定为准, tag: X}
+    basis: {text: 本区设定：介绍信一般不超过 90 日；上级组织部门另有规定的，从其规定, tag: D}
     late: {who: &organisation {role: organisation, at: district}, why: 介绍信已过期，还没有收到回执}
     lapses: 介绍信已过期，没有收到回执。请查明是否已被接收；没有的，凭本人的说明和支部的证明重新发起
 order:

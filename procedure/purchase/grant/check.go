@@ -113,7 +113,7 @@ func (k *checker) length() bool {
 	case f.Until.Before(f.From):
 		k.Block("grant.term", "until", "项目结束的日期早于开始的日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
+		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), k.Pack.Local.Cite("project_term"))
 	case f.From.After(k.Today.AddMonths(2 * most)):
 		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(2*most).Long())
 	default:
@@ -135,7 +135,7 @@ func (k *checker) notice() {
 	case last.IsZero():
 		k.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（本平台设定）", k.figure("window"), first.Long())
+		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", k.figure("window"), first.Long(), k.Pack.Local.Cite("window"))
 	default:
 		k.before(last)
 		return
@@ -155,7 +155,7 @@ func (k *checker) before(last calendar.Date) {
 func (k *checker) change() {
 	k.RequireText("change", "更正的内容", k.form.Change, 2000)
 	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.figure("change"))); k.form.Last.Before(first) {
-		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（本平台设定）", first.Long())
+		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), k.Pack.Local.Cite("change"))
 		return
 	}
 	k.before(k.form.Last)

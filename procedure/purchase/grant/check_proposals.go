@@ -50,7 +50,7 @@ func (k *checker) review() {
 	k.asScreened()
 	f := k.form
 	if n := int64(len(f.Judges)); n < k.figure("judges") || n%2 == 0 {
-		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（本平台设定）", k.figure("judges"), n)
+		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", k.figure("judges"), n, k.Pack.Local.Cite("judges"))
 	}
 	_, names := f.judged()
 	seen := map[string]bool{}
@@ -105,7 +105,7 @@ func (k *checker) selection() {
 			k.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", g.Name, rules.Yuan(r.Fen))
 			return
 		case g.Fen > 0 && !r.Reaches(k.figure("pass_score")):
-			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（本平台设定）", g.Name, g.Points, k.figure("pass_score"))
+			k.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", g.Name, g.Points, k.figure("pass_score"), k.Pack.Local.Cite("pass_score"))
 		case g.Fen > 0 && reserve:
 			k.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", g.Name)
 		case g.Fen > 0 && g.Fen < r.Fen && why == "":

@@ -109,7 +109,7 @@ var (
 // The stages from the judgement to the end.
 var (
 	Review = procedure.Stage{Name: "review", Title: "专家评审", Segment: "评审", Does: "组织专家评审，录入评分表", Seat: office, EscalateTo: head,
-		Basis: Ours("3 名以上单数的评审人员按评分表打分"), Within: workdays("review"), RemindDays: 3, Corrects: true, Asks: []string{"judges", "sheets"}, Writes: []string{"proposals"},
+		Basis: Ours("评审人员为单数，按评分表打分"), Within: workdays("review"), RemindDays: 3, Corrects: true, Asks: []string{"judges", "sheets"}, Writes: []string{"proposals"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "评分表已录入", Said: "已评审", Effect: procedure.Forward, Attachment: true, Then: []string{"selection"}}}}
 	Selection = procedure.Stage{Name: "selection", Title: "拟定资助名单", Segment: "评审", Does: "按得分拟定资助名单和金额", Seat: office, EscalateTo: head,
 		Basis: Ours("得分高的在前，同分的申请金额低的在前；总额不超过预算"), Within: workdays("decision"), RemindDays: 1, Corrects: true, Asks: []string{"grants"}, Anew: true,
@@ -152,7 +152,7 @@ func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "公益创投",
 		Summary:  "街道向社会组织征集社区公益项目：网上申报，专家评审，公示后资助几个项目，逐个签订协议、评估和验收。",
-		Duration: "没有法定期限。本平台设定：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
+		Duration: "没有法定期限：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
 		Prepare:  []string{"各社区需要什么", "总预算，每个项目最多资助多少", "谁可以申报，怎样评分"},
 		Decides:  []string{"街道负责人审定方案和资助名单", "评审人员打分"},
 		Prefix:   "CT", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Start: "征集公益项目",

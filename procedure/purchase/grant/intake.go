@@ -61,7 +61,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	c := Context{Today: calendar.DateOf(now)}
-	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, PackID); err != nil {
+	if c.Pack, c.Calendar, err = procedure.Law(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
@@ -151,7 +151,7 @@ func offered(ctx context.Context, i Records, raw []byte, number string) (all []p
 
 // timetable lays out the way to the list of projects, if everybody uses their full period.
 func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack)}
+	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: procedure.Figures(c.Pack), Sources: c.Pack.Local}
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
 		var err error

@@ -56,11 +56,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			return check, err
 		}
 	}
-	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return check, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack)}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: procedure.Figures(pack), Sources: pack.Local}
 	from := now
 	if received := form.Received; !received.IsZero() && !received.Before(k.today.AddMonths(-longest)) && !received.After(k.today) {
 		from = received.Start()
@@ -120,7 +120,7 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 	case purchase.Challenge:
 		return i.inTime(ctx, k, bought)
 	case purchase.Complaint:
-		if err := i.follows(ctx, k); err != nil {
+		if err := i.follows(ctx, k, who); err != nil {
 			return err
 		}
 		return i.abuse(ctx, k, who)
@@ -130,7 +130,7 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 
 // abuse tells the office of a supplier whose complaints have come to nothing again and again: he belongs on a list.
 func (i intake) abuse(ctx context.Context, k *checker, who procedure.Filer) error {
-	pack, _, err := procedure.Law(ctx, i, purchase.PackID)
+	pack, _, err := procedure.Law(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}
@@ -154,11 +154,11 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 		k.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
-	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
+	of, h, err := i.standing(ctx, bought)
 	if err != nil {
 		return err
 	}
-	of, h, err := i.standing(ctx, bought)
+	pack, cal, err := procedure.Law(ctx, i, h.Pinned, purchase.PackID)
 	if err != nil {
 		return err
 	}
@@ -182,7 +182,7 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 }
 
 // follows refuses a 投诉 without a 质疑 before it, and one that comes too late.
-func (i intake) follows(ctx context.Context, k *checker) error {
+func (i intake) follows(ctx context.Context, k *checker, who procedure.Filer) error {
 	f := k.form
 	first, err := i.Filed(ctx, f.Challenge)
 	if err != nil {
@@ -200,7 +200,7 @@ func (i intake) follows(ctx context.Context, k *checker) error {
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
 		k.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
 	}
-	pack, cal, err := procedure.Law(ctx, i, purchase.PackID)
+	pack, cal, err := procedure.Law(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}

@@ -3271,6 +3271,80 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 本区现行的规则和历次版本 */
+        get: operations["rules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rules/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 修改本区的规则会改变什么
+         * @description 什么也不保存。problems 为空才能提出。
+         */
+        post: operations["checkRules"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rules/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 导出本区的规则 */
+        get: operations["exportRules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rules/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 读取规则文件
+         * @description text 是导出的文件，或者本程序的一个规则包。什么也不保存：得到的 choices 仍须提出、复核。
+         */
+        post: operations["importRules"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/rules/preview": {
         parameters: {
             query?: never;
@@ -3283,6 +3357,27 @@ export interface paths {
         /** 新版规则包会改变什么 */
         post: operations["previewRules"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rules/proposal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 提出修改本区的规则
+         * @description 系统管理、运行监控、审计中的另一人在 /remedies 复核以后生效，只用于此后发起的办件。一个区同时只有一项等复核。
+         */
+        post: operations["proposeRules"];
+        /** 撤回等复核的规则修改 */
+        delete: operations["withdrawRules"];
         options?: never;
         head?: never;
         patch?: never;
@@ -5790,6 +5885,25 @@ export interface components {
             /** Format: int64 */
             second: number;
             what: string;
+        };
+        DistrictRules: {
+            choices: components["schemas"]["RuleChoices"];
+            /** @description the names of those who can confirm it, or a change by the caller */
+            confirmers: string[];
+            district: string;
+            /** @description all that the session administers */
+            districts: components["schemas"]["RuleDistrict"][];
+            packs: components["schemas"]["RulePack"][];
+            /** @description for the next version */
+            proposal?: components["schemas"]["RuleProposal"];
+            provinces: components["schemas"]["RuleProvince"][];
+            /**
+             * Format: int64
+             * @description 0: the district has changed nothing
+             */
+            version: number;
+            /** @description the newest 50, newest first */
+            versions: components["schemas"]["RuleVersionView"][];
         };
         DistrictVacancies: {
             /** @description its name */
@@ -8886,6 +9000,134 @@ export interface components {
             head: string;
             text: string;
         };
+        RuleChange: {
+            is: string;
+            /** @description its name; absent for the province and the level */
+            pack?: string;
+            /** @description of the new value */
+            source?: string;
+            title: string;
+            was: string;
+        };
+        RuleChoices: {
+            /** @description of the buyers' budget, for the purchase limits: county (the default), city or province */
+            level?: string;
+            /** @description one of provinces; absent: national rules only */
+            province?: string;
+            settings: components["schemas"]["RuleSetting"][];
+        };
+        RuleDistrict: {
+            code: string;
+            name: string;
+        };
+        RuleDraft: {
+            choices: components["schemas"]["RuleChoices"];
+            /** @description absent: the caller's */
+            district?: string;
+        };
+        RuleFigure: {
+            choices?: string[];
+            editable: boolean;
+            /** @description by national or provincial law */
+            fixed: boolean;
+            in_force: components["schemas"]["RuleValue"];
+            /** @description without the district's own setting */
+            inherited: components["schemas"]["RuleValue"];
+            key: string;
+            /** Format: int64 */
+            least: number;
+            /** Format: int64 */
+            most: number;
+            title: string;
+            unit: string;
+        };
+        RuleImport: {
+            choices: components["schemas"]["RuleChoices"];
+            text: string;
+        };
+        RulePack: {
+            figures: components["schemas"]["RuleFigure"][];
+            id: string;
+            name: string;
+        };
+        RulePreview: {
+            /** @description running cases that keep another value of a changed figure */
+            cases: components["schemas"]["PinnedCase"][];
+            /** @description for cases that are filed afterwards */
+            changes: components["schemas"]["RuleChange"][];
+            /** @description only the newest 200 running cases were compared */
+            more?: boolean;
+            /** @description as they would apply */
+            packs: components["schemas"]["RulePack"][];
+            problems: components["schemas"]["RuleProblem"][];
+        };
+        RuleProblem: {
+            code: string;
+            key?: string;
+            message: string;
+            pack?: string;
+        };
+        RuleProposal: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            changes: components["schemas"]["RuleChange"][];
+            choices: components["schemas"]["RuleChoices"];
+            /** @description who declined or withdrew it */
+            decider?: string;
+            id: string;
+            reason: string;
+            /** @enum {string} */
+            state: "pending" | "declined" | "withdrawn";
+        };
+        RuleProposalInput: {
+            /**
+             * Format: int64
+             * @description the version that was edited
+             */
+            base: number;
+            choices: components["schemas"]["RuleChoices"];
+            /** @description absent: the caller's */
+            district?: string;
+            reason: string;
+        };
+        RuleProvince: {
+            name: string;
+            summary: string;
+        };
+        RuleSetting: {
+            document: string;
+            key: string;
+            /** @description 文号 */
+            number: string;
+            pack: string;
+            /** Format: int64 */
+            value: number;
+        };
+        RuleValue: {
+            article: string;
+            /** @description the full text of the source was not checked */
+            excerpt?: boolean;
+            /** @enum {string} */
+            layer: "default" | "national" | "province" | "district";
+            says: string;
+            /** @description with its unit */
+            text: string;
+            /** Format: int64 */
+            value: number;
+        };
+        RuleVersionView: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            /** @description against the version before */
+            changes: components["schemas"]["RuleChange"][];
+            choices: components["schemas"]["RuleChoices"];
+            confirmed: string;
+            reason: string;
+            /** Format: int64 */
+            version: number;
+        };
         RunView: {
             /** Format: date-time */
             at: string;
@@ -9219,6 +9461,7 @@ export interface components {
             all_recused?: boolean;
             answer?: string;
             applicant?: string;
+            basis?: components["schemas"]["ProcedureBasis"];
             card?: string;
             case: string;
             case_title: string;
@@ -9327,6 +9570,7 @@ export interface components {
             answer?: string;
             applicant?: string;
             asked?: components["schemas"]["Asked"];
+            basis?: components["schemas"]["ProcedureBasis"];
             card?: string;
             case: string;
             case_title: string;
@@ -16795,6 +17039,136 @@ export interface operations {
             };
         };
     };
+    rules: {
+        parameters: {
+            query?: {
+                /** @description absent: the caller's */
+                district?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DistrictRules"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    checkRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RuleDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RulePreview"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    exportRules: {
+        parameters: {
+            query?: {
+                /** @description absent: the caller's */
+                district?: string;
+                /** @description absent: the one in force */
+                version?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    importRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RuleImport"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RuleChoices"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     previewRules: {
         parameters: {
             query?: never;
@@ -16816,6 +17190,75 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["PackChanges"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    proposeRules: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RuleProposalInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DistrictRules"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    withdrawRules: {
+        parameters: {
+            query?: {
+                /** @description absent: the caller's */
+                district?: string;
+            };
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {

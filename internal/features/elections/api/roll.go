@@ -59,7 +59,9 @@ func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franch
 	if err != nil {
 		return electing.Franchise{}, err
 	}
-	return enroller.Franchise(form, filed.Figures)
+	of, err := enroller.Franchise(form, filed.Figures)
+	of.ResidenceLaw = filed.Sources.Cite(electing.ResidenceFigure)
+	return of, err
 }
 
 var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")

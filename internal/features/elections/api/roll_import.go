@@ -71,7 +71,7 @@ type ElectorateReport struct {
 // occasion is what a roll is judged by. People are found on two rolls only under one key, so it is that of no case.
 func (s *Service) occasion(ctx context.Context, f franchise) (electorate.Occasion, error) {
 	key, err := s.PeopleKey(ctx, "elections of "+f.at.District)
-	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Key: key}, err
+	return electorate.Occasion{Day: f.of.Day, Mode: f.of.Mode, Months: f.of.Months, Residence: f.of.Residence, ResidenceLaw: f.of.ResidenceLaw, Key: key}, err
 }
 
 var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}

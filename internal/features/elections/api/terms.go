@@ -15,7 +15,7 @@ import (
 // Terms stores the end dates of committees' terms (届满).
 type Terms interface {
 	Terms(ctx context.Context) ([]electing.Term, error)
-	TermRules() (electing.TermRules, error)
+	TermRules(ctx context.Context, district string) (electing.TermRules, error)
 	EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error
 }
 
@@ -66,7 +66,7 @@ func (s *Service) enters(ctx context.Context) ([]string, error) {
 }
 
 func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[TermList], error) {
-	rules, err := s.Terms.TermRules()
+	rules, err := s.Terms.TermRules(ctx, access.From(ctx).District)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[Te
 		if !seen || in.Unit != "" && !access.BelowAny(t.Path, []string{units[in.Unit].Path}) {
 			continue
 		}
-		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Soon: t.Listed(rules, today), May: access.BelowAny(t.Path, enters)}
+		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Soon: t.Listed(t.Rules, today), May: access.BelowAny(t.Path, enters)}
 		if !t.Ends.IsZero() {
 			v.Ends = t.Ends.String()
 		}

@@ -50,7 +50,7 @@ func Refilling(t *testing.T) *servertest.Stored {
 	w := OnTheDay(t)
 	form := byelection.Form{Size: 5, Stay: []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}}}
 	form.Community, form.Mode, form.Members, form.Day = "0101", rules.AllVoters, 4, calendar.Date{Year: 2027, Month: 5, Day: 30}
-	facts, err := form.Facts(calendar.Official(), "槐荫社区", "梧桐里街道")
+	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, RefillNumber, Files(w, t, byelection.Kind, "BX", form, facts))
 	return w
@@ -88,7 +88,7 @@ func Electing(t *testing.T) *servertest.Stored {
 	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,
 		Chairs: 1, Members: 4, Stations: []election.Station{{Name: "第一投票站", Place: "居委会"}},
 		People: []election.Person{{Name: "甲", Office: rules.Chair}, {Name: "乙", Office: rules.Chair}}}
-	facts, err := form.Facts(calendar.Official(), "槐荫社区", "梧桐里街道")
+	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, ElectionNumber, Files(v, t, election.Kind, "XJ", form, facts))
 	told := procedure.NewEvent(procedure.CaseCopied, servertest.Monday, procedure.SystemEngine, "", procedure.Copied{Copy: ElectionNumber + ".2", Why: "请做好准备",

@@ -20,6 +20,7 @@ const (
 	colSex
 	colPeople
 	colParty
+	colSettled
 )
 
 // column is one of the table that is brought and of the template.
@@ -52,6 +53,8 @@ var columns = []column{
 	colSex:      {table.Guide{Head: "性别", Note: "只供统计，可以不填；民族、政治面貌相同", Example: "女"}, nil, 10},
 	colPeople:   {table.Guide{Head: "民族", Example: "汉族"}, nil, 30},
 	colParty:    {table.Guide{Head: "政治面貌", Example: "群众"}, []string{"是否党员", "是否中共党员"}, 30},
+	colSettled: {table.Guide{Head: "到社区居住日期", Note: "本地规定须住满一定时间的，户籍不在本社区的居民填写", Example: "2024-06-01"},
+		[]string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"}, 30},
 }
 
 // meanings are words of everyday use for those of the template.

@@ -15,11 +15,14 @@ import (
 
 // Occasion holds the parameters for reading a roll.
 type Occasion struct {
-	Day     calendar.Date // election day, to which ages and months of work are computed
-	Mode    rules.ElectionMode
-	Months  int64             // of work here that a community worker needs
-	Key     identity.Key      // under which people are found on two rolls: one for all elections of a district
-	Answers map[string]string // to the questions of an earlier reading, by their IDs
+	Day    calendar.Date // election day, to which ages and months of work are computed
+	Mode   rules.ElectionMode
+	Months int64 // of work here that a community worker needs
+	// Residence is the months of living here that a resident without local hukou needs, by ResidenceLaw; 0: no minimum.
+	Residence    int64
+	ResidenceLaw string
+	Key          identity.Key      // under which people are found on two rolls: one for all elections of a district
+	Answers      map[string]string // to the questions of an earlier reading, by their IDs
 }
 
 // Report is the result of reading a roll file. Nothing is stored.
@@ -160,7 +163,7 @@ func (r *reader) text(d *draft, col int) string {
 		text = word
 	}
 	why, day := cell.Unfit(c.max), false
-	if why == "" && text != "" && (col == colBorn || col == colSince || col == colWish) {
+	if why == "" && text != "" && (col == colBorn || col == colSince || col == colSettled || col == colWish) {
 		_, no := cell.Day()
 		day = no == ""
 	}
@@ -176,7 +179,7 @@ func (r *reader) text(d *draft, col int) string {
 	case (col == colName || col == colGroup) && cell.Lost():
 		why = table.LostText
 	case col == colID && !cell.Number && identity.HasNumber(cell.Text): // whether its last places were lost, its check tells
-	case col != colBorn && col != colSince:
+	case col != colBorn && col != colSince && col != colSettled:
 		why = cell.Mangled()
 	}
 	if why != "" {
@@ -228,6 +231,7 @@ func (r *reader) person(d *draft) {
 		}
 	}
 	r.worker(d)
+	r.resident(d)
 	v.Traits = traits(d.row.Cells)
 	if r.text(d, colWish) == yesNo[1] {
 		d.left = "没有表示愿意参加选举（城市居民委员会组织法第十六条）"
@@ -280,6 +284,21 @@ func (r *reader) worker(d *draft) {
 		r.blame(d, colSince, "", "没有填写：社区工作者须写明从哪天起在本社区工作")
 	case since.AddMonths(int(r.Months)).After(r.Day):
 		d.left = fmt.Sprintf("%s起在本社区工作，到选举日不满 %d 个月（城市居民委员会组织法第十六条）", since.Long(), r.Months)
+	}
+}
+
+// resident leaves out residents without local hukou who have not lived here long enough, where a local rule sets a minimum.
+func (r *reader) resident(d *draft) {
+	if d.voter.Kind != Resident || r.Residence == 0 {
+		return
+	}
+	since := r.day(d, colSettled)
+	switch {
+	case d.bad:
+	case since.IsZero():
+		r.blame(d, colSettled, "", "没有填写：户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住", r.Residence, r.ResidenceLaw, columns[colSettled].Head)
+	case since.AddMonths(int(r.Residence)).After(r.Day):
+		d.left = fmt.Sprintf("%s起在本社区居住，到选举日不满 %d 个月（%s）", since.Long(), r.Residence, r.ResidenceLaw)
 	}
 }
 

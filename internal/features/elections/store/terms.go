@@ -45,13 +45,17 @@ func dayText(d calendar.Date) string {
 	return d.String()
 }
 
-// TermRules returns the figures by which Terms computes.
-func (r *Reader) TermRules() (electing.TermRules, error) {
+// TermRules returns the figures by which Terms computes in a district.
+func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
 	_, renewer := r.renewer()
 	if renewer == nil {
 		return electing.TermRules{}, nil
 	}
-	return renewer.TermRules()
+	own, err := r.core.DistrictRules(ctx, district)
+	if err != nil {
+		return electing.TermRules{}, err
+	}
+	return renewer.TermRules(own)
 }
 
 // renewer is the procedure that elects committees.
@@ -66,10 +70,6 @@ func (r *Reader) renewer() (procedure.Kind, electing.Renewer) {
 
 // Terms returns the current term of the committee of every active community, in tree order.
 func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
-	rules, err := r.TermRules()
-	if err != nil {
-		return nil, err
-	}
 	units, err := r.core.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 		}
 	}
 	kind, _ := r.renewer()
-	terms := []electing.Term{}
+	terms, rules := []electing.Term{}, map[string]electing.TermRules{}
 	for _, u := range units {
 		if u.Level != procedure.Community || u.Disabled {
 			continue
@@ -104,7 +104,13 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 		if err := kept[u.Code].into(&t); err != nil {
 			return nil, fmt.Errorf("the term of %s: %w", u.Code, err)
 		}
-		t.Reckon(rules)
+		if _, read := rules[u.District]; !read {
+			if rules[u.District], err = r.TermRules(ctx, u.District); err != nil {
+				return nil, err
+			}
+		}
+		t.Rules = rules[u.District]
+		t.Reckon(t.Rules)
 		terms = append(terms, t)
 	}
 	return terms, nil

@@ -192,7 +192,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
-	limits, err := contracts.LoadLimits()
+	limits, err := s.limits(ctx, h.book.Unit, h.book.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -61,9 +61,28 @@ func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit cale
 	return due.Day, err
 }
 
+// limits returns the limits on a unit's contract: those that its case was filed with, or without a case those in force in the district.
+func (s *Service) limits(ctx context.Context, unit, number string) (contracts.Limits, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return contracts.Limits{}, err
+	}
+	buyer, err := s.Cases.FilerIn(ctx, access.DistrictOf(unit, units), procedure.Actor{Unit: unit})
+	if err != nil {
+		return contracts.Limits{}, err
+	}
+	var filed procedure.Filing
+	if number != "" {
+		if filed, err = s.Cases.Filed(ctx, number); err != nil {
+			return contracts.Limits{}, err
+		}
+	}
+	return contracts.LoadLimits(filed.Over(buyer))
+}
+
 // write adds an entry under the key of the request, so that it is there once however often it is sent.
-func (s *Service) write(ctx context.Context, id string, by procedure.Actor, e contracts.Entry) (*rest.Reply[ContractView], error) {
-	limits, err := contracts.LoadLimits()
+func (s *Service) write(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*rest.Reply[ContractView], error) {
+	limits, err := s.limits(ctx, of.Unit, of.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +131,7 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	call := rest.CallOf(ctx)
 	const length = 16 // of an id: short enough for an address
 	id := rest.Digest("contract", call.User, call.Key)[:length]
-	limits, err := contracts.LoadLimits()
+	limits, err := s.limits(ctx, terms.Unit, terms.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +155,7 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 			return nil, err
 		}
 	}
-	return s.write(ctx, id, by, contracts.Entry{Agreed: &terms})
+	return s.write(ctx, id, by, terms, contracts.Entry{Agreed: &terms})
 }
 
 // writeContract adds to the book of a contract.
@@ -180,7 +199,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	if err := s.inForce(ctx, h.book, b); err != nil {
 		return nil, err
 	}
-	written, err := s.write(ctx, in.ID, by, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
+	written, err := s.write(ctx, in.ID, by, h.book.Terms, contracts.Entry{Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
 		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination})
 	if err == nil && b.Termination != nil && b.Termination.Ground != contracts.Annulled && h.book.Case != "" {
 		err = s.openTermination(ctx, h.book.Case)

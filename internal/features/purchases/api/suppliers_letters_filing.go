@@ -35,7 +35,10 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	}
 	p, _ := s.Cases.Procedure(kind)
 	intake, err := s.Cases.IntakeOf(ctx, p)
-	who := procedure.Filer{Actor: purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit), District: about.District}
+	if err != nil {
+		return nil, err
+	}
+	who, err := s.Cases.FilerIn(ctx, about.District, purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit))
 	return &letterFiling{kind, form, intake, who}, err
 }
 

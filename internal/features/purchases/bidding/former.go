@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/rules"
+	"gongzhi/procedure"
 )
 
 // Former records that an offer was replaced or withdrawn, without its content.
@@ -20,10 +20,22 @@ type Former struct {
 	Files       []byte    // their keys, sealed; nil once they are deleted, or where there were none
 }
 
-// Keep returns how long the files of a replaced or withdrawn offer are retained.
-func Keep() (time.Duration, error) {
-	pack, err := rules.Load("purchase")
-	return time.Duration(pack.Values()["former_offers"]) * 24 * time.Hour, err
+// Keep returns how long the files of a replaced or withdrawn offer are retained under the rules of its case.
+func Keep(r procedure.Rules) (time.Duration, error) {
+	pack, err := r.Load("purchase")
+	return time.Duration(pack.Figures["former_offers"].Value) * 24 * time.Hour, err
+}
+
+// keep is Keep for a case.
+func (s Safe) keep(ctx context.Context, number string) (time.Duration, error) {
+	if s.Filed == nil {
+		return Keep(procedure.Filing{})
+	}
+	filed, err := s.Filed(ctx, number)
+	if err != nil {
+		return 0, err
+	}
+	return Keep(filed)
 }
 
 // sealFiles seals the keys of an offer's files apart from the offer: whoever deletes them opens no offer. The bidder tells which purchase it is

@@ -27,7 +27,8 @@ type Safe struct {
 	Blobs Blobs // of the files; a safe without them hands out none
 	Key   Keys
 	Clock func(time.Time) time.Time // the time of cases, by that of the database
-	Keep  time.Duration             // see Keep
+	// Filed returns the filing of a case, whose rules say how long former offers are kept; nil: the embedded pack does.
+	Filed func(ctx context.Context, number string) (procedure.Filing, error)
 }
 
 // Put encrypts and stores an offer, replacing the supplier's earlier one. The files of a refused offer are deleted.
@@ -48,7 +49,11 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	if err != nil {
 		return Receipt{}, err
 	}
-	kept, err := s.Store.PutOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: s.Keep}, s.Clock, func(at time.Time) ([]byte, error) {
+	keep, err := s.keep(ctx, r.Case)
+	if err != nil {
+		return Receipt{}, err
+	}
+	kept, err := s.Store.PutOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: keep}, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.sealOffer(r, bidder, o)
 	})
@@ -72,7 +77,11 @@ func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 		return err
 	}
 	round, bidder := key.name(r, ""), key.name(r, supplier)
-	return s.Store.DropOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Keep: s.Keep}, s.Clock)
+	keep, err := s.keep(ctx, r.Case)
+	if err != nil {
+		return err
+	}
+	return s.Store.DropOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Keep: keep}, s.Clock)
 }
 
 // Receipts returns a supplier's receipts, by index in rounds.

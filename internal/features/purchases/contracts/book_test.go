@@ -16,7 +16,7 @@ import (
 
 func limits(t *testing.T) Limits {
 	t.Helper()
-	l, err := LoadLimits()
+	l, err := LoadLimits(rules.District{})
 	require.NoError(t, err)
 	return l
 }

@@ -2,9 +2,11 @@ package contracts
 
 import (
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -17,7 +19,11 @@ func (b *Book) judge(e Entry, l Limits, today calendar.Date) error {
 		if e.Agreed.Signed.After(today) {
 			return invalid(CodeDay, "签订日期不能晚于今天。")
 		}
-		return e.Agreed.Check(l.PurchaseRule, l.PayMost)
+		err := e.Agreed.Check(l.PurchaseRule, l.PayMost)
+		if no, note := procedure.AsError(err), l.Local.Note("term", "term_long"); no != nil && no.Code == rules.CodeTerm && note != "" {
+			return invalid(no.Code, "%s%s。", strings.TrimSuffix(no.Message, "。"), note)
+		}
+		return err
 	case len(b.Entries) == 0:
 		return conflict(CodeNone, "合同还没有登记。")
 	case b.Void:

@@ -1,6 +1,11 @@
 package contracts
 
-import "gongzhi/rules"
+import (
+	"maps"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
 
 // PackID is the rule pack of purchases.
 const PackID = "purchase"
@@ -13,20 +18,28 @@ type Limits struct {
 	LateInterest       int64 // a day, in ten thousandths, when the contract says nothing
 	Remind             int   // days before something is due
 	GrantMonths        int   // the longest term of a grant
+	Thresholds         rules.Limits
+	// Local are the provincial and district rules among these limits.
+	Local rules.Sources
 }
 
 // LoadLimits reads the limits from the rule packs.
-func LoadLimits() (Limits, error) {
-	pack, err := rules.Load(PackID)
+func LoadLimits(r procedure.Rules) (Limits, error) {
+	pack, err := r.Load(PackID)
 	if err != nil {
 		return Limits{}, err
 	}
-	grants, err := rules.Load("grant")
+	grants, err := r.Load("grant")
 	if err != nil {
 		return Limits{}, err
 	}
 	figures := pack.Values()
 	rule, err := rules.NewPurchaseRule(figures)
+	local := rules.Sources{}
+	maps.Copy(local, pack.Local)
+	if term, set := grants.Local["project_term"]; set {
+		local["project_term"] = term
+	}
 	return Limits{rule, int(figures["payment"]), int(figures["payment_longest"]), int(figures["bond_winner"]), figures["late_interest"], int(figures["contract_reminder"]),
-		int(grants.Figures["project_term"].Value)}, err
+		int(grants.Figures["project_term"].Value), pack.Limits(), local}, err
 }

@@ -91,18 +91,10 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	if from.Before(t.Signed) {
 		return invalid(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
 	}
-	all, err := rules.PurchaseLimits()
-	if err != nil {
-		return err
-	}
-	limits, err := rules.FindLimits(all, "", rules.CountyLevel, rules.Services, t.Signed.String())
-	if err != nil {
-		return ruled(err)
-	}
 	if t.Channel == rules.Grant {
-		return t.checkGrant(from, l.GrantMonths, limits.Limit*100)
+		return t.checkGrant(from, l)
 	}
-	if err := first(rules.CheckApproval(t.Approval), t.checkChannel(earlier, limits)); err != nil || !blank(t.Distinct) {
+	if err := first(rules.CheckApproval(t.Approval), t.checkChannel(earlier, l)); err != nil || !blank(t.Distinct) {
 		return ruled(err)
 	}
 	similar := slices.Clone(earlier)
@@ -111,7 +103,7 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 			similar[i].Item = t.Item
 		}
 	}
-	err = ruled(t.checkChannel(similar, limits))
+	err = ruled(t.checkChannel(similar, l))
 	if refusal := procedure.AsError(err); refusal != nil {
 		return invalid(rules.CodePurchaseSplit, "本年度有品目相近的采购，按同一品目计算，%s确实不是同一品目的，请填写「与相近品目的区别」。", refusal.Message)
 	}
@@ -119,10 +111,11 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 }
 
 // checkGrant bounds a grant without a call. It stays below the purchase limit, so that its name is no way round a competition.
-func (t Terms) checkGrant(from calendar.Date, months int, limit int64) error {
+func (t Terms) checkGrant(from calendar.Date, l Limits) error {
+	months, limit := l.GrantMonths, l.Thresholds.Limit*100
 	switch last := from.AddMonths(months).AddDays(-1); {
 	case t.Term.Until > last.String():
-		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（本平台设定）。", months, last.Long())
+		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", months, last.Long(), l.Local.Cite("project_term"))
 	case t.Price >= limit:
 		return invalid(CodeAbove, "没有征集办件的资助须低于采购限额 %s 元（本平台设定）。请先办理「公益创投」，再从项目办件里登记；实际是购买服务的，请选择采购方式。", rules.Yuan(limit))
 	}
@@ -130,13 +123,13 @@ func (t Terms) checkGrant(from calendar.Date, months int, limit int64) error {
 }
 
 // checkChannel refuses a method that the year's sum of the item closes.
-func (t Terms) checkChannel(earlier []rules.Bought, limits rules.Limits) error {
+func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
-		Approved: !blank(t.Approval)}, earlier, limits)
+		Approved: !blank(t.Approval)}, earlier, l.Thresholds)
 	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
 		return err
 	}
-	return choice.Check(t.Channel)
+	return l.Local.Annotate(choice.Check(t.Channel), rules.PurchaseLimit, rules.TenderThreshold)
 }
 
 // budgetYear is the fiscal year towards which a contract counts: that in which its service begins, unless its first budget is a later one.

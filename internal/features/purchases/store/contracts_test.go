@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/db"
 	"gongzhi/store/storetest"
 )
@@ -18,7 +19,7 @@ import (
 // testContracts: what is written into a contract is there once, whole, and never too much, also when many write at the same moment.
 func testContracts(t *testing.T, b bundle) {
 	ctx, today := t.Context(), calendar.DateOf(storetest.Now)
-	l, err := contracts.LoadLimits()
+	l, err := contracts.LoadLimits(rules.District{})
 	require.NoError(t, err)
 	by := procedure.Actor{User: "zhou", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice, For: "wu", ForName: "示例-吴七"}
 	write := func(id, key string, e contracts.Entry) error {

@@ -16,7 +16,7 @@ import (
 func testFormerOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
 	came := until.Add(-time.Hour)
-	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(came), Keep: 30 * 24 * time.Hour}
+	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(came)}
 	r := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
 	put := func(n int, content string) bidding.Receipt {
 		o := bidding.Offer{Supplier: ASupplier(n), Price: 100, Statement: "服务"}

@@ -70,7 +70,7 @@ func (k *checker) agreement() {
 	case f.From.Before(signed):
 		k.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（本平台设定）", most, f.From.AddMonths(most).AddDays(-1).Long())
+		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), k.Pack.Local.Cite("project_term"))
 	case f.From.After(k.Today.AddMonths(most)):
 		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):

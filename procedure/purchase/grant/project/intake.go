@@ -9,7 +9,6 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/rules"
 )
 
 // reads is the read access needed to validate a project.
@@ -52,7 +51,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	c := Context{Today: calendar.DateOf(now)}
-	if c.Pack, err = rules.Load(grant.PackID); err != nil {
+	if c.Pack, err = who.Load(grant.PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Call, err = i.call(ctx, form.Call); err != nil {

@@ -101,7 +101,7 @@ func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: grant.Project, Version: 1, Name: "创投项目",
 		Summary:  "公益创投资助的一个项目：签订协议、分期拨款、中期评估、验收、结算和公布结果。",
-		Duration: "没有法定期限。本平台设定：不超过 12 个月，期满后约 2 个月结清",
+		Duration: "没有法定期限：不超过 12 个月，期满后约 2 个月结清",
 		Prepare:  []string{"征集办件公布资助名单以后自动发起"},
 		Decides:  []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:   "XM", Pack: grant.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Child: true,

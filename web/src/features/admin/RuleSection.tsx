@@ -1,22 +1,84 @@
-import { UploadOutlined } from "@ant-design/icons";
-import { useMutation } from "@tanstack/react-query";
-import { Alert, Button } from "antd";
-import { useRef } from "react";
+import { DownloadOutlined, UploadOutlined } from "@ant-design/icons";
+import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
+import { Alert, Button, Collapse, Select } from "antd";
+import { useRef, useState } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { Field } from "../../components/Field";
+import { Loaded } from "../../components/Loaded";
+import { useLeaveGuard } from "../../components/useLeaveGuard";
+import { RuleDraftPanel, RuleHistory, RuleProposalPanel } from "./RuleChanges";
+import { RuleFigures } from "./RuleFigures";
+import { RuleUpgrade } from "./RuleUpgrade";
+import { type DistrictRules, type RuleChoices, readText } from "./ruleDraft";
+import "./rules.css";
 
-/** What a new rule pack would change, before the program that brings it is installed. */
+const levels = [
+  { value: "", label: "区县级" },
+  { value: "city", label: "市级" },
+  { value: "province", label: "省级" },
+];
+
+/** A district's rules: the figures in force with their sources, changes to them, and their versions. */
 export function RuleSection() {
-  const input = useRef<HTMLInputElement>(null);
-  const preview = useMutation({
-    mutationFn: async (file: File) => data(api.POST("/api/v1/rules/preview", { body: { text: await file.text() } })),
+  const [district, setDistrict] = useState<string>();
+  const query = useQuery({
+    queryKey: ["rules", district],
+    staleTime: 0,
+    queryFn: () => data(api.GET("/api/v1/rules", { params: { query: { district } } })),
   });
-  const pack = preview.data;
   return (
     <div className="admin-pad stack">
-      <p className="muted">
-        各环节的期限和比例写在规则包里，随程序升级。升级以前，选择新版规则包的文件，先看会改变什么。这里不保存任何东西。
-      </p>
+      <Loaded query={query}>{(rules) => <Editor key={rules.district} rules={rules} onDistrict={setDistrict} />}</Loaded>
+    </div>
+  );
+}
+
+function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code: string) => void }) {
+  const [draft, setDraft] = useState<{ base: number; choices: RuleChoices }>();
+  const choices = draft?.choices ?? rules.choices;
+  const edit = (next: RuleChoices) => setDraft({ base: draft?.base ?? rules.version, choices: next });
+  const check = useQuery({
+    queryKey: ["rules-check", rules.district, rules.version, draft?.choices],
+    queryFn: () => data(api.POST("/api/v1/rules/check", { body: { district: rules.district, choices } })),
+    enabled: draft !== undefined,
+    placeholderData: keepPreviousData,
+  });
+  const preview = draft && check.data;
+  const input = useRef<HTMLInputElement>(null);
+  const read = useMutation({
+    mutationFn: async (file: File) =>
+      data(api.POST("/api/v1/rules/import", { body: { choices, text: await readText(file) } })),
+    onSuccess: edit,
+  });
+  useLeaveGuard(draft !== undefined && preview?.changes.length !== 0);
+  const waiting = rules.proposal?.state === "pending";
+  const name = rules.districts.find((d) => d.code === rules.district)?.name;
+  return (
+    <>
+      <div className="rule-head">
+        <div>
+          <h2>
+            {name}的规则：{rules.version > 0 ? `第 ${rules.version} 版` : "还没有修改过"}
+          </h2>
+          <p className="muted">
+            法律没有定死的数值，可以按本地文件修改，另一位同事复核以后生效。在办的办件仍按发起时的规则办完。
+          </p>
+        </div>
+        <div className="row">
+          <Button
+            icon={<UploadOutlined aria-hidden />}
+            loading={read.isPending}
+            disabled={waiting}
+            onClick={() => input.current?.click()}
+          >
+            导入
+          </Button>
+          <Button icon={<DownloadOutlined aria-hidden />} href={`/api/v1/rules/file?district=${rules.district}`}>
+            导出
+          </Button>
+        </div>
+      </div>
       <input
         ref={input}
         type="file"
@@ -26,45 +88,95 @@ export function RuleSection() {
         onChange={(e) => {
           const file = e.target.files?.[0];
           if (file) {
-            preview.mutate(file);
+            read.mutate(file);
           }
           e.target.value = "";
         }}
       />
-      <div>
-        <Button
-          icon={<UploadOutlined aria-hidden />}
-          loading={preview.isPending}
-          onClick={() => input.current?.click()}
-        >
-          选择文件对比
-        </Button>
-      </div>
-      <div className="stack" aria-live="polite">
-        {preview.error && <Alert type="warning" showIcon title={errorMessage(preview.error)} />}
-        {pack && (
-          <>
-            <h2>
-              {pack.name}：{pack.was} → {pack.version}
-            </h2>
-            <h3>{pack.figures.length > 0 ? "升级以后发起的办件" : "各项数值都和现行的一样。"}</h3>
-            {pack.figures.map((f) => (
-              <p key={f.title}>
-                {f.title}：{f.was} → <strong>{f.is}</strong>{" "}
-                {f.fixed && <span className="tag tag-red">法定数值，请核对依据</span>}
-              </p>
-            ))}
-            <h3>在办的办件都不变，按发起时的规则办完</h3>
-            {pack.cases.map((c) => (
-              <p key={c.number}>
-                <span className="num">{c.number}</span> {c.title}
-                <span className="muted">：{c.figures.map((f) => `${f.title}仍是 ${f.was}`).join("；")}</span>
-              </p>
-            ))}
-            {pack.more && <p className="muted">只对比了最近发起的 200 件。</p>}
-          </>
+      {read.error && <Alert type="warning" showIcon title={errorMessage(read.error)} />}
+      {rules.proposal && (waiting || !draft) && <RuleProposalPanel rules={rules} of={rules.proposal} onEdit={edit} />}
+      {draft && check.error && <Alert type="warning" showIcon title={errorMessage(check.error)} />}
+      {draft && (
+        <RuleDraftPanel
+          rules={rules}
+          base={draft.base}
+          choices={choices}
+          preview={preview}
+          onEdit={edit}
+          onClose={() => {
+            setDraft(undefined);
+            read.reset();
+          }}
+        />
+      )}
+      <div className="rule-place">
+        {rules.districts.length > 1 && (
+          <Field label="区">
+            {(id) => (
+              <Select
+                id={id}
+                value={rules.district}
+                disabled={draft !== undefined}
+                onChange={onDistrict}
+                options={rules.districts.map((d) => ({ value: d.code, label: d.name }))}
+              />
+            )}
+          </Field>
         )}
+        <Field label="省份">
+          {(id) => (
+            <Select
+              id={id}
+              value={choices.province ?? ""}
+              disabled={waiting}
+              onChange={(province) => edit({ ...choices, province })}
+              options={[
+                { value: "", label: "其他省份（只按国家规定）" },
+                ...rules.provinces.map((p) => ({ value: p.name, label: p.name })),
+              ]}
+            />
+          )}
+        </Field>
+        <Field label="预算级次（决定采购限额）">
+          {(id) => (
+            <Select
+              id={id}
+              value={choices.level ?? ""}
+              disabled={waiting}
+              onChange={(level) => edit({ ...choices, level })}
+              options={levels}
+            />
+          )}
+        </Field>
       </div>
-    </div>
+      <p className="muted">
+        {choices.province
+          ? `已收录：${rules.provinces.find((p) => p.name === choices.province)?.summary ?? ""}。`
+          : "没有列出的省份，请把本省规定的数值连同文件、文号填在下面。"}
+      </p>
+      <RuleFigures
+        packs={preview?.packs ?? rules.packs}
+        choices={choices}
+        saved={rules.choices}
+        problems={preview?.problems ?? []}
+        locked={waiting}
+        onEdit={edit}
+      />
+      {draft && (
+        <Button
+          type="primary"
+          className="rule-unsaved"
+          onClick={() => document.getElementById("rule-draft")?.scrollIntoView()}
+        >
+          查看还没有提交的修改
+        </Button>
+      )}
+      <Collapse
+        items={[
+          { key: "history", label: "历次版本", children: <RuleHistory rules={rules} locked={waiting} onEdit={edit} /> },
+          { key: "upgrade", label: "升级以前对比", children: <RuleUpgrade /> },
+        ]}
+      />
+    </>
   );
 }

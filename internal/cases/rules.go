@@ -1,0 +1,34 @@
+package cases
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+)
+
+// FilerIn returns the filer of a new application, with the rules in force in the district.
+func (s *Service) FilerIn(ctx context.Context, district string, by procedure.Actor) (procedure.Filer, error) {
+	own, err := s.Reader.DistrictRules(ctx, district)
+	return procedure.Filer{Actor: by, District: district, Rules: own}, err
+}
+
+// InForce returns a procedure with the periods and legal bases that a new case in the district gets.
+func (s *Service) InForce(ctx context.Context, district string, list ...procedure.Procedure) ([]procedure.Procedure, error) {
+	own, err := s.Reader.DistrictRules(ctx, district)
+	under := make([]procedure.Procedure, len(list))
+	for i := 0; i < len(list) && err == nil; i++ {
+		under[i], err = list[i].Under(own)
+	}
+	return under, err
+}
+
+// pinned returns m with the rules that its case was filed with.
+func (s *Service) pinned(ctx context.Context, m Loaded) (_ Loaded, err error) {
+	if m.proc.Pack == "" {
+		return m, nil
+	}
+	if m.filed, err = s.Filed(ctx, m.Case.Number); err == nil {
+		m.proc, err = m.proc.Under(m.filed)
+	}
+	return m, err
+}

@@ -1,0 +1,48 @@
+package procedure
+
+import (
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// Quote is a phrase of a procedure's duration, form or stages that states the default value of a figure.
+type Quote struct {
+	Figure string
+	Phrase string // contains the figure's default, as rules.Figure.Text writes it
+}
+
+// Quotes returns the phrases that state figures of a pack which a district can change. Procedure.Under rewrites them.
+func Quotes(pack string) []Quote {
+	switch pack {
+	case "local.xw.admission":
+		return []Quote{{"decision", "自受理起 15 个工作日内"}, {"filing_lead", "开始前 30 个工作日"}, {"filing_lead", "晚于今天 30 个工作日"},
+			{"urgent_regularisation", "10 个工作日内补办"}}
+	case "local.xw.consent":
+		return []Quote{{"roll_publication", "清册公示不少于 15 日"}, {"agenda_notice", "会议通知不少于 15 日"}, {"voting_period", "表决期 30 日"}}
+	case "cn.rcl2025.convention":
+		return []Quote{{"opinions", "草案公示 7 日"}}
+	case "local.xw.election":
+		return []Quote{{"plan_programme", "选举日前约 60 日"}, {"leaders", "15 日内推选"}, {"leaders", "选举日后 15 日内办结"},
+			{"second_ballot", "最迟在选举日后 10 日"}, {"vacancy", "3 个月内补选"}, {"resignation", "6 个月内审议"},
+			{"recall_vote", "罢免要求后 3 个月内"}, {"change_notice", "5 日内公布并备案"}}
+	case "local.xw.party":
+		return []Quote{{"display", "公示 5 个工作日"}}
+	case "purchase":
+		return []Quote{{"intent", "意向满 30 日"}, {"intent", "公开满 30 日"}, {"intent", "须提前 30 日公开"}, {"talks_window", "磋商文件发出后至少 10 日"},
+			{"opinions", "随即公示 7 日"}}
+	case "grant":
+		return []Quote{{"window", "征集至少 15 日"}, {"display", "公示 5 个工作日"}, {"project_term", "不超过 12 个月"}, {"project_term", "最长 12 个月"}}
+	}
+	return nil
+}
+
+// requoter replaces the defaults in a pack's Quotes by the pack's values.
+func requoter(pack rules.Pack) (*strings.Replacer, error) {
+	defaults, err := rules.Load(pack.ID)
+	var pairs []string
+	for _, q := range Quotes(pack.ID) {
+		pairs = append(pairs, q.Phrase, strings.Replace(q.Phrase, defaults.Figures[q.Figure].Text(), pack.Figures[q.Figure].Text(), 1))
+	}
+	return strings.NewReplacer(pairs...), err
+}

@@ -1,0 +1,127 @@
+package procedure
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// Rules provides rule packs as they apply to one case. A rules.District provides those in force for a new filing, and a Filing those that
+// a running case has pinned.
+type Rules interface {
+	Load(id string) (rules.Pack, error)
+}
+
+// Load implements Rules with the filer's rules, or with the embedded packs if it has none.
+func (who Filer) Load(id string) (rules.Pack, error) {
+	if who.Rules == nil {
+		return rules.Load(id)
+	}
+	return who.Rules.Load(id)
+}
+
+// Load implements Rules with the figures and sources that the case was filed with. A figure that a later release added has its default.
+func (f Filing) Load(id string) (rules.Pack, error) {
+	pack, err := rules.Load(id)
+	if err != nil || cmp.Or(f.Pack, id) != id {
+		return pack, err
+	}
+	return pack.WithValues(f.Figures).WithSources(f.Sources), nil
+}
+
+// Over returns the rules that take the case's own pack from the filing, and every other pack from others.
+func (f Filing) Over(others Rules) Rules { return pinnedOver{f, others} }
+
+type pinnedOver struct {
+	filing Filing
+	others Rules
+}
+
+// Load implements Rules.
+func (p pinnedOver) Load(id string) (rules.Pack, error) {
+	if p.filing.Pack == id {
+		return p.filing.Load(id)
+	}
+	return p.others.Load(id)
+}
+
+// FilingOf returns the filing among a case's events, or the zero Filing if the first event is not among them.
+func FilingOf(events []Event) (Filing, error) {
+	i := slices.IndexFunc(events, func(e Event) bool { return e.Type == CaseStarted })
+	if i < 0 {
+		return Filing{}, nil
+	}
+	var started Started
+	if err := json.Unmarshal(events[i].Data, &started); err != nil {
+		return Filing{}, fmt.Errorf("the filing of %s: %w", events[i].Case, err)
+	}
+	return started.Filing, nil
+}
+
+// DefaultBasis returns the basis of a rule that the platform sets unless a province or a district does. key names its figure or provision.
+func DefaultBasis(key, text string) Basis {
+	return Basis{Text: rules.PlatformDefault + "：" + text, Tag: string(rules.Default), Figure: key}
+}
+
+// Of returns b as the basis of a figure.
+func (b Basis) Of(figure string) Basis {
+	b.Figure = figure
+	return b
+}
+
+// Under returns the basis where local rules apply. If one of them sets the figure, it replaces the clauses that state the platform's
+// default; the other clauses, which cite national law, stay. span is the period that the basis is given for, or nil.
+func (b Basis) Under(local rules.Sources, span *Span) Basis {
+	key := b.Figure
+	if key == "" && span != nil {
+		key = span.Figure
+	}
+	source, set := local[key]
+	if !set {
+		return b
+	}
+	cited := source.Article + "：" + source.Text
+	clauses := slices.DeleteFunc(strings.Split(strings.TrimSuffix(b.Text, cited), "；"), func(clause string) bool {
+		return clause == "" || strings.Contains(clause, rules.PlatformDefault)
+	})
+	return Basis{Text: strings.Join(append(clauses, cited), "；"), Tag: string(source.Tag), Figure: b.Figure}
+}
+
+// Under returns the stage with the basis that local rules give it.
+func (s Stage) Under(local rules.Sources) Stage {
+	s.Basis = s.Basis.Under(local, s.Within)
+	return s
+}
+
+// Under returns the procedure with the periods, legal bases and help texts of some rules. One defined as data is returned as it is.
+func (p Procedure) Under(r Rules) (Procedure, error) {
+	if p.Pack == "" {
+		return p, nil
+	}
+	pack, err := r.Load(p.Pack)
+	if err != nil {
+		return p, err
+	}
+	p.Figures = pack.Values()
+	if len(pack.Local) == 0 {
+		return p, nil
+	}
+	requote, err := requoter(pack)
+	if err != nil {
+		return p, err
+	}
+	p.Duration, p.Stages, p.Displays = requote.Replace(p.Duration), slices.Clone(p.Stages), slices.Clone(p.Displays)
+	p.Schema, p.UI = json.RawMessage(requote.Replace(string(p.Schema))), json.RawMessage(requote.Replace(string(p.UI)))
+	for i, s := range p.Stages {
+		p.Stages[i] = s.Under(pack.Local)
+		p.Stages[i].Undated = requote.Replace(s.Undated)
+	}
+	for i, d := range p.Displays {
+		p.Displays[i].Basis = d.Basis.Under(pack.Local, nil)
+	}
+	return p, nil
+}

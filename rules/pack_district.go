@@ -1,0 +1,234 @@
+package rules
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// District holds a district's choices: its province, its budget level, and the figures that it sets itself. Over the embedded packs they
+// form three layers (nation, province, district), of which the nearest applies. The zero value changes nothing.
+type District struct {
+	Province string    `json:"province,omitempty"` // one of Provinces; empty: national rules only
+	Level    Level     `json:"level,omitempty"`    // of the buyers' budget, for the purchase limits; empty: CountyLevel
+	Settings []Setting `json:"settings,omitempty"`
+}
+
+// Setting is a figure that a district sets, with the document that says so.
+type Setting struct {
+	Pack     string `json:"pack"` // one of DistrictPacks
+	Key      string `json:"key"`
+	Value    int64  `json:"value"`
+	Document string `json:"document"` // its title, and the article if there is one
+	Number   string `json:"number"`   // 文号
+}
+
+// DistrictPacks returns the ids of the packs that procedures run on, in the order in which people look for them. The other embedded packs
+// are their bases.
+func DistrictPacks() []string {
+	return []string{"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party", "purchase", "grant"}
+}
+
+// Inherited returns a pack as it applies in the district before its own settings.
+func (d District) Inherited(id string) (Pack, error) {
+	p, err := Load(id)
+	if err != nil {
+		return p, err
+	}
+	return p.inProvince(d.Province, cmp.Or(d.Level, CountyLevel))
+}
+
+// Load returns a pack as it applies in the district. A setting that the law no longer allows, because a later release has fixed or bounded
+// its figure, is ignored; Check reports it.
+func (d District) Load(id string) (Pack, error) {
+	p, err := d.Inherited(id)
+	if err != nil {
+		return p, err
+	}
+	for _, s := range d.Settings {
+		if f, known := p.Figures[s.Key]; s.Pack == id && known && d.allows(f, s) == nil {
+			f.Value = s.Value
+			f.Source = Source{Article: s.Document + "（" + s.Number + "）", Text: f.Title + "：" + f.Text(), Tag: TextRead}
+			p.Figures[s.Key], p.Local[s.Key] = f, f.Source
+		}
+	}
+	return p, nil
+}
+
+// Normalized returns d in its canonical form: texts trimmed, settings in order, and the default level left out.
+func (d District) Normalized() District {
+	if d.Level == CountyLevel {
+		d.Level = ""
+	}
+	d.Settings = slices.Clone(d.Settings)
+	for i, s := range d.Settings {
+		d.Settings[i].Document, d.Settings[i].Number = strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
+	}
+	slices.SortStableFunc(d.Settings, func(a, b Setting) int { return cmp.Or(cmp.Compare(a.Pack, b.Pack), cmp.Compare(a.Key, b.Key)) })
+	return d
+}
+
+// Editable reports whether a district may set the figure.
+func (f Figure) Editable() bool { return !f.Fixed && !f.Informative && f.Unit != UnitStated }
+
+// longest is the largest value of each unit that a district may set. Deadlines beyond it cannot be planned.
+var longest = map[string]int64{UnitHour: 720, UnitDay: 1825, UnitWorkday: 500, UnitMonth: 60, UnitYear: 5, UnitCount: 1000}
+
+// Range returns the smallest and the largest value that a district may set.
+func (f Figure) Range() (least, most int64) {
+	least, most, _ = f.unitRange()
+	most = cmp.Or(longest[f.Unit], most)
+	if f.Least != nil {
+		least = *f.Least
+	}
+	if f.Most != nil {
+		most = *f.Most
+	}
+	return least, most
+}
+
+// allows refuses a setting for the inherited figure f.
+func (d District) allows(f Figure, s Setting) error {
+	least, most := f.Range()
+	switch {
+	case f.Fixed:
+		return refuse(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, spaced(f.Text()))
+	case !f.Editable():
+		return refuse(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
+	case len(f.Choices) > 0 || f.Unit == UnitFlag:
+		return f.check(s.Value)
+	case s.Value < least:
+		return refuse(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d", f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
+	case s.Value > most:
+		return refuse(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d", f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
+	}
+	return nil
+}
+
+func (f Figure) boundText(bound int64) string {
+	if bound == 0 {
+		return " 0"
+	}
+	return spaced(f.textOf(bound))
+}
+
+// spaced puts a space before a text that begins with a digit.
+func spaced(text string) string {
+	if text != "" && text[0] >= '0' && text[0] <= '9' {
+		return " " + text
+	}
+	return text
+}
+
+// boundSource cites the law that sets a figure's lower or upper bound: the province's if it differs from the national one. It is empty for a
+// bound that only keeps a procedure workable.
+func (d District) boundSource(f Figure, s Setting, lower bool) string {
+	pack, _ := Load(s.Pack) // f is from this pack
+	national := pack.Figures[s.Key]
+	own, base := f.Most, national.Most
+	if lower {
+		own, base = f.Least, national.Least
+	}
+	switch {
+	case own == nil:
+	case base == nil || *base != *own:
+		return "（" + f.Source.Article + "）"
+	case national.Source.Tag != Default:
+		return "（" + national.Source.Article + "）"
+	}
+	return ""
+}
+
+// Objection is one reason why a district's choices cannot be put in force. Pack and Key name the figure; they are empty for the province
+// and the level.
+type Objection struct {
+	Pack, Key  string
+	Code, Text string
+}
+
+// Check returns everything that speaks against the district's choices: a figure that the law fixes or bounds, a setting without its
+// document, and figures that contradict each other.
+func (d District) Check() ([]Objection, error) {
+	provinces, err := Provinces()
+	if err != nil {
+		return nil, err
+	}
+	if d.Province != "" && !slices.ContainsFunc(provinces, func(p Province) bool { return p.Name == d.Province }) {
+		return []Objection{objection("", "", refuse(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写", d.Province))}, nil
+	}
+	if !slices.Contains([]Level{"", CountyLevel, CityLevel, ProvinceLevel}, d.Level) {
+		return []Objection{objection("", "", refuse(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level))}, nil
+	}
+	inherited := map[string]Pack{}
+	for _, id := range DistrictPacks() {
+		if inherited[id], err = d.Inherited(id); err != nil {
+			return nil, err
+		}
+	}
+	var found []Objection
+	faulty, seen := map[string]bool{}, map[[2]string]bool{}
+	for _, s := range d.Settings {
+		f, known := inherited[s.Pack].Figures[s.Key]
+		var no error
+		switch {
+		case !known:
+			no = refuse(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
+		case seen[[2]string{s.Pack, s.Key}]:
+			no = refuse(CodePackInvalid, "“%s”设定了两次", f.Title)
+		default:
+			no = d.allows(f, s)
+		}
+		seen[[2]string{s.Pack, s.Key}] = true
+		faulty[s.Pack] = faulty[s.Pack] || no != nil
+		if no = cmp.Or(no, s.checkDocument(f.Title)); no != nil {
+			found = append(found, objection(s.Pack, s.Key, no))
+		}
+	}
+	for _, id := range DistrictPacks() {
+		p, err := d.Load(id)
+		if err != nil {
+			return nil, err
+		}
+		if !faulty[id] { // otherwise a refused value would be compared as the inherited one
+			found = append(found, p.contradictions()...)
+		}
+	}
+	return found, nil
+}
+
+func objection(pack, key string, err error) Objection {
+	f := faultOf(err)
+	return Objection{Pack: pack, Key: key, Code: f.Code, Text: f.Text}
+}
+
+const longestDocument, longestNumber = 100, 40 // characters
+
+func (s Setting) checkDocument(title string) error {
+	document, number := strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
+	switch {
+	case document == "" || number == "":
+		return refuse(CodeOverrideReason, "请写明“%s”依据的本地文件和文号", title)
+	case len([]rune(document)) > longestDocument || len([]rune(number)) > longestNumber || strings.ContainsFunc(document+number, invisible):
+		return refuse(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行", title, longestDocument, longestNumber)
+	case !strings.ContainsAny(number, "0123456789０１２３４５６７８９一二三四五六七八九十"):
+		return refuse(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”", title, number)
+	}
+	return nil
+}
+
+// Keys returns the keys of the pack's figures in the order of its files, its own before those of its base.
+func (p Pack) Keys() []string {
+	var keys []string
+	for _, id := range []string{p.ID, p.Base} {
+		raw, err := data.ReadFile("data/" + id + ".json")
+		if err != nil {
+			continue
+		}
+		at := func(key string) int { return strings.Index(string(raw), `"`+key+`": {`) }
+		own := slices.DeleteFunc(slices.Collect(maps.Keys(p.Figures)), func(key string) bool { return at(key) < 0 || slices.Contains(keys, key) })
+		slices.SortFunc(own, func(a, b string) int { return at(a) - at(b) })
+		keys = append(keys, own...)
+	}
+	return keys
+}

@@ -1,0 +1,101 @@
+package rules
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+)
+
+// districtFormat identifies the file format of a district's rules.
+const districtFormat = "gongzhi.rules/1"
+
+// districtFile is a district's choices as a file. Versions are those of the packs that its settings were made for.
+type districtFile struct {
+	Format   string            `json:"format"`
+	Versions map[string]string `json:"versions"`
+	District
+}
+
+// File returns the district's choices as an indented JSON file that Import reads.
+func (d District) File() ([]byte, error) {
+	file := districtFile{Format: districtFormat, Versions: map[string]string{}, District: d}
+	for _, id := range DistrictPacks() {
+		p, err := Load(id)
+		if err != nil {
+			return nil, err
+		}
+		file.Versions[id] = p.Version
+	}
+	raw, err := json.MarshalIndent(file, "", "  ")
+	return append(raw, '\n'), err
+}
+
+// Import returns the choices that result from a file. A file written by File replaces d. A pack file changes only the figures that it
+// contains: a value that differs from the embedded pack's becomes a setting whose document is still to be entered, and the others follow
+// the nation and the province again. Import refuses a file for another version of a pack; the result must still pass Check.
+func (d District) Import(raw []byte) (District, error) {
+	raw = bytes.TrimPrefix(raw, []byte("\ufeff"))
+	var head struct{ Format, ID string }
+	if err := json.Unmarshal(raw, &head); err != nil || head.Format == "" && head.ID == "" {
+		return d, refuse(CodePackInvalid, "这不是规则包文件：请选择从本页导出的 .json 文件")
+	}
+	if head.Format == "" {
+		return d.importPack(raw)
+	}
+	if head.Format != districtFormat {
+		return d, refuse(CodePackVersion, "文件的格式是 %.40q，本程序只能读 %s：请用同一版本的程序导出", head.Format, districtFormat)
+	}
+	var file districtFile
+	if err := decode(raw, &file); err != nil {
+		return d, refuse(CodePackInvalid, "规则包文件里有认不出的内容，请重新导出：%v", err)
+	}
+	for _, s := range file.Settings {
+		if _, err := loadVersion(s.Pack, file.Versions[s.Pack]); err != nil {
+			return d, err
+		}
+	}
+	return file.Normalized(), nil
+}
+
+// loadVersion loads an embedded pack, and refuses if it has another version.
+func loadVersion(id, version string) (Pack, error) {
+	p, err := Load(id)
+	if err == nil && p.Version != version {
+		err = refuse(CodePackVersion, "文件是为“%s”的 %.20q 版写的，本程序的是 %q 版：请用同一版本的程序导出，或者在页面上逐项修改", p.Name, version, p.Version)
+	}
+	return p, err
+}
+
+func (d District) importPack(raw []byte) (District, error) {
+	file, err := parsePack(raw)
+	if err != nil {
+		return d, err
+	}
+	embedded, err := loadVersion(file.ID, file.Version)
+	if err != nil {
+		return d, err
+	}
+	id := file.ID
+	for _, other := range DistrictPacks() {
+		if p, _ := Load(other); p.Base == file.ID { // an embedded pack always loads
+			id = other
+		}
+	}
+	next := d.Normalized()
+	for _, key := range slices.Sorted(maps.Keys(file.Figures)) {
+		own, err := embedded.Figure(key)
+		if err != nil {
+			return d, err
+		}
+		f := file.Figures[key]
+		if f.Unit != own.Unit {
+			return d, refuse(CodePackInvalid, "“%s”的单位是 %s，文件里写的是 %s：单位不能改变", own.Title, own.Unit, f.Unit)
+		}
+		next.Settings = slices.DeleteFunc(next.Settings, func(s Setting) bool { return s.Pack == id && s.Key == key && s.Value != f.Value })
+		if f.Value != own.Value && !slices.ContainsFunc(next.Settings, func(s Setting) bool { return s.Pack == id && s.Key == key }) {
+			next.Settings = append(next.Settings, Setting{Pack: id, Key: key, Value: f.Value})
+		}
+	}
+	return next.Normalized(), nil
+}

@@ -1,0 +1,85 @@
+package rules
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+)
+
+// order requires that one figure is smaller than another, or at most equal to it.
+type order struct {
+	small, large string
+	equal        bool
+}
+
+// orders are the relations between the figures of a pack without which its procedure cannot run. The planned days of an election count
+// back from the election day, so an earlier step has the larger figure.
+var orders = map[string][]order{
+	"local.xw.admission": {{"hearing", "decision", false}},
+	"local.xw.election": {
+		{"organisers_least", "organisers_most", true}, {"term_reminder", "term_listed", true},
+		{"plan_audit", "plan_programme", true}, {"plan_committee", "plan_audit", false}, {"plan_method", "plan_committee", false},
+		{"plan_registration_from", "plan_method", false}, {"plan_registration_to", "plan_registration_from", true},
+		{"plan_roll", "plan_registration_to", false}, {"plan_nomination_from", "plan_roll", false},
+		{"plan_nomination_to", "plan_nomination_from", true}, {"plan_vetting", "plan_nomination_to", false},
+		{"plan_nominees", "plan_vetting", true}, {"plan_preselection", "plan_nominees", false}, {"plan_final", "plan_preselection", false},
+		{"plan_candidates_meeting", "plan_final", false}, {"plan_place", "plan_nominees", true}, {"plan_proxies", "plan_nominees", true},
+		{"roll_notice", "plan_roll", true}, {"nominees_notice", "plan_nominees", true}, {"final_notice", "plan_final", true},
+		{"place_notice", "plan_place", true}, {"proxies_notice", "plan_proxies", true}, {"stand_down", "plan_final", true},
+	},
+	"purchase": {
+		{PurchaseLimit, TenderThreshold, false}, {"term", "term_long", true},
+		{"talks_documents", "talks_window", false}, {"talks_change", "talks_window", false},
+		{"tender_price_weight", "price_weight", true}, {"talks_price_weight", "price_weight", true}, {"price_weight", "talks_price_weight_most", true},
+	},
+	"grant": {{"change", "window", false}},
+}
+
+// total requires that some figures add up to at most 100, or to exactly 100.
+type total struct {
+	keys  []string
+	exact bool
+}
+
+var totals = map[string][]total{
+	"grant": {{[]string{"first_share", "second_share"}, false}, {[]string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"}, true}},
+}
+
+// contradictions returns the relations that the pack's figures violate.
+func (p Pack) contradictions() (found []Objection) {
+	add := func(key, format string, args ...any) {
+		found = append(found, Objection{Pack: p.ID, Key: key, Code: CodeFigureConflict, Text: fmt.Sprintf(format, args...)})
+	}
+	for _, o := range orders[p.ID] {
+		small, large := p.Figures[o.small], p.Figures[o.large]
+		if small.Value < large.Value || o.equal && small.Value == large.Value {
+			continue
+		}
+		relation, key, law := "须少于", o.small, ""
+		if o.equal {
+			relation = "不得多于"
+		}
+		switch {
+		case small.Fixed:
+			key, law = o.large, "（"+small.Source.Article+"）"
+		case large.Fixed:
+			law = "（" + large.Source.Article + "）"
+		}
+		add(key, "“%s”（%s）%s“%s”（%s）%s，否则办件无法按顺序办理：请一并调整", small.Title, small.Text(), relation, large.Title, large.Text(), law)
+	}
+	for _, t := range totals[p.ID] {
+		sum, titles := int64(0), make([]string, len(t.keys))
+		for i, key := range t.keys {
+			sum, titles[i] = sum+p.Figures[key].Value, "“"+p.Figures[key].Title+"”"
+		}
+		if t.exact && sum != 100 {
+			add(t.keys[0], "%s合计须为 100，现在是 %d：请一并调整", strings.Join(titles, ""), sum)
+		} else if sum > 100 {
+			add(t.keys[0], "%s合计不得超过 100，现在是 %d：请一并调整", strings.Join(titles, ""), sum)
+		}
+	}
+	return found
+}
+
+// invisible reports whether r is a control or formatting character, or a line break.
+func invisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }

@@ -1,0 +1,89 @@
+package rules
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+)
+
+// PlatformDefault is cited for a rule that neither national law nor a local document sets.
+const PlatformDefault = "本平台设定"
+
+// Sources are the provincial and district rules in force, by the key of a figure or of a provision. A key that is absent follows the
+// embedded pack.
+type Sources map[string]Source
+
+// Cite returns the local document that sets a figure or a provision, or PlatformDefault if there is none.
+func (s Sources) Cite(key string) string {
+	if source, ok := s[key]; ok {
+		return source.Article
+	}
+	return PlatformDefault
+}
+
+// Note returns a parenthesis that names the local documents which set any of the figures, or "" if none does.
+func (s Sources) Note(keys ...string) string {
+	var articles []string
+	for _, key := range keys {
+		if source, ok := s[key]; ok && !slices.Contains(articles, source.Article) {
+			articles = append(articles, source.Article)
+		}
+	}
+	if len(articles) == 0 {
+		return ""
+	}
+	return "（本地依据：" + strings.Join(articles, "；") + "）"
+}
+
+// Annotate adds Note to a refusal of this package that depends on the figures. Other errors are returned as they are.
+func (s Sources) Annotate(err error, keys ...string) error {
+	var own *Error
+	if note := s.Note(keys...); note != "" && errors.As(err, &own) {
+		text, stop := strings.CutSuffix(own.Text, "。")
+		if text += note; stop {
+			text += "。"
+		}
+		return &Error{Code: own.Code, Text: text}
+	}
+	return err
+}
+
+// WithSources returns a copy of p with the local sources stored with a case.
+func (p Pack) WithSources(local Sources) Pack {
+	p.Figures, p.Local = maps.Clone(p.Figures), maps.Clone(local)
+	for key, source := range local {
+		if f, ok := p.Figures[key]; ok {
+			f.Source = source
+			p.Figures[key] = f
+		}
+	}
+	return p
+}
+
+// Text returns the value with its unit, in Chinese: 15 个工作日.
+func (f Figure) Text() string { return f.textOf(f.Value) }
+
+func (f Figure) textOf(value int64) string {
+	switch f.Unit {
+	case UnitHour, UnitDay, UnitWorkday, UnitMonth, UnitYear:
+		if value == 0 {
+			return "不作规定"
+		}
+		return calendar.Period{N: int(value), Unit: calendar.Unit(f.Unit)}.String()
+	case UnitPercent:
+		return grouped(value) + "%"
+	case UnitYuan:
+		return grouped(value) + " 元"
+	case UnitStated:
+		return "以载明的为准"
+	case UnitFlag:
+		f.Choices = []string{"否", "是"}
+	}
+	if value >= 0 && value < int64(len(f.Choices)) {
+		return f.Choices[value]
+	}
+	return grouped(value)
+}

@@ -1,0 +1,268 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// Rules stores the versions of districts' rules. A version is added when its proposal is confirmed.
+type Rules interface {
+	// RuleVersions returns at most limit versions, newest first.
+	RuleVersions(ctx context.Context, district string, limit int) ([]record.RuleVersion, error)
+	// RuleProposal returns the pending proposal for a version, or else the last one that was decided, or nil.
+	RuleProposal(ctx context.Context, district string, version int) (*ops.Proposal, rules.District, error)
+	WithdrawProposal(ctx context.Context, id, name string) error
+}
+
+// shownVersions is how many versions the history lists.
+const shownVersions = 50
+
+// ruledDistrict is a district that the session administers, with its rules.
+type ruledDistrict struct {
+	record.Unit
+	all      []RuleDistrict
+	versions []record.RuleVersion // newest first, with one more than is shown; never empty
+}
+
+func (d ruledDistrict) inForce() record.RuleVersion { return d.versions[0] }
+
+// ruledDistrict finds a district of the session's area; without a code, the first.
+func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistrict, err error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return d, err
+	}
+	who := access.From(ctx)
+	for _, u := range units {
+		if access.DistrictOf(u.Code, units) == u.Code && (u.Code == who.District || who.District == "" && strings.HasPrefix(u.Path, who.Area)) {
+			d.all = append(d.all, RuleDistrict{u.Code, u.Name})
+		}
+	}
+	slices.SortFunc(d.all, func(a, b RuleDistrict) int { return cmp.Compare(a.Code, b.Code) })
+	if len(d.all) == 0 {
+		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "还没有建立区。规则是每个区自己的：请先在「单位」里新建。")
+	}
+	i := slices.IndexFunc(d.all, func(own RuleDistrict) bool { return code == "" || own.Code == code })
+	if i < 0 {
+		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "您管理的范围里没有这个区。")
+	}
+	d.Unit = units[d.all[i].Code]
+	if d.versions, err = s.Rules.RuleVersions(ctx, d.Code, shownVersions+1); len(d.versions) <= shownVersions {
+		d.versions = append(d.versions, record.RuleVersion{District: d.Code})
+	}
+	return d, err
+}
+
+func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
+	d, err := s.ruledDistrict(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	now := d.inForce()
+	v := DistrictRules{District: d.Code, Districts: d.all, Version: now.Version, Choices: choicesOf(now.Rules), Versions: []RuleVersionView{}}
+	provinces, err := rules.Provinces()
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range provinces {
+		v.Provinces = append(v.Provinces, RuleProvince(p))
+	}
+	if v.Packs, err = packsOf(now.Rules); err != nil {
+		return nil, err
+	}
+	for i, version := range d.versions[:len(d.versions)-1] {
+		changes, err := changesBetween(d.versions[i+1].Rules, version.Rules)
+		if err != nil {
+			return nil, err
+		}
+		v.Versions = append(v.Versions, RuleVersionView{version.Version, version.At, version.By, version.Confirmed, version.Reason, choicesOf(version.Rules), changes})
+	}
+	proposer := access.From(ctx).User.ID
+	p, next, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
+	if err != nil {
+		return nil, err
+	}
+	if p != nil {
+		v.Proposal = &RuleProposal{ID: p.ID, State: string(p.State), By: p.ByName, At: p.At, Decider: p.Named, Reason: p.Reason, Choices: choicesOf(next)}
+		if p.State == ops.Pending {
+			proposer = p.By
+		} else if p.Second == "" {
+			v.Proposal.State = "withdrawn"
+		}
+		if v.Proposal.Changes, err = changesBetween(now.Rules, next); err != nil {
+			return nil, err
+		}
+	}
+	v.Confirmers, err = s.ruleConfirmers(ctx, d.Path, proposer)
+	return rest.Answer(v), err
+}
+
+// ruleConfirmers names the people who can be the second person for a proposer's change.
+func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]string, error) {
+	posts, err := s.Access.OfficersOf(ctx, area, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	names := []string{}
+	for _, p := range posts {
+		if p.User == proposer {
+			continue
+		}
+		u, _, err := s.Reader.UserByLogin(ctx, p.User)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, u.Name+"（"+p.Role.Title()+"）")
+	}
+	return names, nil
+}
+
+func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*rest.Reply[RulePreview], error) {
+	d, err := s.ruledDistrict(ctx, in.Body.District)
+	if err != nil {
+		return nil, err
+	}
+	now, next := d.inForce().Rules, in.Body.Choices.district()
+	objections, err := next.Check()
+	if err != nil {
+		return nil, err
+	}
+	v := RulePreview{Problems: []RuleProblem{}, Cases: []PinnedCase{}}
+	for _, o := range objections {
+		v.Problems = append(v.Problems, RuleProblem{o.Pack, o.Key, o.Code, procedure.FullStop(o.Text)})
+		if o.Pack == "" { // nothing can be computed for an unknown province or level
+			next.Province, next.Level = now.Province, now.Level
+		}
+	}
+	if v.Packs, err = packsOf(next); err != nil {
+		return nil, err
+	}
+	if v.Changes, err = changesBetween(now, next); err != nil {
+		return nil, err
+	}
+	changed := map[string]rules.Pack{} // by id, each with only the figures whose value changes
+	for _, id := range rules.DistrictPacks() {
+		was, err := now.Load(id)
+		if err != nil {
+			return nil, err
+		}
+		is, err := next.Load(id)
+		if err != nil {
+			return nil, err
+		}
+		if maps.DeleteFunc(is.Figures, func(key string, f rules.Figure) bool { return f.Value == was.Figures[key].Value }); len(is.Figures) > 0 {
+			changed[id] = is
+		}
+	}
+	v.Cases, v.More, err = s.pinnedCases(ctx, record.Scope{{Paths: []string{d.Path}}}, changed)
+	return rest.Answer(v), err
+}
+
+func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
+	d, err := s.ruledDistrict(ctx, in.Body.District)
+	if err != nil {
+		return nil, err
+	}
+	now, next := d.inForce(), in.Body.Choices.district()
+	if in.Body.Base != now.Version {
+		return nil, rest.Conflict("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
+	}
+	if err := refuseChoices(next); err != nil {
+		return nil, err
+	}
+	changes, err := changesBetween(now.Rules, next)
+	if err != nil {
+		return nil, err
+	}
+	pending, _, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
+	switch {
+	case err != nil:
+		return nil, err
+	case pending != nil && pending.State == ops.Pending:
+		return nil, rest.Conflict("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。", pending.ByName)
+	case len(changes) == 0:
+		return nil, rest.Invalid("rules.unchanged", "各项都和现行的一样，不用提交。")
+	case strings.TrimSpace(in.Body.Reason) == "":
+		return nil, rest.Invalid(rules.CodeOverrideReason, "请写明修改的理由。")
+	}
+	lines := make([]string, len(changes))
+	for i, c := range changes {
+		lines[i] = c.String()
+	}
+	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
+	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rest.NewID(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
+		Sentence: strings.Join(lines, "；"), Reason: strings.TrimSpace(in.Body.Reason)}, record.Watched{Rules: &version})
+	if err != nil {
+		return nil, err
+	}
+	return s.districtRules(ctx, &rulesInput{District: d.Code})
+}
+
+// refuseChoices returns the objections to choices as one refusal, or nil.
+func refuseChoices(d rules.District) error {
+	objections, err := d.Check()
+	if err != nil || len(objections) == 0 {
+		return err
+	}
+	p := rest.NewProblem(http.StatusUnprocessableEntity, objections[0].Code, procedure.FullStop(objections[0].Text))
+	for _, o := range objections {
+		p.Errors = append(p.Errors, rest.ProblemError{Path: "choices", Code: o.Code, Message: procedure.FullStop(o.Text)})
+	}
+	return p
+}
+
+func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done, error) {
+	d, err := s.ruledDistrict(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	p, _, err := s.Rules.RuleProposal(ctx, d.Code, d.inForce().Version+1)
+	if err != nil {
+		return nil, err
+	}
+	if p == nil {
+		return nil, procedure.Errorf(procedure.NotFound, "rules.no_proposal", "没有等复核的修改，可能已经复核过了。")
+	}
+	return &rest.Done{}, s.Rules.WithdrawProposal(ctx, p.ID, access.From(ctx).User.Name)
+}
+
+func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
+	d, err := s.ruledDistrict(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool { return in.Version == 0 || v.Version == in.Version })
+	if i < 0 {
+		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版里没有第 %d 版。", shownVersions, in.Version)
+	}
+	file, err := d.versions[i].Rules.File()
+	return rest.File(fmt.Sprintf("%s规则 第%d版.json", d.Name, d.versions[i].Version), "application/json", file), err
+}
+
+// importRules returns the choices that a file leads to. It stores nothing, and refuses all that entering a document cannot mend.
+func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
+	next, err := in.Body.Choices.district().Import([]byte(in.Body.Text))
+	if err != nil {
+		return nil, invalidPack(err)
+	}
+	objections, err := next.Check()
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(objections, func(o rules.Objection) bool { return o.Code != rules.CodeOverrideReason }); i >= 0 {
+		return nil, rest.Invalid(objections[i].Code, "文件没有导入：%s", procedure.FullStop(objections[i].Text))
+	}
+	return rest.Answer(choicesOf(next)), nil
+}

@@ -1,0 +1,69 @@
+import { UploadOutlined } from "@ant-design/icons";
+import { useMutation } from "@tanstack/react-query";
+import { Alert, Button } from "antd";
+import { useRef } from "react";
+import { api, data } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { readText } from "./ruleDraft";
+
+/** What a new rule pack would change, before the program that brings it is installed. */
+export function RuleUpgrade() {
+  const input = useRef<HTMLInputElement>(null);
+  const preview = useMutation({
+    mutationFn: async (file: File) => data(api.POST("/api/v1/rules/preview", { body: { text: await readText(file) } })),
+  });
+  const pack = preview.data;
+  return (
+    <div className="stack">
+      <p className="muted">选择新版程序里的规则包文件，先看国家规定和平台默认的数值会怎样变。只对比，不保存。</p>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".json"
+        aria-label="新版程序的规则文件"
+        onChange={(e) => {
+          const file = e.target.files?.[0];
+          if (file) {
+            preview.mutate(file);
+          }
+          e.target.value = "";
+        }}
+      />
+      <div>
+        <Button
+          icon={<UploadOutlined aria-hidden />}
+          loading={preview.isPending}
+          onClick={() => input.current?.click()}
+        >
+          选择文件对比
+        </Button>
+      </div>
+      <div className="stack" aria-live="polite">
+        {preview.error && <Alert type="warning" showIcon title={errorMessage(preview.error)} />}
+        {pack && (
+          <>
+            <h2>
+              {pack.name}：{pack.was} → {pack.version}
+            </h2>
+            <h3>{pack.figures.length > 0 ? "升级以后发起的办件" : "各项数值都和现行的一样。"}</h3>
+            {pack.figures.map((f) => (
+              <p key={f.title}>
+                {f.title}：{f.was} → <strong>{f.is}</strong>{" "}
+                {f.fixed && <span className="tag tag-red">法定数值，请核对依据</span>}
+              </p>
+            ))}
+            <h3>在办的办件都不变，按发起时的规则办完</h3>
+            {pack.cases.map((c) => (
+              <p key={c.number}>
+                <span className="num">{c.number}</span> {c.title}
+                <span className="muted">：{c.figures.map((f) => `${f.title}仍是 ${f.was}`).join("；")}</span>
+              </p>
+            ))}
+            {pack.more && <p className="muted">只对比了最近发起的 200 件。</p>}
+          </>
+        )}
+      </div>
+    </div>
+  );
+}

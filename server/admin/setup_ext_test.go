@@ -40,7 +40,7 @@ func TestFirstDay(t *testing.T) {
 		return v, states
 	}
 	empty, states := setup()
-	require.Subset(t, states, map[string]string{"units": "missing", "accounts": "missing", "officers": "missing", "calendar": "done", "channels": "advised", "address": "done"})
+	require.Subset(t, states, map[string]string{"units": "missing", "accounts": "missing", "officers": "missing", "calendar": "done", "rules": "advised", "channels": "advised", "address": "done"})
 	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 

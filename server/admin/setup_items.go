@@ -145,9 +145,20 @@ func listItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 	return item
 }
 
-func (s *Service) rulesItem(_ context.Context, _ record.Unit) (SetupItem, error) {
-	return SetupItem{Key: "rules", Title: "规则包", State: setupAdvised, Link: SetupLink{"规则包", "/admin/rules"},
-		Text: "请对照本地文件核对各项期限和限额。"}, nil
+func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupItem, error) {
+	item := SetupItem{Key: "rules", Title: "规则包", State: setupAdvised, Link: SetupLink{"规则包", "/admin/rules"},
+		Text: "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。"}
+	newest, err := s.Rules.RuleVersions(ctx, district.Code, 1)
+	if err != nil || len(newest) == 0 {
+		return item, err
+	}
+	switch own := newest[0].Rules; {
+	case own.Province != "":
+		item.State, item.Text = setupDone, fmt.Sprintf("适用%s的规定，本区另定了 %d 项。", own.Province, len(own.Settings))
+	case len(own.Settings) > 0:
+		item.State, item.Text = setupDone, fmt.Sprintf("没有选省份，本区定了 %d 项。", len(own.Settings))
+	}
+	return item, nil
 }
 
 func (s *Service) channelsItem() SetupItem {

@@ -57,6 +57,8 @@ type ListHit struct {
 	Item  ListItem `json:"item"`
 	Words []string `json:"words"`
 	Kind  string   `json:"kind" enum:"duty,assist,negative"`
+	Why   string   `json:"why,omitempty" doc:"the reason, in Chinese"`
+	Near  bool     `json:"near,omitempty" doc:"the item only resembles the text: it decides nothing, a person judges"`
 }
 
 // Money is what the department pays (费随事转), in fen.

@@ -77,12 +77,12 @@ func (l List) On(day calendar.Date) []rules.Item {
 	return items
 }
 
-// Hits returns the items that a text matches, in the form that pages show.
+// Hits returns the items that a text matches and those that are near it, in the form that pages show.
 func Hits(items []rules.Item, text string) []ListHit {
-	hits := rules.Match(items, text)
+	hits := rules.Lookup(items, text)
 	out := make([]ListHit, len(hits))
 	for i, h := range hits {
-		out[i] = ListHit{Words: h.Words, Kind: string(h.Item.Kind), Item: ListItem{
+		out[i] = ListHit{Words: h.Words, Why: h.Why, Near: h.Near, Kind: string(h.Item.Kind), Item: ListItem{
 			No: h.Item.No, Title: h.Item.Title, Kind: string(h.Item.Kind), Department: h.Item.Department, Part: h.Item.Part,
 			Frequency: h.Item.Frequency, Basis: h.Item.Basis}}
 	}

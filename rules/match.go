@@ -17,6 +17,10 @@ type Hit struct {
 	// Words are the matched words, as the item writes them, to be shown to the
 	// person who is told "already on the list" or "on the negative list".
 	Words []string `json:"words"`
+	// Why gives the reason in Chinese.
+	Why string `json:"why,omitempty"`
+	// Near marks a hit of Lookup that Match does not return.
+	Near bool `json:"near,omitempty"`
 }
 
 const (
@@ -90,12 +94,14 @@ func match(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 		h.Overlap = 100 * len(shared) / len(own)
 	}
 	similar := len(shared) >= leastGroups && h.Overlap >= leastOverlap
-	if similar {
-		for _, g := range shared {
-			if !slices.Contains(h.Words, g) {
-				h.Words = append(h.Words, g)
-			}
+	switch {
+	case keywords > 0:
+		h.Why = "涉及这一项所列的" + quoted(h.Words)
+	case similar:
+		if h.Words = sharedPhrases(tokenize(normalise(item.Title)), tokenize(parts)); len(h.Words) == 0 {
+			h.Words = []string{item.Title}
 		}
+		h.Why = "与这一项的名称大体相同，都提到" + quoted(h.Words)
 	}
 	h.Score = keywordScore*keywords + h.Overlap
 	return h, keywords > 0 || similar

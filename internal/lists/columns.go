@@ -47,7 +47,7 @@ var columns = func() []column {
 		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string { return &i.Frequency }, "办理频次", "工作频次", "频率", "时限"),
 		text("依据", 1000, false, "法律、法规或政策", func(i *procedure.ListItem) *string { return &i.Basis },
 			"法律依据", "政策依据", "设定依据", "法规依据", "法律法规依据", "文件依据"),
-		{head: "检索词", alike: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；不填就沿用原有的，新事项按名称取词",
+		{head: "检索词", alike: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
 			text: func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") }, set: setWords},
 		{head: "有效期至", alike: []string{"有效期", "截止日期", "到期日"}, limit: 40, help: "如 2026-12-31；长期有效的不填",
 			text: func(i procedure.ListItem) string { return i.ValidUntil }, set: setUntil},
@@ -88,7 +88,8 @@ func setWords(i *procedure.ListItem, text string) string {
 }
 
 func setUntil(i *procedure.ListItem, text string) string {
-	if strings.Contains(text, "长期") {
+	if text == "" || strings.Contains(text, "长期") {
+		i.ValidUntil = ""
 		return ""
 	}
 	day, why := table.Cell{Text: strings.TrimSuffix(text, "止")}.Day()

@@ -1,10 +1,12 @@
 package lists
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -36,6 +38,16 @@ type Report struct {
 	Unused    []string // headings of which nothing is taken
 	Notes     []string // what was left out, or understood without being written
 	Questions []table.Question
+	Wordless  []Wordless
+}
+
+// Wordless is an item for which neither the file nor the list in force has keywords. The import asks for them, and goes on without an
+// answer.
+type Wordless struct {
+	ID       string   `json:"id" doc:"the key in answers under which to send the keywords, separated by 、"`
+	Title    string   `json:"title"`
+	Kind     string   `json:"kind" enum:"duty,assist,negative"`
+	Keywords []string `json:"keywords" doc:"those of the answer, or else derived from the title"`
 }
 
 // spec describes the table. The kind may also be given by a row above the items, or by the name of their sheet.
@@ -62,8 +74,8 @@ func Read(name string, content []byte, current []procedure.ListItem, answers map
 	if err != nil {
 		return Report{}, err
 	}
-	r := reader{seen: map[string]string{}, current: current, report: Report{
-		Items: []procedure.ListItem{}, Bad: []ListFault{}, Unused: append([]string{}, t.Unused...), Notes: []string{}, Questions: t.Questions}}
+	r := reader{seen: map[string]string{}, current: current, answers: answers, report: Report{
+		Items: []procedure.ListItem{}, Bad: []ListFault{}, Unused: append([]string{}, t.Unused...), Notes: []string{}, Questions: t.Questions, Wordless: []Wordless{}}}
 	for _, n := range t.Notes {
 		r.note(table.Row{Sheet: n.Sheet, Number: n.Row}, n.Text)
 	}
@@ -109,6 +121,7 @@ type reader struct {
 	report  Report
 	seen    map[string]string // where a title of a kind stands
 	current []procedure.ListItem
+	answers map[string]string
 }
 
 func (r *reader) note(row table.Row, text string) {
@@ -166,7 +179,11 @@ func (r *reader) row(row table.Row, kind string) {
 	}
 	r.seen[key] = row.At()
 	if len(item.Keywords) == 0 {
-		item.Keywords = r.keywords(item)
+		var why string
+		if item.Keywords, why = r.keywords(item); why != "" {
+			blame(wordsColumn, strings.Join(item.Keywords, "、"), why)
+			return
+		}
 	}
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
 		r.note(row, "「"+item.Title+"」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词")
@@ -175,13 +192,37 @@ func (r *reader) row(row table.Row, kind string) {
 }
 
 // keywords returns the keywords of an item that has none in the file: those it already has survive a file without that
-// column.
-func (r *reader) keywords(item procedure.ListItem) []string {
+// column; for the others the user is asked.
+func (r *reader) keywords(item procedure.ListItem) (words []string, fault string) {
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
-		return r.current[at].Keywords
+		return r.current[at].Keywords, ""
 	}
-	return rules.Keywords(item.Title)
+	id := fmt.Sprintf("words:%x", sha256.Sum256([]byte(item.Kind+"\n"+item.Title)))[:24]
+	if setWords(&item, r.answers[id]); len(item.Keywords) == 0 {
+		item.Keywords = derived(item.Title)
+	}
+	r.report.Wordless = append(r.report.Wordless, Wordless{ID: id, Title: item.Title, Kind: item.Kind, Keywords: append([]string{}, item.Keywords...)})
+	return item.Keywords, wordsFault(item.Keywords)
+}
+
+// derived returns the keywords that a title gives.
+func derived(title string) []string {
+	words := rules.Keywords(title)
+	return words[:min(len(words), maxWords)]
+}
+
+// wordsFault says why keywords that a person has typed on the page cannot be used. A single character would match nearly every matter.
+func wordsFault(words []string) string {
+	if len(words) > maxWords {
+		return fmt.Sprintf("最多 %d 个", maxWords)
+	}
+	for _, w := range words {
+		if utf8.RuneCountInString(w) < 2 {
+			return "「" + w + "」太短，每个词至少两个字"
+		}
+	}
+	return table.Cell{Text: strings.Join(words, "、")}.Unfit(columns[wordsColumn].limit)
 }
 
 // sameItem reports whether two items are the same item in different versions.

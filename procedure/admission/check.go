@@ -222,21 +222,24 @@ func (k *checker) lists(f Form, c Context) {
 		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
 	}
-	clean := true
-	for _, hit := range rules.Match(c.Items, f.Text()) {
-		switch hit.Item.Kind {
-		case rules.Negative:
-			clean = false
+	hits := rules.Lookup(c.Items, f.Text())
+	for _, hit := range hits {
+		switch {
+		case hit.Near && hit.Item.Kind == rules.Negative:
+			k.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
+		case hit.Near:
+		case hit.Item.Kind == rules.Negative:
 			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			k.Findings[len(k.Findings)-1].Stops = true
 		default:
-			clean = false
 			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}
 	}
-	if clean {
-		k.Fine("admission.lists", "title", "三张清单中没有相同事项，可以申请准入")
+	if strings.TrimSpace(f.Title) == "" || slices.ContainsFunc(hits, func(h rules.Hit) bool { return !h.Near || h.Item.Kind == rules.Negative }) {
+		return
 	}
+	k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Fine, Neutral: true, Code: "admission.lists", Field: "title",
+		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
 }
 
 // running warns of the same work under way: communities are not to do it twice.

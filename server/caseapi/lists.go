@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -46,6 +46,7 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 	return rest.Answer(hits), err
 }
 
+// searched looks a text up in the items in force, with the matcher that checks the forms.
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.Reader.List(ctx, in.District, "")
 	if isNotFound(err) || err == nil && !list.Brought() {
@@ -54,7 +55,11 @@ func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.Li
 	if err != nil {
 		return nil, err
 	}
-	return search(list.Items, in.Q), nil
+	hits := procedure.Hits(procedure.List{Items: list.Items}.On(calendar.DateOf(s.Clock.Now())), in.Q)
+	for i, h := range hits { // with the case that admitted it, and its terms
+		hits[i].Item = list.Items[slices.IndexFunc(list.Items, func(item procedure.ListItem) bool { return item.No == h.Item.No })]
+	}
+	return hits, nil
 }
 
 // askList answers whether a piece of work may be asked of a community.
@@ -68,44 +73,27 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 // listAnswer is what the lists say: one negative item outweighs everything else.
 func listAnswer(hits []procedure.ListHit) ListAnswer {
 	on := func(kind string) bool {
-		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == kind })
+		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == kind && !h.Near })
 	}
+	nearNegative := slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == "negative" && h.Near })
 	switch {
 	case on("negative"):
 		return ListAnswer{Is: "no", Title: "不可以", Text: "属于负面清单，不得交由社区办理，也不能申请准入。社区可以拒绝。"}
+	case nearNegative:
+		return ListAnswer{Is: "ask", Title: "与负面清单的事项相近，请核对", Text: "如属同一事项，不得交由社区办理；拿不准的，请问准入办。"}
 	case on("duty"):
 		return ListAnswer{Is: "yes", Title: "已在职责清单中", Text: "属于社区的法定职责，无需申请准入。"}
 	case on("assist"):
 		return ListAnswer{Is: "yes", Title: "已在协助清单中", Text: "社区按清单写明的方式和频次协助，无需申请准入；超出的部分须另行申请。"}
+	case len(hits) > 0:
+		return ListAnswer{Is: "ask", Title: "清单中有相近的事项，请核对", Text: "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。"}
 	}
-	return ListAnswer{Is: "ask", Title: "三张清单中都没有", Text: "部门须先申请准入并备足经费，获准以前社区可以拒绝。"}
+	return ListAnswer{Is: "ask", Title: "按字面没有找到相同或相近的事项",
+		Text: "说法不同的查不出来，请再对照下面的清单。确实不在清单上的，部门须先申请准入并备足经费，获准以前社区可以拒绝。"}
 }
 
 // errNoList is the response to any query in a district without a list. An empty result would read as permission.
 var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")
-
-// search finds the items that contain every word of the query, or one of whose keywords the query contains.
-func search(items []procedure.ListItem, query string) []procedure.ListHit {
-	query = record.Searched(strings.TrimSpace(query))
-	terms := strings.Fields(query)
-	hits := []procedure.ListHit{}
-	for _, item := range items {
-		text := record.Searched(strings.Join([]string{item.No, item.Title, item.Department, item.Part, item.Basis, strings.Join(item.Keywords, " ")}, "\n"))
-		var words []string
-		if len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) }) {
-			words = append(words, terms...)
-		}
-		for _, k := range item.Keywords {
-			if k != "" && strings.Contains(query, record.Searched(k)) && !slices.Contains(words, k) {
-				words = append(words, k)
-			}
-		}
-		if len(words) > 0 {
-			hits = append(hits, procedure.ListHit{Item: item, Words: words, Kind: item.Kind})
-		}
-	}
-	return hits
-}
 
 // isNotFound reports whether a read found nothing.
 func isNotFound(err error) bool {

@@ -34,6 +34,7 @@ type ListReport struct {
 	Notes   []string          `json:"notes"`
 	// Questions are ambiguities that the user must resolve before the import.
 	Questions []table.Question `json:"questions"`
+	Wordless  []lists.Wordless `json:"wordless" doc:"items without keywords; these may be sent in answers"`
 }
 
 type listCheckInput struct {
@@ -107,7 +108,7 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	}
 	next := lists.Next(r.Items, current.Items)
 	view := ListReport{Base: current.Version, Items: len(r.Items), Kept: len(next) - len(r.Items), Bad: r.Bad[:min(len(r.Bad), maxFaults)],
-		Unused: r.Unused, Notes: r.Notes, Questions: append([]table.Question{}, r.Questions...), Changes: lists.Diff(current.Items, next)}
+		Unused: r.Unused, Notes: r.Notes, Wordless: r.Wordless, Questions: append([]table.Question{}, r.Questions...), Changes: lists.Diff(current.Items, next)}
 	if view.Changes == nil {
 		view.Changes = []ItemChange{}
 	}
@@ -133,14 +134,23 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case len(r.Bad) > 0:
 		return nil, rest.Invalid("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
-		return nil, procedure.Errorf(procedure.Conflict, "list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
+		return nil, errListMoved(current)
 	}
-	next := lists.Next(r.Items, current.Items)
+	return s.publishList(ctx, current, why, r.Items)
+}
+
+// publishList stores the office's own items as the version after current.
+func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
+	next := lists.Next(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {
-		return nil, rest.Invalid("list.same", "与现行清单没有差别，不用导入。")
+		return nil, rest.Invalid("list.same", "与现行清单没有差别，不用公布新版。")
 	}
-	v, err := s.Lists.BringList(ctx, record.ListVersion{District: in.District, Base: current.Version, Why: lists.Why(why, current.Version),
+	v, err := s.Lists.BringList(ctx, record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
 		By: access.From(ctx).Actor().Title(), Published: s.Clock.Now(), Items: next})
 	v.Items = nil
 	return rest.Answer(v), err
+}
+
+func errListMoved(current record.ListVersion) error {
+	return procedure.Errorf(procedure.Conflict, "list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
 }

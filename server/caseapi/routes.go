@@ -71,6 +71,10 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/lists/{district}/search", "searchList", access.SignedIn, "清单检索", rest.Bind(s.searchList)).
 			Described("还没有清单的区回答 404 list.not_found。"),
 		rest.Get("/lists/{district}/question", "askList", access.SignedIn, "一件事能不能要求社区做", rest.Bind(s.askList)),
+		rest.Get("/lists/starter", "starterList", access.SignedIn, "起步清单", rest.Bind(s.starterList)).
+			Described("按城市居民委员会组织法整理的事项，供还没有清单的区修改后采用。"),
+		rest.Post("/lists/{district}/edits", "editList", access.KeepsLists, "修改清单", rest.Once(s.editList)).
+			Described("items 是修改后的全部事项，经准入列入的不写，照旧保留。base 是修改所依据的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。"),
 		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）", rest.Bind(s.listTable)),
 		rest.Post("/lists/{district}/check", "checkList", access.KeepsLists, "清单导入前核对", rest.Bind(s.checkList)).WithoutKey().
 			Described("与现行清单的差别；什么也不保存。bad 有内容时不能导入。"),

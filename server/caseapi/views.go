@@ -23,7 +23,7 @@ type ProcedureCard struct {
 
 // ListAnswer says whether a piece of work may be asked of a community, by the list in force.
 type ListAnswer struct {
-	Is    string              `json:"is" enum:"no,yes,ask" doc:"ask: on no list; it has to be admitted first"`
+	Is    string              `json:"is" enum:"no,yes,ask" doc:"ask: no item matches, or a negative item is near; a person judges"`
 	Title string              `json:"title"`
 	Text  string              `json:"text"`
 	Hits  []procedure.ListHit `json:"hits"`

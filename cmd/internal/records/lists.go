@@ -98,6 +98,11 @@ func bring(ctx context.Context, out io.Writer, s *store.Store, f file, district,
 	for _, n := range report.Notes {
 		fmt.Fprintln(out, n)
 	}
+	for _, w := range report.Wordless {
+		if w.Kind == "negative" && len(w.Keywords) > 0 {
+			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n", w.Title, strings.Join(w.Keywords, "、"))
+		}
+	}
 	if len(report.Unused) > 0 {
 		fmt.Fprintln(out, "没有用到的栏："+strings.Join(report.Unused, "、"))
 	}

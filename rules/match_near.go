@@ -1,0 +1,166 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// maxNear is how many near items Lookup returns for a text that describes work.
+const maxNear = 5
+
+// Lookup returns what Match returns, followed by the items that are only near (Hit.Near), the nearest first. An item is near when its
+// title or keywords share a distinctive phrase with the text or use a synonym of one of its words, or when it contains every word of the
+// text, as a search finds it. A near item decides nothing: it is shown for a person to judge.
+func Lookup(items []Item, text string) []Hit {
+	hits := Match(items, text)
+	matched := map[string]bool{}
+	for _, h := range hits {
+		matched[h.Item.No] = true
+	}
+	terms := normalise(text)
+	given := tokenize(withoutNegated(terms))
+	var found, near []Hit
+	for _, item := range items {
+		if matched[item.No] {
+			continue
+		}
+		if contains(item, terms) {
+			words := strings.Fields(text)
+			found = append(found, Hit{Item: item, Near: true, Words: words, Why: "这一项里写有" + quoted(words)})
+		} else if h, ok := nearHit(item, given); ok {
+			near = append(near, h)
+		}
+	}
+	slices.SortStableFunc(near, func(a, b Hit) int { return b.Score - a.Score })
+	// The limit never hides a negative item behind permitted ones.
+	others := 0
+	near = slices.DeleteFunc(near, func(h Hit) bool {
+		if h.Item.Kind != Negative {
+			others++
+		}
+		return h.Item.Kind != Negative && others > maxNear
+	})
+	return slices.Concat(hits, found, near)
+}
+
+// contains reports whether every term occurs in one of the item's fields.
+func contains(item Item, terms []string) bool {
+	fields := append([]string{item.No, item.Title, item.Department, item.Part, item.Basis}, item.Keywords...)
+	text := strings.Join(normalise(strings.Join(fields, " ")), " ")
+	return len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) })
+}
+
+func nearHit(item Item, given []string) (Hit, bool) {
+	own := tokenize(normalise(item.Title + " " + strings.Join(item.Keywords, " ")))
+	h := Hit{Item: item, Near: true}
+	var reasons []string
+	shared := sharedPhrases(own, given)
+	for _, group := range synonyms {
+		in := func(token string) bool { return slices.Contains(group, token) }
+		mine, theirs := slices.IndexFunc(own, in), slices.IndexFunc(given, in)
+		if mine < 0 || theirs < 0 || slices.ContainsFunc(own, func(t string) bool { return in(t) && slices.Contains(given, t) }) {
+			continue
+		}
+		word := strings.ToUpper(own[mine])
+		h.Words = append(h.Words, word)
+		reasons = append(reasons, "「"+strings.ToUpper(given[theirs])+"」与「"+word+"」意思相近")
+	}
+	if len(reasons) == 0 && !slices.ContainsFunc(shared, distinctive) {
+		return Hit{}, false
+	}
+	if len(shared) > 0 {
+		h.Words = append(shared, h.Words...)
+		reasons = slices.Insert(reasons, 0, "都提到"+quoted(shared))
+	}
+	h.Score = min(utf8.RuneCountInString(strings.Join(h.Words, "")), keywordScore-1)
+	h.Why = strings.Join(reasons, "；")
+	return h, true
+}
+
+// distinctive reports whether a shared phrase alone makes two texts near.
+func distinctive(phrase string) bool {
+	phrase = strings.ToLower(phrase)
+	return !slices.Contains(common, phrase) && !slices.Contains(vague, phrase) ||
+		slices.ContainsFunc(synonyms, func(group []string) bool { return slices.Contains(group, phrase) })
+}
+
+// withoutNegated cuts each run at its first negation.
+func withoutNegated(parts []string) []string {
+	out := slices.Clone(parts)
+	for i := range out {
+		for _, n := range negations {
+			out[i], _, _ = strings.Cut(out[i], n)
+		}
+	}
+	return out
+}
+
+// tokenize splits runs into known words (longest match first), Latin words and single Chinese characters. An empty token marks a
+// boundary that no phrase crosses: the end of a run, a number, a stop word.
+func tokenize(parts []string) []string {
+	var out []string
+	for _, rest := range parts {
+		for rest != "" {
+			token := nextToken(rest)
+			rest = rest[len(token):]
+			if isStop, known := vocabulary[token]; known && isStop || strings.TrimFunc(token, unicode.IsDigit) == "" {
+				token = ""
+			}
+			out = append(out, token)
+		}
+		out = append(out, "")
+	}
+	return out
+}
+
+func nextToken(text string) string {
+	isHan := func(r rune) bool { return unicode.Is(unicode.Han, r) }
+	switch end := strings.IndexFunc(text, isHan); {
+	case end < 0:
+		return text
+	case end > 0:
+		return text[:end]
+	}
+	token, end := "", 0
+	for n := 0; n < longestWord && end < len(text); n++ {
+		_, size := utf8.DecodeRuneInString(text[end:])
+		end += size
+		if _, known := vocabulary[text[:end]]; known || n == 0 {
+			token = text[:end]
+		}
+	}
+	return token
+}
+
+// sharedPhrases returns the longest token sequences of own that given has too, without those of one character and those that are part
+// of another.
+func sharedPhrases(own, given []string) []string {
+	var out []string
+	for i := 0; i < len(own); {
+		longest := 0
+		for j := range given {
+			n := 0
+			for i+n < len(own) && j+n < len(given) && own[i+n] != "" && own[i+n] == given[j+n] {
+				n++
+			}
+			longest = max(longest, n)
+		}
+		if phrase := strings.ToUpper(strings.Join(own[i:i+longest], "")); utf8.RuneCountInString(phrase) >= 2 {
+			out = withPhrase(out, phrase)
+		}
+		i += max(longest, 1)
+	}
+	return out
+}
+
+// withPhrase adds a phrase unless one of the list contains it, and removes those that it contains.
+func withPhrase(list []string, phrase string) []string {
+	if slices.ContainsFunc(list, func(p string) bool { return strings.Contains(p, phrase) }) {
+		return list
+	}
+	return append(slices.DeleteFunc(list, func(p string) bool { return strings.Contains(phrase, p) }), phrase)
+}
+
+func quoted(words []string) string { return "「" + strings.Join(words, "」「") + "」" }

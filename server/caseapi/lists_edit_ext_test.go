@@ -1,0 +1,70 @@
+package caseapi_test
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/lists"
+	"gongzhi/procedure"
+	"gongzhi/server/caseapi"
+	"gongzhi/server/servertest"
+)
+
+func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.ListRows = nil
+	office := w.As("office")
+	starter := servertest.Read[[]lists.ListEntry](t, office.Do(http.MethodGet, "/lists/starter", nil))
+	r := office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Items: starter})
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	require.Len(t, w.ListRows[0].Items, len(starter))
+
+	for q, want := range map[string]string{"开具亲属关系证明": "不可以", "动员居民下载反诈APP": "与负面清单的事项相近，请核对", "调解邻里纠纷": "已在职责清单中",
+		"独居老人": "清单中有相近的事项，请核对", "灭蚊": "按字面没有找到相同或相近的事项"} {
+		answer := servertest.Read[caseapi.ListAnswer](t, office.Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape(q), nil))
+		require.Equal(t, want, answer.Title, q)
+	}
+
+	base := w.ListRows[0].Version
+	w.ListRows[0].Items = append(w.ListRows[0].Items, procedure.ListItem{No: "90", Title: "网点登记", Kind: "assist", Case: "XW-ZR-2026-001"})
+	kept := lists.ListEntry{No: "5", Title: "调解民间纠纷", Kind: "duty", Department: "区司法局", ValidUntil: "2027-12-31"}
+	with := func(more ...lists.ListEntry) caseapi.ListEdit {
+		return caseapi.ListEdit{Base: base, Items: append([]lists.ListEntry{kept}, more...)}
+	}
+	for cause, edit := range map[string]caseapi.ListEdit{
+		"事项一栏没有填写":      with(lists.ListEntry{Title: " ", Kind: "duty"}),
+		"已有同名的事项":       with(lists.ListEntry{Title: kept.Title, Kind: "duty"}),
+		"第 5 项写了两次":     with(lists.ListEntry{No: "5", Title: "值班", Kind: "duty"}),
+		"没有可以修改的第 90 项": with(lists.ListEntry{No: "90", Title: "值班", Kind: "duty"}),
+		"每个词至少两个字":      with(lists.ListEntry{Title: "值班", Kind: "negative", Keywords: []string{"班"}}),
+		"有效期至一栏不是日期":    with(lists.ListEntry{Title: "值班", Kind: "duty", ValidUntil: "2027-02-30"}),
+		"频次一栏":          with(lists.ListEntry{Title: "值班", Kind: "duty", Frequency: strings.Repeat("月", 101)}),
+	} {
+		require.Contains(t, servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/XW/edits", edit), 422, "list.item").Detail, cause)
+	}
+	servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Base: base, Items: []lists.ListEntry{}}), 422, "list.empty")
+	servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Items: starter}), 409, "list.moved")
+	servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/LH/edits", with()), 403, "list.district")
+	twoLines := with()
+	twoLines.Why = "甲\n乙"
+	require.Equal(t, 422, office.Do(http.MethodPost, "/lists/XW/edits", twoLines).Code)
+	require.Len(t, w.ListRows, 1)
+
+	r = office.Do(http.MethodPost, "/lists/XW/edits", with(lists.ListEntry{Title: "替部门值夜班", Kind: "negative"}))
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	items := w.ListRows[0].Items
+	require.Equal(t, []string{"5", "24", "90"}, slices.Collect(func(yield func(string) bool) {
+		for _, item := range items {
+			yield(item.No)
+		}
+	}), "a new item gets a number that the former version did not use, and an admitted one stays")
+	require.Equal(t, "区司法局", items[0].Department)
+	require.Equal(t, "2027-12-31", items[0].ValidUntil)
+	require.NotEmpty(t, items[1].Keywords)
+}

@@ -75,6 +75,9 @@ func (d Deadline) Text(now time.Time) string {
 // Sentence describes in Chinese the deadline's rule and its end: 自9月17日(周四)起 5 个工作日内,至9月23日(周三).
 func (d Deadline) Sentence(now time.Time) string {
 	start := DateOf(d.Anchor).Seen(now)
+	if d.Rule.Period.Unit == "" { // a fixed day
+		return fmt.Sprintf("自%s起，至%s", start, d.Text(now))
+	}
 	if d.Rule.Direction == Before {
 		return fmt.Sprintf("%s的 %s，%s", start, d.Rule, d.Text(now))
 	}

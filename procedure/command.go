@@ -32,8 +32,8 @@ const (
 	ActWithdraw  Action = "withdraw"  // 撤销
 	ActTerminate Action = "terminate" // 终止
 	ActCopy      Action = "copy"      // 抄送
-	ActPause     Action = "pause"     // 暂停时钟
-	ActResume    Action = "resume"    // 恢复时钟
+	ActPause     Action = "pause"     // 暂停计时
+	ActResume    Action = "resume"    // 恢复计时
 	ActComplain  Action = "complain"  // 反映加码 (a community reports that more is demanded than was admitted)
 	ActSuspend   Action = "suspend"   // 挂起: nobody may act and nobody is reminded
 	ActContinue  Action = "continue"  // 解除挂起

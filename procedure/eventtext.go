@@ -29,14 +29,14 @@ func GroundTitle(ground string) string {
 func PauseGrounds() []string { return []string{"review", "inspection", "hearing", "mediation"} }
 
 var rungTexts = map[Rung]string{
-	RungEarly: "提前提醒", RungYellow: "黄牌提醒", RungDue: "到期提醒", RungRed: "红牌", RungEscalate: "上报上级",
+	RungEarly: "提醒办理人：即将到期", RungYellow: "亮黄牌：临近到期，还没有办理", RungDue: "提醒办理人：今天到期", RungRed: "亮红牌：已过期限，还没有办理",
 }
 
 var actionTitles = map[Action]string{
 	ActAnswer: "办理", ActTransfer: "转办", ActDelegate: "委派", ActAddBefore: "前加签", ActAddAfter: "后加签",
 	ActRemoveSigner: "减签", ActTakeBack: "撤回", ActUrge: "催办", ActRead: "已阅", ActEscalate: "上报上级", ActExtend: "延期", ActSendBack: "退回到环节",
 	ActStart: "发起", ActWithdraw: "撤销",
-	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停时钟", ActResume: "恢复时钟", ActComplain: "反映加码",
+	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停计时", ActResume: "恢复计时", ActComplain: "反映加码",
 	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更", ActReseat: "调整办理人",
 }
 
@@ -75,26 +75,38 @@ func told[T any](icon string, say func(e Event, p T) string) telling {
 	}
 }
 
-// by is who did it, for the beginning of a sentence.
-func by(e Event) string { return e.Actor.Title() }
+// by is who did it, for the beginning of a sentence. Which part of the system acted is in the event, and means nothing to a reader.
+func by(e Event) string {
+	if automatic(e) {
+		return "系统"
+	}
+	return e.Actor.Title() + " "
+}
+
+func automatic(e Event) bool {
+	return e.Actor == SystemClock || e.Actor == SystemSchedule || e.Actor == SystemEngine
+}
 
 var tellings = map[EventType]telling{
-	CaseStarted: told("start", func(e Event, p Started) string { return by(e) + " 发起「" + p.Title + "」。" }),
+	CaseStarted: told("start", func(e Event, p Started) string { return by(e) + "发起「" + p.Title + "」。" }),
 	CasePhased:  told("phase", func(_ Event, p Phased) string { return FullStop(p.Text) }),
 	CaseClosed: told("end", func(e Event, p Closed) string {
-		return FullStop(by(e) + " 办件结束：" + p.Outcome.Result)
+		if automatic(e) {
+			return FullStop("办件结束：" + p.Outcome.Result)
+		}
+		return FullStop(by(e) + "结束办件：" + p.Outcome.Result)
 	}),
 	CaseCopied: told("copy", func(e Event, p Copied) string {
-		text := by(e) + " 抄送 " + p.To.Title()
+		text := by(e) + "抄送 " + p.To.Title()
 		if p.Why != "" && p.Why != "抄送" {
 			text += "：" + p.Why
 		}
-		return text + "。"
+		return FullStop(text)
 	}),
-	CaseComplained: told("complain", func(e Event, _ Complained) string { return by(e) + " 反映加码。" }),
-	CaseSuspended:  told("pause", func(e Event, _ Suspended) string { return by(e) + " 挂起办件，解除前不能办理。" }),
+	CaseComplained: told("complain", func(e Event, _ Complained) string { return by(e) + "反映这项工作被加码。" }),
+	CaseSuspended:  told("pause", func(e Event, _ Suspended) string { return by(e) + "挂起办件，解除前不能办理。" }),
 	CaseContinued: told("resume", func(e Event, p Suspended) string {
-		return by(e) + " 解除挂起，自" + dayOf(p.Since, e.At) + "起的挂起到此为止。"
+		return by(e) + "解除挂起，恢复办理。办件自" + dayOf(p.Since, e.At) + "起挂起。"
 	}),
 	StageEntered: told("stage", func(_ Event, p Entered) string {
 		if p.Round > 1 {
@@ -106,20 +118,23 @@ var tellings = map[EventType]telling{
 		if p.Text == "" {
 			return "「" + p.Title + "」结束。"
 		}
-		return "「" + p.Title + "」结束：" + p.Text + "。"
+		return FullStop("「" + p.Title + "」结束：" + p.Text)
 	}),
 	ClockStarted: told("clock", func(e Event, p Clocked) string {
-		return "「" + p.Title + "」开始计时：" + p.Deadline.Sentence(e.At) + basis(p.Basis) + "。"
+		return "「" + p.Title + "」开始计时：" + p.Deadline.Sentence(e.At) + "。" + basis(p.Basis)
 	}),
 	ClockPaused: told("pause", func(e Event, p Clocked) string {
-		text := by(e) + " 暂停「" + p.Title + "」：" + GroundTitle(p.Ground)
-		if p.Wait != "" {
-			text += "，等 " + p.Wait
+		text := "「" + p.Title + "」暂停计时"
+		if !automatic(e) {
+			text = by(e) + "暂停「" + p.Title + "」的计时"
 		}
-		return text + basis(p.Basis) + "。"
+		if p.Wait == Applicant {
+			return text + "，等" + Applicant + GroundTitle(p.Ground) + "。" + basis(p.Basis)
+		}
+		return text + "，事由：" + GroundTitle(p.Ground) + "。" + basis(p.Basis)
 	}),
 	ClockResumed: told("resume", func(e Event, p Clocked) string {
-		return "「" + p.Title + "」恢复计时，至" + p.Deadline.Text(e.At) + "。"
+		return "「" + p.Title + "」恢复计时，" + p.Deadline.Text(e.At) + "到期。"
 	}),
 	ClockRedated: told("clock", func(e Event, p Clocked) string {
 		text, why := "「"+p.Title+"」按新公布的放假安排重算", ""
@@ -129,15 +144,15 @@ var tellings = map[EventType]telling{
 		case e.Actor == SystemEngine: // the procedure itself knows an extension
 			text, why = "「"+p.Title+"」延长", basis(p.Basis)
 		case e.Actor.Role == Admin:
-			text = by(e) + " 按现行工作日历重算「" + p.Title + "」"
+			text = by(e) + "按现行工作日历重算「" + p.Title + "」"
 		case !e.Actor.System():
-			text = by(e) + " 延长「" + p.Title + "」"
+			text = by(e) + "延长「" + p.Title + "」"
 		}
 		was := p.Was
 		if d, err := calendar.ParseDate(was); err == nil {
 			was = dayOf(d.Start(), e.At)
 		}
-		return text + "：由" + was + "改为" + p.Deadline.Text(e.At) + why + "。"
+		return text + "：由" + was + "改为" + p.Deadline.Text(e.At) + "。" + why
 	}),
 	ClockStopped: told("clock", func(_ Event, p Clocked) string { return "「" + p.Title + "」停止计时。" }),
 	TaskOpened: told("task", func(e Event, p Opened) string {
@@ -147,13 +162,16 @@ var tellings = map[EventType]telling{
 		}
 		switch p.Added {
 		case "before":
-			text = by(e) + " 前加签：" + text + AsksOpinion
+			text = by(e) + "前加签：" + text + AsksOpinion
 		case "after":
-			text = by(e) + " 后加签：" + text + AsksOpinion
+			text = by(e) + "后加签：" + text + AsksOpinion
 		default:
 			text += p.Does
 		}
-		if p.Subject != "" {
+		remark := ""
+		if strings.ContainsAny(p.Subject, "（，：；。") { // a sentence of its own
+			remark = FullStop(p.Subject)
+		} else if p.Subject != "" {
 			text += "（" + p.Subject + "）"
 		}
 		if (Stage{}).UnitUntil(p.Due) == calendar.Hour {
@@ -161,32 +179,36 @@ var tellings = map[EventType]telling{
 		} else if p.Due != nil {
 			text += "，" + dayOf(p.Due.Add(-time.Nanosecond), e.At) + " 前"
 		}
-		return text + p.Overdue.text() + "。"
+		return text + p.Overdue.text() + "。" + remark
 	}),
 	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return orElse(p.Text, "无人可办：岗位空缺。") }),
-	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + " 已阅。" }),
+	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + "已阅。" }),
 	TaskReminded: told("remind", func(e Event, p Reminded) string {
-		text := by(e) + " " + orElse(rungTexts[p.Rung], string(p.Rung))
+		text := orElse(rungTexts[p.Rung], string(p.Rung))
+		if p.Rung == RungEscalate {
+			text = by(e) + "上报上级"
+		}
 		if p.To != nil {
 			text += "：" + p.To.Told()
 		}
 		if p.Late != nil {
-			text += "（超期时在 " + p.Late.Title() + " 手上）"
+			text += "。超期时在 " + p.Late.Title() + " 手上"
 		}
 		return text + "。"
 	}),
-	TaskUrged:     told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s 催办（今日第 %d 次）。", by(e), p.Nth) }),
+	TaskUrged:     told("urge", func(e Event, p Urged) string { return fmt.Sprintf("%s催办（今日第 %d 次）。", by(e), p.Nth) }),
 	TaskMoved:     told("move", toldMoved),
 	TaskBlocked:   told("pause", func(_ Event, p Tasked) string { return orElse(p.Text, "等加签或受委派人先办。") }),
 	TaskUnblocked: told("resume", func(_ Event, p Tasked) string { return orElse(p.Text, "可以继续办理。") }),
 	TaskRedated: told("clock", func(e Event, p Redated) string {
 		if p.Due == nil {
-			return "办理期限暂停。"
+			return "办理期限暂停计时。"
 		}
 		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.text() + "。"
 	}),
 	TaskAnswered: told("answer", func(e Event, p Answered) string {
-		text := strings.TrimSuffix(by(e), "（"+p.Holder.UnitName+"）") + "（" + p.Holder.UnitName + "）" + p.Title + "：" + p.Words()
+		unit := "（" + p.Holder.UnitName + "）"
+		text := strings.TrimSuffix(strings.TrimSpace(by(e)), unit) + unit + "办理「" + p.Title + "」：" + p.Words()
 		switch p.Mode {
 		case Rerun:
 			text += "（重走）"
@@ -197,29 +219,29 @@ var tellings = map[EventType]telling{
 			text += fmt.Sprintf("，申请表已更正（第 %d 版）", p.Amends.Version)
 		}
 		if p.Late {
-			text += "，已超期"
+			text += "。办理时已超期"
 		}
 		return text + "。"
 	}),
-	TaskReopened: told("undo", func(e Event, p Tasked) string { return orElse(p.Text, by(e)+" 撤回了自己的决定。") }),
+	TaskReopened: told("undo", func(e Event, p Tasked) string { return orElse(p.Text, by(e)+"撤回了自己的决定。") }),
 	TaskClosed: told("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {
-			return by(e) + " " + p.Why + "，待办关闭。"
+			return by(e) + strings.TrimSuffix(p.Why, "。") + "，待办关闭。"
 		}
-		return "待办关闭：" + p.Why + "。"
+		return FullStop("待办关闭，" + p.Why)
 	}),
 	WaitOpened: told("wait", func(e Event, p Waiting) string {
-		text := "开始等待：" + p.For
+		text := "等待" + awaited(p.For)
 		if p.Until != nil {
 			text += "，至 " + dayOf(p.Until.Add(-time.Nanosecond), e.At)
 		}
-		return text + basis(p.Basis) + "。"
+		return text + "。" + basis(p.Basis)
 	}),
-	WaitClosed: told("wait", func(_ Event, p Waiting) string { return "等待结束：" + p.For + "。" }),
+	WaitClosed: told("wait", func(_ Event, p Waiting) string { return "等待结束：" + awaited(p.For) + "。" }),
 	NoticePosted: told("notice", func(e Event, p Posted) string {
 		text := "发布公告《" + p.Title + "》"
 		if !e.Actor.System() {
-			text = by(e) + " 补公示《" + p.Title + "》"
+			text = by(e) + "补公示《" + p.Title + "》"
 		}
 		if last, err := calendar.ParseDate(p.Until); err == nil { // without a last day it stays
 			text += "，公示至 " + dayOf(last.Start(), e.At)
@@ -229,19 +251,19 @@ var tellings = map[EventType]telling{
 		}
 		return text + "。"
 	}),
-	ListPublished: told("list", func(_ Event, p Published) string { return "公布清单 " + p.Version + "：" + p.Why + "。" }),
+	ListPublished: told("list", func(_ Event, p Published) string { return FullStop("公布清单 " + p.Version + " 版：" + p.Why) }),
 	BallotCounted: told("ballot", func(_ Event, p Counted) string { return p.Text() + "。" }),
 	ReceiptIssued: told("receipt", func(_ Event, p Issued) string {
 		return "出具回执 " + p.Receipt + "：" + strings.TrimSuffix(p.Text, "。") + "。"
 	}),
-	AmendmentOpened: told("task", func(e Event, p Amending) string { return by(e) + " 提出「" + p.Title + "」。" }),
+	AmendmentOpened: told("task", func(e Event, p Amending) string { return by(e) + "提出「" + p.Title + "」。" }),
 	RegisterEntered: told("list", toldRegistered),
-	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + " 发起子办件" + p.Title() + "。" }),
+	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + "发起子办件：" + p.Title() + "。" }),
 	ChildRefused: told("alert", func(e Event, p Child) string {
-		return FullStop(by(e) + " 未能发起子办件「" + p.Name + "」：" + p.Refused)
+		return FullStop(by(e) + "未能发起子办件「" + p.Name + "」：" + p.Refused)
 	}),
 	ChildEnded: told("link", func(_ Event, p Child) string {
-		text := "子办件" + p.Title() + "结束"
+		text := "子办件 " + p.Title() + "已结束"
 		if p.Outcome != nil && p.Outcome.Result != "" {
 			text += "：" + p.Outcome.Result
 		}
@@ -250,16 +272,16 @@ var tellings = map[EventType]telling{
 }
 
 func toldMoved(e Event, p Moved) string {
-	text := by(e) + " " + p.How.Title() + "给 " + p.Holder.Title()
+	text := by(e) + p.How.Title() + "给 " + p.Holder.Title()
 	switch {
 	case p.Recused != nil:
 		text = p.Recused.Text() + "，改交 " + p.Holder.Title()
 	case p.How == ActReseat:
 		text = p.Holder.Post() + "有人到岗，待办送达"
 	case p.How == ActAnswer:
-		text = by(e) + " 已协办，交回 " + p.Holder.Title()
+		text = by(e) + "已协办，交回 " + p.Holder.Title()
 	case p.How == ActTransfer && e.Actor.Role == Operator:
-		text = by(e) + " " + Reassign + "给 " + p.Holder.Title()
+		text = by(e) + Reassign + "给 " + p.Holder.Title()
 	}
 	if p.Deadline != nil && p.Deadline.Due.After(e.At) {
 		text += p.Deadline.Overdue.text()
@@ -267,11 +289,12 @@ func toldMoved(e Event, p Moved) string {
 	return text + "。"
 }
 
+// basis is the sentence that cites a basis. It is not put in brackets, because citations have their own.
 func basis(b Basis) string {
 	if b.Text == "" {
 		return ""
 	}
-	return "（依据：" + b.Text + "）"
+	return FullStop("依据：" + b.Text)
 }
 
 func orElse(text, other string) string {

@@ -37,7 +37,7 @@ func (d Snapshot) Fits(c Command) *Error {
 		}
 	case ActPause:
 		if !slices.Contains(PauseGrounds(), c.Ground) {
-			return Errorf(Invalid, "ground.choice", "请选择暂停时钟的法定事由。")
+			return Errorf(Invalid, "ground.choice", "请选择暂停计时的法定事由。")
 		}
 	case ActRepublish:
 		switch {

@@ -21,7 +21,7 @@ func SayLeft(l calendar.Left, card string) TimeLeft {
 	case l.Late:
 		said = TimeLeft{Text: "超期 " + amount(l.Overdue, l.Unit), Tone: ToneRed}
 	case l.N == 0:
-		said = TimeLeft{Text: "今天届满", Tone: ToneYellow}
+		said = TimeLeft{Text: "今天到期", Tone: ToneYellow}
 	case l.N == 1 && l.Unit != calendar.Hour || card == CardYellow:
 		said.Tone = ToneYellow
 	}

@@ -94,7 +94,7 @@ func (d Snapshot) onCase(c Command) *Error {
 		return d.mayPause()
 	case ActResume:
 		if !slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool { return k.ByHand && !k.Stopped }) {
-			return Errorf(Conflict, "clock.running", "没有由人暂停的时钟。等补正的时钟在补正后自动恢复。")
+			return Errorf(Conflict, "clock.running", "没有需要恢复的计时。因补正而暂停的，补正以后自动恢复。")
 		}
 	case ActContinue:
 		if d.Still == nil {
@@ -137,7 +137,7 @@ func (d Snapshot) mayPause() *Error {
 	case slices.ContainsFunc(d.Clocks, running):
 		return nil
 	case slices.ContainsFunc(d.Clocks, paused):
-		return Errorf(Conflict, "clock.paused", "时钟已经暂停。")
+		return Errorf(Conflict, "clock.paused", "已经暂停计时。")
 	}
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }

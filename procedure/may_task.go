@@ -159,7 +159,7 @@ func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
 	case k.Stands:
-		return Errorf(Conflict, "extend.paused", "时钟已暂停，恢复后才能延期。")
+		return Errorf(Conflict, "extend.paused", "已暂停计时，恢复后才能延期。")
 	case k.Extended:
 		return Errorf(Conflict, "extend.once", "「%s」已延长过一次，不能再延。", k.Title)
 	}

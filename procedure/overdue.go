@@ -21,9 +21,9 @@ func (o *Overdue) text() string {
 	case o == nil:
 		return ""
 	case o.By == nil:
-		return "（本环节此前已超期，不计在接手人名下）"
+		return "。本环节此前已超期，不计在接手人名下"
 	}
-	return "（本环节已在 " + o.By.Title() + " 手上超期，不计在接手人名下）"
+	return "。本环节已在 " + o.By.Title() + " 手上超期，不计在接手人名下"
 }
 
 // Delay is an Overdue in the form that Situation.Say needs.

@@ -30,7 +30,7 @@ const (
 	ToneNormal Tone = "normal"
 	ToneYellow Tone = "yellow" // 黄牌
 	ToneRed    Tone = "red"    // 红牌
-	TonePaused Tone = "paused" // 时钟已暂停
+	TonePaused Tone = "paused" // 已暂停计时
 	ToneDone   Tone = "done"
 )
 
@@ -64,7 +64,7 @@ type Suspension struct {
 func (s *Suspension) say(now time.Time) Sentence {
 	w := words{}.plain("已挂起：").strong(s.By).plain(" 自" + dayOf(s.Since, now) + "起暂停办理，解除以后才能办理")
 	if s.Why != "" {
-		w = w.plain("（理由：" + strings.TrimSuffix(s.Why, "。") + "）")
+		w = w.plain("。理由：" + strings.TrimSuffix(s.Why, "。"))
 	}
 	return w.plain("。").done(TonePaused)
 }
@@ -162,15 +162,17 @@ func (s Situation) ended() Sentence {
 	if s.Closed != nil {
 		w = w.plain("，" + dayOf(*s.Closed, s.Now))
 	}
-	if s.Result != "" {
-		w = w.plain("：" + strings.TrimSuffix(s.Result, "。"))
+	if result := strings.TrimSuffix(s.Result, "。"); result != "" && result != w[0].Text {
+		w = w.plain("：" + result)
 	}
 	return w.plain("。").done(ToneDone)
 }
 
 func (p *Standing) say(now time.Time) Sentence {
-	w := words{}.plain("时钟已暂停：")
+	w := words{}.plain("已暂停计时：")
 	switch {
+	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }): // Who paused it
+		w = w.plain("等" + p.For + "的结果，由 ").strong(p.Who).plain(" 登记")
 	case p.Who != "" && p.For != "":
 		w = w.plain("等 ").strong(p.Who).plain(" " + p.For)
 	case p.Who != "":
@@ -178,21 +180,17 @@ func (p *Standing) say(now time.Time) Sentence {
 	default:
 		w = w.plain(p.For)
 	}
-	note := "自" + dayOf(p.Since, now) + "起"
-	if p.Basis != "" {
-		note += "，依据：" + p.Basis
-	}
-	w = w.plain("（" + note + "）")
+	w = w.plain("，自" + dayOf(p.Since, now) + "起不计入期限")
 	if p.Left.N > 0 {
 		w = w.plain("，恢复后还剩 " + amount(p.Left.N, p.Left.Unit))
 	}
-	return w.plain("。").done(TonePaused)
+	return w.plain("。" + basis(Basis{Text: p.Basis})).done(TonePaused)
 }
 
 func (s Situation) inForce() Sentence {
 	w := words{}.strong("已生效")
 	if len(s.Open) > 0 {
-		w = w.plain("；还没有确认看过的：").holders(s.Open)
+		w = w.plain("；尚未确认收到回执：").holders(s.Open)
 	}
 	return w.plain("。").done(ToneDone)
 }
@@ -237,19 +235,16 @@ func (s Situation) late(first Pending, all []Pending) words {
 	if first.Card == CardRed {
 		w = words{}.plain("已红牌：")
 	}
-	w = w.holders(all).plain(" " + first.Title)
-	switch l := first.Left; {
-	case l == nil || l.Overdue == 0:
-		w = w.plain("已超期")
-	default:
-		w = w.plain("超期 " + amount(l.Overdue, l.Unit))
+	w = w.holders(all).plain(" 还没有办理「" + first.Title + "」")
+	if l := first.Left; l != nil && l.Overdue > 0 {
+		w = w.plain("，超期 " + amount(l.Overdue, l.Unit))
 	}
 	if first.Escalated == "" {
 		return w
 	}
 	w = w.plain("，已上报 ").strong(first.Escalated)
 	if first.EscalatedAt != nil {
-		w = w.plain("（" + dayOf(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format(" 15:04") + "）")
+		w = w.plain("，上报时间 " + dayOf(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
 	}
 	return w
 }
@@ -258,7 +253,7 @@ func (s Situation) late(first Pending, all []Pending) words {
 func (s Situation) due(w words, first Pending, all []Pending) words {
 	w = w.holders(all).plain(" " + first.Does)
 	if first.Blocked {
-		return w.plain("（等加签或受委派人先办）")
+		return w.plain("，须等加签或者受委派的人先办")
 	}
 	if first.Due == nil || first.Left == nil {
 		return w.plain("（未设期限）")
@@ -269,17 +264,17 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 	if first.Left.Unit == calendar.Hour {
 		day = dayOf(*first.Due, s.Now) + first.Due.In(calendar.Zone).Format(" 15:04")
 	}
-	if first.Left.Provisional {
-		day += "（暂定）"
-	}
 	if first.Left.N == 0 {
-		return w.plain("，").strong("今天").plain(" 届满")
+		return w.plain("，").strong("今天").plain(" 到期")
 	}
-	return w.plain("，").strong(day).plain(" 前，还剩 ").strong(amount(first.Left.N, first.Left.Unit))
+	if w = w.plain("，"); first.Left.Provisional {
+		w = w.plain("暂定 ")
+	}
+	return w.strong(day).plain(" 前，还剩 ").strong(amount(first.Left.N, first.Left.Unit))
 }
 
 func (s Situation) waiting(x Waiting) Sentence {
-	w := words{}.plain("现在等 ").strong(x.For)
+	w := words{}.plain("现在等 ").strong(awaited(x.For))
 	if x.Court != "" && x.Court != Time {
 		w = words{}.plain("现在等 ").strong(x.Court).plain(" " + x.For)
 	}
@@ -287,6 +282,14 @@ func (s Situation) waiting(x Waiting) Sentence {
 		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), s.Now))
 	}
 	return w.plain("。").done(ToneNormal)
+}
+
+// awaited rewords what a wait is for where it was formed from the title of a notice: a period 届满, but a notice does not.
+func awaited(what string) string {
+	if title, ends := strings.CutSuffix(what, "届满"); ends && title != "" && !strings.HasSuffix(title, "期") {
+		return "「" + title + "」期满"
+	}
+	return what
 }
 
 // words is a sentence in the making.

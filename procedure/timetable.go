@@ -15,6 +15,7 @@ type PlanStep struct {
 	Who    []string `json:"who"`
 	From   string   `json:"from,omitempty" doc:"civil day"`
 	DueDay string   `json:"due_day,omitempty" doc:"civil day"`
+	On     bool     `json:"on,omitempty" doc:"due_day is the day on which it is planned, not a last day"`
 	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool  `json:"provisional,omitempty"`
 	Basis       Basis `json:"basis"`

@@ -96,7 +96,14 @@ func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
 	return n > 0, nil
 }
 
-// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped.
+// dropOvertaken drops the reminders that still wait when a more urgent one of the same task has followed.
+const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND kind IN ('early', 'yellow', 'due')
+	AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number AND later.task = deliveries.task
+		AND later.user_id = deliveries.user_id AND later.at >= deliveries.at AND (later.kind = 'red'
+			OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))`
+
+// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped,
+// and so is an overtaken reminder.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]choiceDoc
@@ -116,6 +123,9 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 			"待办已办结，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error
 		if err != nil {
 			return fmt.Errorf("drop deliveries: %w", err)
+		}
+		if err := tx.Exec(dropOvertaken, "已有更新的提醒，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error; err != nil {
+			return fmt.Errorf("drop overtaken reminders: %w", err)
 		}
 		err = db.Each(tx, func(r *sql.Rows) error {
 			var row deliveryRow

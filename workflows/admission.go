@@ -205,7 +205,7 @@ func (c admissionCase) carryOutPeriod(n int, revoked func() bool) (last bool) {
 	if !c.matter.End.IsZero() && !end.Before(c.matter.End) {
 		end, last = c.matter.End, true
 	}
-	subject := fmt.Sprintf("第 %d 期（%s 至 %s）", n, first.Long(), end.Seen(first.Start()))
+	subject := fmt.Sprintf("第 %d 期：%s至%s", n, first.Long(), end.Seen(first.Start()))
 	c.Each(c.executing, func(k Case, unit string) {
 		k.Decide(admission.Progress, For(unit), DueOn(end), About(subject), Until(revoked))
 	})

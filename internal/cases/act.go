@@ -196,7 +196,7 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	}
 	ctx = m.actingAs(ctx, c.Actor)
 	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
-		return a, rest.Invalid("ground.unexpected", "只有暂停时钟才需要选择事由。")
+		return a, rest.Invalid("ground.unexpected", "只有暂停计时才需要选择事由。")
 	}
 	if c.Notice, c.Days, err = m.republishing(a.action, b.Notice, b.Days); err != nil {
 		return a, err

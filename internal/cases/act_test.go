@@ -381,7 +381,7 @@ func TestVerifyAndEvents(t *testing.T) {
 
 	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events?after_seq=1", nil))
 	require.Len(t, lines, 2)
-	require.Equal(t, "系统·流程 已阅。", lines[0].Text)
+	require.Equal(t, "系统已阅。", lines[0].Text)
 	require.Empty(t, lines[0].About, "no such task")
 	w.EventRows["XW-ZR-2026-014"] = []procedure.Event{procedure.NewEvent(procedure.TaskReminded, w.Now, procedure.SystemClock, "",
 		procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})}

@@ -147,7 +147,7 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 	case option.After != "":
 		return "下一步：" + option.After + "。"
 	case option.Effect == procedure.Stop:
-		return "下一步：本环节到此为止，不再转入后续环节。"
+		return "这样答复以后，不再按原来的顺序往下办。"
 	}
 	when := ""
 	switch {

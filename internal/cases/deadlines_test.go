@@ -20,5 +20,5 @@ func TestWaitViews(t *testing.T) {
 	require.Equal(t, &procedure.TimeLeft{Text: "还剩 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
 	require.Nil(t, waits[1].Left)
 	require.Nil(t, waits[2].Left)
-	require.Equal(t, "今天届满", procedure.DaysLeft(now.Add(time.Minute), now).Text)
+	require.Equal(t, "今天到期", procedure.DaysLeft(now.Add(time.Minute), now).Text)
 }

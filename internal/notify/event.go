@@ -3,6 +3,7 @@ package notify
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -27,11 +28,15 @@ var rungs = map[procedure.Rung]Kind{
 // the event.
 func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
+	from := e.Actor.Title()
+	if strings.HasPrefix(from, "系统·") {
+		from = "系统"
+	}
 	switch e.Type {
 	case procedure.CaseCopied:
 		var p procedure.Copied
 		err := json.Unmarshal(e.Data, &p)
-		m.Kind, m.To, m.From = Copied, p.To, e.Actor.Title()
+		m.Kind, m.To, m.From = Copied, p.To, from
 		return m, err
 	case procedure.CaseClosed:
 		m.Kind, m.State = Closed, c.State
@@ -62,11 +67,11 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	case procedure.TaskReopened:
 		m.Kind = Reopened
 	case procedure.TaskMoved:
-		if m.Kind, m.From = Moved, e.Actor.Title(); p.How == procedure.ActReseat { // nobody has handed it on
+		if m.Kind, m.From = Moved, from; p.How == procedure.ActReseat { // nobody has handed it on
 			m.Kind, m.From = Opened, ""
 		}
 	case procedure.TaskUrged:
-		m.Kind, m.From = Urged, e.Actor.Title()
+		m.Kind, m.From = Urged, from
 	case procedure.TaskReminded:
 		if m.Kind = rungs[p.Rung]; m.Kind == "" {
 			return m, fmt.Errorf("rung %q is unknown", p.Rung)

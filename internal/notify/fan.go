@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"gongzhi/calendar"
 )
 
 // Tick holds the current times and the configured channels for one run of the sender.
@@ -47,8 +49,11 @@ func ID(source, user string, c Channel) string {
 // Unconfigured returns the failure reason for a channel that is not configured.
 func Unconfigured(c Channel) string { return c.Title() + "渠道未配置" }
 
-// Fan returns the deliveries of a message to one user: in-app, and one for each chosen channel.
+// Fan returns the deliveries of a message to one user: in-app, and one for each chosen channel. An overtaken reminder has none.
 func Fan(m Message, p Person, c Choice, l Letter, t Tick) []Delivery {
+	if m.overtaken(t.Case) {
+		return nil
+	}
 	var list []Delivery
 	for _, ch := range append([]Channel{InApp}, Outside()...) {
 		if !c.Wants(ch) {
@@ -67,6 +72,24 @@ func Fan(m Message, p Person, c Choice, l Letter, t Tick) []Delivery {
 		list = append(list, d)
 	}
 	return list
+}
+
+// overtaken reports whether a reminder has become untrue before it is told, as after an outage: 即将到期 on the last day, 今天到期 after it.
+func (m Message) overtaken(now time.Time) bool {
+	if m.Kind != Early && m.Kind != Yellow && m.Kind != Due {
+		return false
+	}
+	if due, err := time.ParseInLocation("2006-01-02 15:04", m.Day, calendar.Zone); err == nil {
+		return now.After(due)
+	}
+	day, err := calendar.ParseDate(m.Day)
+	if err != nil {
+		return false
+	}
+	if m.Kind == Due {
+		return !now.Before(day.End())
+	}
+	return !now.Before(day.Start()) && m.At.Before(day.Start()) || !now.Before(day.End())
 }
 
 // Backlog counts the pending and failed messages and deliveries.

@@ -62,24 +62,32 @@ type FieldName struct {
 	Means string `json:"means"`
 }
 
+// The parts that the default templates share. Subject and For are sentences of their own, so that brackets never nest.
+const (
+	ofTask    = "{{.Case}}「{{.Title}}」的{{.Task}}"
+	dueDay    = "{{with .Day}}，{{.}}到期{{end}}。"
+	aboutWhat = "{{with .Subject}}{{.}}。{{end}}"
+	onBehalf  = "{{with .For}}您是{{.}}的代理人。{{end}}"
+)
+
 var defaults = map[Kind][2]string{
-	Opened:    {"新待办：{{.Title}}", "{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：{{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}{{with .Day}}，{{.}}到期{{end}}。"},
-	Moved:     {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」的{{.Task}}转给您{{with .For}}（代{{.}}）{{end}}{{with .Day}}，{{.}}到期{{end}}。"},
-	Reopened:  {"待办重新开启：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」的{{.Task}}已撤回，重新由您{{with .For}}代{{.}}{{end}}办理{{with .Day}}，{{.}}到期{{end}}。"},
-	Early:     {"即将到期：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}将于 {{.Day}} 到期，请安排办理{{with .For}}（代{{.}}）{{end}}。"},
-	Yellow:    {"黄牌：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}将于 {{.Day}} 到期，已亮黄牌{{with .For}}（代{{.}}）{{end}}。"},
-	Due:       {"今天到期：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}今天（{{.Day}}）到期{{with .For}}（代{{.}}）{{end}}。"},
-	Red:       {"红牌：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}已过 {{.Day}}，亮红牌，请立即办理{{with .For}}（代{{.}}）{{end}}。"},
-	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，{{.Who}}没有在 {{.Day}} 以前办理 {{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}，现上报{{with .For}}（代{{.}}）{{end}}。"},
-	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 {{.Case}}「{{.Title}}」的{{.Task}}{{with .Day}}（{{.}}到期）{{end}}{{with .For}}（代{{.}}）{{end}}。"},
-	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您{{with .For}}（代{{.}}）{{end}}，仅供知悉。"},
-	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」{{.State}}。"},
+	Opened:    {"新待办：{{.Title}}", "{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat},
+	Moved:     {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 " + ofTask + "转给您" + dueDay + onBehalf},
+	Reopened:  {"待办重新开启：{{.Title}}", "{{.Name}}，" + ofTask + "已撤回，重新由您{{with .For}}代{{.}}{{end}}办理" + dueDay},
+	Early:     {"即将到期：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，请安排办理。" + aboutWhat + onBehalf},
+	Yellow:    {"黄牌：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，已亮黄牌，请尽快办理。" + aboutWhat + onBehalf},
+	Due:       {"今天到期：{{.Title}}", "{{.Name}}，" + ofTask + "今天到期，期限至 {{.Day}}。" + aboutWhat + onBehalf},
+	Red:       {"红牌：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf},
+	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，{{.Who}}没有按期办理，现向您上报。" + aboutWhat + onBehalf},
+	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
+	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，仅供知悉。" + onBehalf},
+	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
-	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」的{{.Task}}到 {{.Day}} 为止，请安排办理{{with .For}}（代{{.}}）{{end}}。"},
-	Written:   {"供应商来函：{{.Title}}", "{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复{{with .For}}（代{{.}}）{{end}}。"},
-	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，要参加 {{.Case}}「{{.Title}}」的供应商上传了授权委托书，请核实{{with .For}}（代{{.}}）{{end}}。"},
-	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· {{.Case}}「{{.Title}}」的{{.Task}}{{with .Subject}}（{{.}}）{{end}}，{{.Day}} 到期\n{{end}}"},
+	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」的{{.Task}}到 {{.Day}} 为止，请安排办理。" + onBehalf},
+	Written:   {"供应商来函：{{.Title}}", "{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf},
+	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，要参加 {{.Case}}「{{.Title}}」的供应商上传了授权委托书，请核实。" + onBehalf},
+	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" + aboutWhat + "\n{{end}}"},
 }
 
 // Default returns the built-in template of a kind.
@@ -296,7 +304,7 @@ func FieldsOf(m Message, p Person) Fields {
 		items = append(items, Fields{Title: e.Name, Day: written(e.Day)})
 	}
 	return Fields{
-		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: m.Subject, Day: written(m.Day), Who: m.Who, From: m.From,
+		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: written(m.Day), Who: m.Who, From: m.From,
 		State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
 	}
 }

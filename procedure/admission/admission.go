@@ -57,16 +57,16 @@ var (
 		Clock: AcceptanceClock, Within: span(AcceptancePeriod), RemindDays: 2, EscalateTo: government,
 		Options: []procedure.Option{
 			{Answer: procedure.Accept, Label: "受理并听取街道社区意见", Effect: procedure.Forward, Then: []string{"street-hearing", "community-hearing"}},
-			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停时钟）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
-			{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
+			{Answer: procedure.Refuse, Label: "不予受理", After: "办件结束，申请单位可以看到理由", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Correction = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", Recall: true, Corrects: true, Halts: AcceptanceClock,
 		Writes: []string{procedure.Application},
 		Basis:  procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
-		Undated: "补正没有法定期限，审查时钟在此期间暂停",
+		Undated: "补正没有法定期限，审查期限在此期间暂停计时",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "提交补正材料（恢复时钟）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},
-			{Answer: procedure.Abandon, Label: "放弃申请", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Submit, Label: "提交补正材料（恢复计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},
+			{Answer: procedure.Abandon, Label: "放弃申请", After: "办件结束", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	StreetHearing = procedure.Stage{Name: "street-hearing", Title: "听取街道意见", Segment: "听取意见", Does: "填报意见",
 		Basis: procedure.Basis{Text: "本平台设定：审定以前听取街道意见，5 个工作日", Tag: "D"}, Seat: street, Sign: procedure.Collect, Many: true,
@@ -94,7 +94,7 @@ var (
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
 			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
-			{Answer: procedure.Object, Label: "不予准入", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Object, Label: "不予准入", After: "办件结束，这项工作不得交给社区", Effect: procedure.Stop, Opinion: true, Danger: true},
 			back,
 		}}
 	Publication = procedure.Stage{Name: "publication", Title: "公布与下达", Segment: "公布", Does: "公布清单变更并下达任务书", Binding: true,
@@ -122,7 +122,7 @@ var (
 		Undated: "核查没有法定期限；督查可见",
 		Options: []procedure.Option{
 			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
-			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", After: "办件结束，这项工作移出清单", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 )
 

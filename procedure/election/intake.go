@@ -68,7 +68,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	check.Findings = append(check.Findings, form.Ahead(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
 		if form.has(s.Key, pack.Values()) {
-			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{does(s.Key)}, DueDay: s.Day.String(),
+			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{does(s.Key)}, DueDay: s.Day.String(), On: true,
 				Provisional: s.Provisional, Basis: s.Basis})
 		}
 	}

@@ -91,7 +91,7 @@ func (d *Definition) statements() []statement {
 	all.add("5", "办件的标题", d.text(d.Title))
 	all.add("6", "涉及的社区", when(d.Concerned != "", d.fieldWord(d.Concerned)))
 	all.add("7", "超期报给谁", d.who(d.Above))
-	all.add("8", "谁可以暂停时钟", d.Pauses.Title())
+	all.add("8", "谁可以暂停计时", d.Pauses.Title())
 	for _, f := range d.Form {
 		choices := joined(f.Choices, func(c Choice) string { return c.Title + when(c.Group != "", "（"+c.Group+"）") })
 		ahead := cmp.Or(f.Ahead, &Period{})

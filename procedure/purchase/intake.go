@@ -187,7 +187,7 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 	p, err := Make(c.Calendar, Draft{Channel: f.Channel, Start: start, Today: c.Today}, c.Pack)
 	for _, s := range p.Steps {
 		if s.Key != Intent {
-			t.Plan = append(t.Plan, procedure.PlanStep{Title: s.Title, DueDay: s.Day.String(), Provisional: s.Provisional, Basis: s.Basis})
+			t.Plan = append(t.Plan, procedure.PlanStep{Title: s.Title, DueDay: s.Day.String(), On: true, Provisional: s.Provisional, Basis: s.Basis})
 		}
 	}
 	return t.Plan, err

@@ -29,11 +29,11 @@ var basis = procedure.Basis{Text: "城市居民委员会组织法第四十三条
 
 // The stages: those to whom the refusal is copied confirm that they have read it.
 var (
-	OfficeKnows = procedure.Stage{Name: "office-knows", Title: "准入办已阅", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
+	OfficeKnows = procedure.Stage{Name: "office-knows", Title: "送达准入办", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
 		Seat: procedure.Seat{Role: procedure.AdmissionOffice, Where: procedure.AtDistrict}, Options: known}
-	SupervisionKnows = procedure.Stage{Name: "supervision-knows", Title: "督查已阅", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
+	SupervisionKnows = procedure.Stage{Name: "supervision-knows", Title: "送达督查", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
 		Seat: procedure.Seat{Role: procedure.Supervision, Where: procedure.AtDistrict}, Options: known}
-	DepartmentKnows = procedure.Stage{Name: "department-knows", Title: "布置部门知悉", Segment: "送达", Does: "查阅拒绝回执，停止布置", Basis: basis, Undated: undated,
+	DepartmentKnows = procedure.Stage{Name: "department-knows", Title: "送达布置部门", Segment: "送达", Does: "查阅拒绝回执，停止布置", Basis: basis, Undated: undated,
 		Seat:    procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtTarget},
 		Options: []procedure.Option{{Answer: procedure.Known, Label: "已知悉，停止布置", Effect: procedure.Forward}}}
 )

@@ -39,7 +39,7 @@ var (
 		Within: &procedure.Span{Figure: "decision", Unit: calendar.Workday},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意调整并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
-			{Answer: procedure.Object, Label: "不同意调整", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{Answer: procedure.Object, Label: "不同意调整", After: "办件结束，清单不变", Effect: procedure.Stop, Opinion: true, Danger: true},
 			{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true},
 		}}
 	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单",

@@ -98,13 +98,13 @@ func TestAStandingClockNamesTheUnit(t *testing.T) {
 	clocks[0].State, clocks[0].Ground, clocks[0].WaitFor = "paused", "supplement", procedure.Applicant
 	w.Deadlines[n] = clocks
 	d := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
-	require.Contains(t, d.Sentence.Text, "时钟已暂停：等 区统计局 补正")
+	require.Contains(t, d.Sentence.Text, "已暂停计时：等 区统计局 补正")
 	require.NotContains(t, d.Sentence.Text, procedure.Applicant)
 	require.Equal(t, "区统计局", d.Deadlines[0].WaitFor)
 
 	clocks[0].WaitFor = "专家组" // any other name stays
 	d = servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
-	require.Contains(t, d.Sentence.Text, "时钟已暂停：等 专家组 补正")
+	require.Contains(t, d.Sentence.Text, "已暂停计时：等 专家组 补正")
 }
 
 // TestUnitsInUseStandTogether: no unit in use stands below one that is not.

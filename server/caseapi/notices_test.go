@@ -23,7 +23,7 @@ func TestNotices(t *testing.T) {
 	require.Equal(t, "more", page.Next)
 	require.Equal(t, []cases.NoticeView{
 		{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
-			ObjectLeft: &procedure.TimeLeft{Text: "今天届满", Tone: procedure.ToneYellow}, Body: []noticedoc.Block{}},
+			ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, Body: []noticedoc.Block{}},
 		{Notice: page.Items[1].Notice, DistrictName: "星梧区", Body: []noticedoc.Block{}},
 	}, page.Items)
 	require.Equal(t, []string{"XW-ZR-2026-014.n6", "XW.2026.2"}, []string{page.Items[0].ID, page.Items[1].ID})

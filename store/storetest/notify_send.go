@@ -132,6 +132,32 @@ func testClaimDropped(t *testing.T, b Bundle) {
 	require.Equal(t, "待办已办结，不再发送", d.Reason)
 }
 
+// testClaimOvertaken: of the reminders of a task that wait together, only the most urgent one is sent.
+func testClaimOvertaken(t *testing.T, b Bundle) {
+	staff(t, b)
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
+	for number, rungs := range map[string][]procedure.Rung{
+		"XW-ZR-2026-001": {procedure.RungEarly, procedure.RungYellow, procedure.RungDue, procedure.RungRed},
+		"XW-ZR-2026-002": {procedure.RungEarly, procedure.RungYellow},
+	} {
+		s := NewScript(number)
+		task := s.Task(Office, 3)
+		for _, rung := range rungs {
+			s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: rung})
+		}
+		AppendAll(t, b, s)
+	}
+	_, err := b.FanOut(t.Context(), tick())
+	require.NoError(t, err)
+	list, err := b.ClaimDeliveries(t.Context(), tick(), Now.Add(time.Minute), 10)
+	require.NoError(t, err)
+	var sent []string
+	for _, d := range list {
+		sent = append(sent, d.Case[11:]+" "+string(d.Kind))
+	}
+	require.ElementsMatch(t, []string{"001 opened", "001 red", "002 opened", "002 yellow"}, sent)
+}
+
 func testSettle(t *testing.T, b Bundle) {
 	queued(t, b, 1)
 	list, err := b.ClaimDeliveries(t.Context(), tick(), Now.Add(time.Minute), 10)

@@ -190,6 +190,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Notify/Channels":         testFanOutChannels,
 		"Notify/Claim":            testClaim,
 		"Notify/Lost":             testClaimLost,
+		"Notify/Overtaken":        testClaimOvertaken,
 		"Notify/Dropped":          testClaimDropped,
 		"Notify/Settle":           testSettle,
 		"Notify/Read":             testReadMessages,

@@ -56,7 +56,7 @@ func steps(ctx context.Context, b *bench) (err error) {
 	fmt.Fprintln(b.out, "From one decision to the next, in the engine's history: the step is opened (with its clock and its timer), answered, closed; no reminder.")
 	return b.table("step|events|required|which", [][]string{
 		row("年度清单调整 · 联席会议审定, with a period of 15 working days", dated),
-		row("拒绝未准入的工作 · 准入办已阅, without a period and opened with the case", plain),
+		row("拒绝未准入的工作 · 送达准入办, without a period and opened with the case", plain),
 	})
 }
 

@@ -66,7 +66,7 @@ describe("the actions of a case", () => {
     await as("office.xu", caseOf(number));
     await decide(page, "受理并听取街道社区意见");
     await send(page);
-    await event(page, "示例-徐明（区委社会工作部）形式审查：受理");
+    await event(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
   });
 
   for (const size of ["wide", "phone"]) {
@@ -98,7 +98,7 @@ describe("the actions of a case", () => {
       await go(page, caseOf(number));
       await decide(page, "受理并听取街道社区意见");
       await send(page);
-      await event(page, "示例-徐明（区委社会工作部）形式审查：受理");
+      await event(page, "示例-徐明（区委社会工作部）办理「形式审查」：受理");
     };
     test(name, work, size);
   }
@@ -123,7 +123,7 @@ describe("the actions of a case", () => {
     await as("mzj.shi", caseOf(number));
     await decide(page, "建议准入");
     await send(page);
-    await event(page, "示例-施民（区民政局）评估会审：建议准入");
+    await event(page, "示例-施民（区民政局）办理「评估会审」：建议准入");
   });
 
   test("前加签, 后加签, 减签: the signers come before and after, and one can be taken off", async (page, as) => {
@@ -132,7 +132,7 @@ describe("the actions of a case", () => {
     await act(page, "前加签", to("区政府办", "示例-严办", "请先看经费口径。"));
     await event(page, "示例-张财 前加签：交 示例-严办（区政府办）");
     await event(page, "请先看经费口径。");
-    await waits(page, "区财政局").getByText("等加签或受委派人先办").waitFor();
+    await waits(page, "区财政局").getByText(/等加签或.*先办/).waitFor();
     // Whoever waits for a signer cannot decide yet, and is told so.
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
@@ -160,7 +160,7 @@ describe("the actions of a case", () => {
     await as("dc.hua", caseOf(number));
     await decide(page, /^同意/);
     await send(page);
-    await event(page, "示例-华督（区督查室）评估会审：同意");
+    await event(page, "示例-华督（区督查室）办理「评估会审」：同意");
   });
 
   for (const size of ["wide", "phone"]) {
@@ -168,22 +168,22 @@ describe("the actions of a case", () => {
     const work = async (page, as) => {
       const number = await play.accepted();
       await as("office.qian", caseOf(number));
-      await act(page, "暂停时钟", async () => {
+      await act(page, "暂停计时", async () => {
         await page.locator(".act-buttons .ant-btn-primary").click();
         await page.locator(".act .ant-alert", { hasText: "请选择暂停的事由" }).waitFor();
         await choose(page, page.getByRole("combobox", { name: "事由" }), "专家评审");
         await page.locator("#opinion").fill("委托评审，依据准入办法示例条款。");
         await shot(page, `pause-${size}`);
       });
-      await sentence(page, "时钟已暂停");
+      await sentence(page, "已暂停计时");
       await sentence(page, /自9月7日（周一）起/);
       await sentence(page, /恢复后还剩 \d+ 个工作日/);
       await event(page, "委托评审，依据准入办法示例条款。");
       await page.getByRole("tab", { name: /期限/ }).click();
       await page.locator(".clock", { hasText: "专家评审" }).first().waitFor();
       await shot(page, `paused-${size}`);
-      assert.equal(await button(page, "暂停时钟").count(), 0);
-      await act(page, "恢复时钟");
+      assert.equal(await button(page, "暂停计时").count(), 0);
+      await act(page, "恢复计时");
       await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
       await page.getByRole("tab", { name: "经过" }).click();
       await event(page, "恢复计时");
@@ -206,7 +206,7 @@ describe("the actions of a case", () => {
       await as("ops.bai", caseOf(number));
       await act(page, "解除挂起", () => page.locator("#opinion").fill("核查完毕，没有加码。"));
       await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
-      await event(page, "解除挂起，自9月7日");
+      await event(page, "办件自9月7日");
       await as("jd01.jin", caseOf(number));
       await decision(page).waitFor();
     };
@@ -224,7 +224,7 @@ describe("the actions of a case", () => {
       await choose(page, page.getByRole("combobox", { name: "退回到" }), "形式审查");
       await page.getByRole("radio", { name: new RegExp(`^${mode}`) }).check();
       await send(page);
-      await event(page, `评估会审：退回前面的环节${word}`);
+      await event(page, `「评估会审」：退回前面的环节${word}`);
       await event(page, "请补充经费来源说明。");
       await sentence(page, /现在等 区委社会工作部/);
       await page.locator(".segment-now", { hasText: "受理" }).getByText("第 2 轮").waitFor();

@@ -57,7 +57,7 @@ describe("a district at work", () => {
       .waitFor();
     const said = page.getByRole("region", { name: "别人怎么说" });
     assert.match(await said.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
-    assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+已答 4/);
+    assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+同意 4/);
     await seen(page, "district-decide");
   });
 

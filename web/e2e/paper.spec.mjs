@@ -125,9 +125,12 @@ describe("the approval form", () => {
         "9,600.00元",
         "（盖章）",
         "末条摘要",
+        "第 1 页 共 2 页",
+        "第 2 页 共 2 页",
       ]) {
         assert.ok(text.includes(plain(words)), `the paper does not say ${words}`);
       }
+      assert.equal(text.split(number).length - 1, 3, "the number is in the heading and in the margin of each page");
       assert.ok(text.includes(plain(ending)), "the content of the application is cut off");
       assert.ok(text.includes(plain(opinion.slice(-11))), "the opinion is cut off");
       assert.ok(!text.includes("回到办件"), "a button is on the paper");

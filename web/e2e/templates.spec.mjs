@@ -34,7 +34,7 @@ describe("通知模板", () => {
       const save = page.getByRole("button", { name: "保存", exact: true });
       assert.ok(await save.isDisabled(), "there is nothing to keep yet");
       const before = await subject(page).inputValue();
-      assert.match(await text(page).inputValue(), /^【收信人】，[^{]*〖（代【代谁办理】）〗/);
+      assert.match(await text(page).inputValue(), /^【收信人】，[^{]*〖您是【代谁办理】的代理人。〗/);
       await shot(page, `templates-chips-${size}`);
       await subject(page).press("End");
       await subject(page).press("Backspace");

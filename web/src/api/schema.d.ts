@@ -1852,6 +1852,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/lists/starter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 起步清单
+         * @description 按城市居民委员会组织法整理的事项，供还没有清单的区修改后采用。
+         */
+        get: operations["starterList"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/lists/{district}/check": {
         parameters: {
             query?: never;
@@ -1886,6 +1906,26 @@ export interface paths {
         get: operations["listDiff"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lists/{district}/edits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 修改清单
+         * @description items 是修改后的全部事项，经准入列入的不写，照旧保留。base 是修改所依据的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。
+         */
+        post: operations["editList"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6336,6 +6376,8 @@ export interface components {
             /** @enum {string} */
             level: "block" | "warn" | "ok";
             message: string;
+            /** @description with level ok: a search has found nothing, which confirms nothing */
+            neutral?: boolean;
             /** @description the matter itself is refused: nothing that one fills in mends it */
             stops?: boolean;
         };
@@ -7181,7 +7223,7 @@ export interface components {
         ListAnswer: {
             hits: components["schemas"]["ListHit"][];
             /**
-             * @description ask: on no list; it has to be admitted first
+             * @description ask: no item matches, or a negative item is near; a person judges
              * @enum {string}
              */
             is: "no" | "yes" | "ask";
@@ -7193,6 +7235,27 @@ export interface components {
             district: string;
             from: string;
             to: string;
+        };
+        ListEdit: {
+            /** @description the version that was edited; empty for none */
+            base: string;
+            items: components["schemas"]["ListEntry"][];
+            /** @description what has changed, for the notice */
+            why?: string;
+        };
+        ListEntry: {
+            basis?: string;
+            department?: string;
+            frequency?: string;
+            /** @description empty: derived from the title */
+            keywords?: string[];
+            /** @enum {string} */
+            kind: "duty" | "assist" | "negative";
+            /** @description its number on the list in force; empty for a new item */
+            no?: string;
+            part?: string;
+            title: string;
+            valid_until?: string;
         };
         ListFault: {
             column: string;
@@ -7206,6 +7269,10 @@ export interface components {
             item: components["schemas"]["ProcedureListItem"];
             /** @enum {string} */
             kind: "duty" | "assist" | "negative";
+            /** @description the item only resembles the text: it decides nothing, a person judges */
+            near?: boolean;
+            /** @description the reason, in Chinese */
+            why?: string;
             words: string[];
         };
         ListPreview: {
@@ -7231,6 +7298,8 @@ export interface components {
             questions: components["schemas"]["Question"][];
             /** @description headings of which nothing is taken */
             unused: string[];
+            /** @description items without keywords; these may be sent in answers */
+            wordless: components["schemas"]["Wordless"][];
         };
         ListVersion: {
             base?: string;
@@ -7970,6 +8039,8 @@ export interface components {
             due_day?: string;
             /** @description civil day */
             from?: string;
+            /** @description due_day is the day on which it is planned, not a last day */
+            on?: boolean;
             provisional?: boolean;
             stage: string;
             title: string;
@@ -10005,6 +10076,15 @@ export interface components {
             area: number;
             /** Format: int64 */
             heads: number;
+        };
+        Wordless: {
+            /** @description the key in answers under which to send the keywords, separated by 、 */
+            id: string;
+            /** @description those of the answer, or else derived from the title */
+            keywords: string[];
+            /** @enum {string} */
+            kind: "duty" | "assist" | "negative";
+            title: string;
         };
         WorkerView: {
             /**
@@ -14020,6 +14100,35 @@ export interface operations {
             };
         };
     };
+    starterList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListEntry"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     checkList: {
         parameters: {
             query?: never;
@@ -14082,6 +14191,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ListDiff"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    editList: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                district: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListEdit"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListVersion"];
                 };
             };
             /** @description 出错 */

@@ -29,6 +29,7 @@ export type ItemChange = S["ItemChange"];
 export type ListAnswer = S["ListAnswer"];
 export type ListPreview = S["ListPreview"];
 export type TimeLeft = S["ProcedureTimeLeft"];
+export type ListEntry = S["ListEntry"];
 export type ListItem = S["ProcedureListItem"];
 export type ListReport = S["ListReport"];
 export type ListVersion = S["ListVersion"];

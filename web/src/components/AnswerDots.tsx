@@ -1,5 +1,5 @@
 import type { Task } from "../api/types";
-import { type Mark, markOf, marks, type StageAnswers, tally } from "../lib/answers";
+import { type Mark, markLabel, markOf, marks, type StageAnswers, tally } from "../lib/answers";
 import { useUnits } from "./useUnits";
 import "./pictures.css";
 
@@ -25,7 +25,7 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
         </strong>
         {counts.map(([mark, n]) => (
           <span key={mark} className="dots-count">
-            <Dot mark={mark} /> {marks[mark][1]} {n}
+            <Dot mark={mark} /> {markLabel(mark, h.tasks)} {n}
           </span>
         ))}
       </figcaption>
@@ -34,10 +34,10 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
           {street && <span className="muted">{street}</span>}
           <ul data-few={few}>
             {tasks.map((t) => (
-              <li key={t.id} title={`${t.holder.unit_name}：${t.label || marks[markOf(t)][1]}`}>
+              <li key={t.id} title={`${t.holder.unit_name}：${t.label || markLabel(markOf(t), [t])}`}>
                 <Dot mark={markOf(t)} />
                 <span className={few ? undefined : "visually-hidden"}>{t.holder.unit_name}</span>
-                <span className="visually-hidden">：{marks[markOf(t)][1]}</span>
+                <span className="visually-hidden">：{markLabel(markOf(t), [t])}</span>
               </li>
             ))}
           </ul>
@@ -48,7 +48,7 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
           <summary>是哪几家</summary>
           {counts.map(([mark]) => (
             <p key={mark}>
-              {marks[mark][1]}：{h.tasks.flatMap((t) => (markOf(t) === mark ? t.holder.unit_name : [])).join("、")}
+              {markLabel(mark, h.tasks)}：{h.tasks.flatMap((t) => (markOf(t) === mark ? t.holder.unit_name : [])).join("、")}
             </p>
           ))}
         </details>

@@ -26,7 +26,7 @@ interface DueProps {
 export function DueTag({ day, due, left, card, paused }: DueProps) {
   const year = useToday().slice(0, 4);
   if (paused) {
-    return <span className="due due-paused">时钟已暂停</span>;
+    return <span className="due due-paused">已暂停计时</span>;
   }
   if (!left) {
     return <span className="due due-none">{day ? `${shortDay(day, year)}前` : "无期限"}</span>;

@@ -13,6 +13,12 @@ export const marks = {
 
 export type Mark = keyof typeof marks;
 
+/** The label of a mark for the tasks that have it: 同意 where they agreed, and 已答 only where the answers are of another kind. */
+export function markLabel(mark: Mark, tasks: Task[]): string {
+  const agreed = mark === "agreed" && tasks.every((t) => markOf(t) !== "agreed" || t.answer === "agree");
+  return agreed ? "同意" : marks[mark][1];
+}
+
 export const isOpen = (t: Task) => t.state === "open" || t.state === "blocked";
 
 export function markOf(t: Task): Mark {

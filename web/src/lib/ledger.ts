@@ -13,7 +13,7 @@ export const ledgerLabels: Record<string, string> = {
   off: "休息",
   paused: "暂停",
   rolled: "顺延",
-  due: "届满",
+  due: "到期",
 };
 
 interface Week {

@@ -12,6 +12,9 @@ export function holderTitle(h: HolderLike): string {
 
 /** Formats an actor with the person represented, the custom post and the assistant: «李某 代 王某», «李某（副主任，赵某 代拟）». */
 export function actorTitle(a: { name: string; for_name?: string; post?: string; preparer_name?: string }): string {
+  if (a.name.startsWith("系统·")) {
+    return "系统自动"; // the record also says which part of the system it was
+  }
   const name = a.for_name ? `${a.name} 代 ${a.for_name}` : a.name;
   const notes = [a.post, a.preparer_name && `${a.preparer_name} 代拟`].filter(Boolean);
   return notes.length > 0 ? `${name}（${notes.join("，")}）` : name;

@@ -62,5 +62,5 @@ function titleOf(offer: ActionOffer, detail: CaseDetail): string {
   }
   const task = detail.tasks.find((t) => t.id === offer.task);
   const what = task?.added ? "加签意见" : "办理";
-  return task ? `${what}：${task.title}${task.subject ? `（${task.subject}）` : ""}` : what;
+  return task ? `${what}：${task.title}${task.subject ? ` · ${task.subject}` : ""}` : what;
 }

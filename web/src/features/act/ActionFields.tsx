@@ -59,7 +59,7 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange }: Props
           </label>
           <Select
             id="ground"
-            placeholder="选择暂停时钟的事由"
+            placeholder="选择暂停计时的事由"
             value={value.ground}
             onChange={(ground) => onChange({ ...value, ground })}
             options={needs.ground.map((g) => ({ value: g.ground, label: g.title }))}

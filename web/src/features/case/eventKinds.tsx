@@ -86,7 +86,7 @@ export const groups: Record<EventGroup, { label: string; has: (e: EventView) => 
     has: (e) => !plumbing.includes(e.type) || (Boolean(e.actor.user) && /^task\.(opened|closed)$/.test(e.type)),
   },
   opinions: { label: "意见", has: (e) => e.type === "task.answered" || Boolean(e.note) },
-  clocks: { label: "时钟", has: (e) => e.type.startsWith("clock.") || e.type === "task.redated" },
+  clocks: { label: "计时", has: (e) => e.type.startsWith("clock.") || e.type === "task.redated" },
   reminders: {
     label: "提醒与已阅",
     has: (e) => ["task.reminded", "task.urged", "task.read", "task.unmanned", "case.copied"].includes(e.type),

@@ -4,7 +4,7 @@ import { linesOf, numbersOf } from "./lines";
 
 const clock = { user: "", name: "系统·超时" };
 const event = (seq: number, part: Partial<EventView> = {}): EventView =>
-  ({ seq, type: "task.reminded", text: "系统·超时 黄牌提醒。", at: "2026-12-17T01:00:05Z", actor: clock, attachments: null, ...part }) as EventView;
+  ({ seq, type: "task.reminded", text: "亮黄牌：临近到期，还没有办理。", at: "2026-12-17T01:00:05Z", actor: clock, attachments: null, ...part }) as EventView;
 
 it("folds what the clock says of several people at one moment", () => {
   const lines = linesOf([event(8, { about: "听雨社区「执行进展」" }), event(7, { about: "槐荫社区「执行进展」" }), event(6)]);
@@ -16,7 +16,7 @@ it("folds what the clock says of several people at one moment", () => {
 it("keeps apart what differs", () => {
   const person = { user: "li", name: "示例-李四" };
   for (const other of [
-    { text: "系统·超时 红牌。" },
+    { text: "亮红牌：已过期限，还没有办理。" },
     { at: "2026-12-17T01:01:05Z" },
     { actor: person },
     { note: "意见" },

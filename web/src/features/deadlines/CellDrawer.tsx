@@ -54,7 +54,7 @@ function TaskLine({ of: t }: { of: DueTask }) {
         <dt>环节</dt>
         <dd>
           {t.title}
-          {t.subject ? `（${t.subject}）` : ""}
+          {t.subject ? ` · ${t.subject}` : ""}
         </dd>
         <dt>等谁</dt>
         <dd>

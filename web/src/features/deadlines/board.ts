@@ -20,7 +20,7 @@ export function columnsOf(board: DueBoard): Column[] {
     plain("overdue", "已超期", "未办"),
     ...board.days.map((d) => plain(d.day, dayTitle(d.day, board.today), weekday(d.day, d.off), d.off)),
     plain("later", "更晚", `${monthDay(board.days.at(-1)?.day)}后`),
-    ...(used("paused") ? [plain("paused", "暂停", "时钟停着")] : []),
+    ...(used("paused") ? [plain("paused", "暂停", "暂停计时")] : []),
     ...(used("undated") ? [plain("undated", "无期限", "")] : []),
   ];
 }
@@ -45,7 +45,7 @@ export function formatColumn(column: string): string {
     case "later":
       return "更晚到期";
     case "paused":
-      return "时钟暂停";
+      return "暂停计时";
     case "undated":
       return "没有期限";
   }
@@ -67,6 +67,6 @@ export function formatBoard(board: DueBoard): string {
   const n = (column: string) => cellOf(board.total, column)?.count ?? 0;
   const days = board.days.reduce((sum, d) => sum + n(d.day), 0);
   const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "没有超期未办的";
-  const rest = [n("paused") > 0 ? `时钟暂停 ${n("paused")} 件` : "", n("later") > 0 ? `更晚到期 ${n("later")} 件` : ""].filter(Boolean);
+  const rest = [n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "", n("later") > 0 ? `更晚到期 ${n("later")} 件` : ""].filter(Boolean);
   return `今天起 ${board.days.length - 1} 天内到期 ${days} 件（今天 ${n(board.today)} 件），${[late, ...rest].join("，")}。`;
 }

@@ -93,7 +93,7 @@ export function Basics() {
         </FormRow>
         <FormRow lead="暂停计时">
           <SelectField
-            label="谁可以暂停时钟"
+            label="谁可以暂停计时"
             value={d.pauses}
             options={[{ value: "", label: "不另设岗位" }, ...postOptions(posts)]}
             onChange={(pauses) => put({ pauses })}

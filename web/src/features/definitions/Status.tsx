@@ -2,6 +2,8 @@
 import { QrcodeOutlined } from "@ant-design/icons";
 import { Button, Modal } from "antd";
 import { useState } from "react";
+import { AddressWarning } from "../../components/AddressWarning";
+import { reachOf } from "../../lib/address";
 import { Qr } from "../../components/Qr";
 import { saveText } from "../../lib/files";
 import { drawQr } from "../../lib/qr";
@@ -45,7 +47,8 @@ export function PublicAddress({ row }: { row: Row }) {
           <a href={address} target="_blank" rel="noreferrer">
             {address}
           </a>
-          <p className="muted">贴在楼道或者发到居民群。发布新版本以后，地址不变。</p>
+          <AddressWarning address={address} />
+          {reachOf(address) === "public" && <p className="muted">贴在楼道或者发到居民群。发布新版本以后，地址不变。</p>}
         </div>
       </Modal>
     </>

@@ -3,7 +3,7 @@ import type { Counts } from "../../api/types";
 type Due = "today" | "yellow" | "red";
 
 const boxes: { key: Due; label: string; hint: string; of: (c: Counts) => number }[] = [
-  { key: "today", label: "今天到期", hint: "期限在今天 24 时届满", of: (c) => c.today },
+  { key: "today", label: "今天到期", hint: "今天 24 时以前须办完", of: (c) => c.today },
   { key: "yellow", label: "黄牌", hint: "距期限不足 1 个工作日", of: (c) => c.yellow },
   { key: "red", label: "红牌", hint: "已超过期限", of: (c) => c.red },
 ];

@@ -107,7 +107,7 @@ function Who({ row: { task } }: { row: TaskRow }) {
     task.state !== "open" && task.state !== "blocked"
       ? ["办理人", task.actor_name || task.holder.unit_name]
       : task.my
-        ? ["申请单位", task.applicant]
+        ? ["来自", task.applicant]
         : ["等谁", holderTitle(task.holder)];
   return (
     <div className="task-who">

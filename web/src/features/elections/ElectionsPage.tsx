@@ -68,6 +68,12 @@ export function Component() {
 /** What a part says in place of its day. */
 const partWords: Partial<Record<ElectionPart["state"], string>> = { done: "已办", late: "已过期", today: "今天" };
 
+/** A day of another year has its year on a line of its own: a part is too narrow for both. */
+function dayLines(part: ElectionPart): string[] {
+  const text = partWords[part.state] ?? shortDay(part.day).replace(/（.*/, "");
+  return text.replace("年", "年\n").split("\n");
+}
+
 function Row({ of: r }: { of: ElectionRow }) {
   const next = nextOf(r.line);
   return (
@@ -82,7 +88,11 @@ function Row({ of: r }: { of: ElectionRow }) {
         {r.parts.map((p) => (
           <li key={p.title} className={`election-part election-part-${p.state}`}>
             <span>{p.title}</span>
-            <span className="num">{partWords[p.state] ?? shortDay(p.day).split("（")[0]}</span>
+            {dayLines(p).map((line) => (
+              <span key={line} className="num">
+                {line}
+              </span>
+            ))}
           </li>
         ))}
       </ol>

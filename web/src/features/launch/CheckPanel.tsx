@@ -1,10 +1,10 @@
-import { CheckCircleOutlined, CloseCircleOutlined, ExclamationCircleOutlined } from "@ant-design/icons";
+import { CheckCircleOutlined, CloseCircleOutlined, ExclamationCircleOutlined, InfoCircleOutlined } from "@ant-design/icons";
 import { type ReactNode, useState } from "react";
 import type { Check, Finding } from "../../api/types";
+import { ListHits } from "../../components/ListHits";
 import { Loaded } from "../../components/Loaded";
 import { shortDay } from "../../lib/dates";
 import { formatYuan } from "../../lib/money";
-import { listKinds } from "../../lib/names";
 
 const icons = {
   block: <CloseCircleOutlined aria-label="须处理" className="finding-block" />,
@@ -102,7 +102,7 @@ function Elsewhere({ examples }: { examples: string[] }) {
 export function FindingItem({ finding: f }: { finding: Finding }) {
   return (
     <li className={f.stops ? "finding finding-stop" : "finding"}>
-      {icons[f.level]}
+      {f.neutral ? <InfoCircleOutlined aria-label="说明" className="muted" /> : icons[f.level]}
       <span>{f.message}</span>
     </li>
   );
@@ -112,19 +112,7 @@ function Hits({ hits }: { hits: Check["hits"] }) {
   return (
     <section className="panel panel-pad stack">
       <h2>与清单对照</h2>
-      <ul className="stack">
-        {hits.map((h) => (
-          <li key={h.item.no}>
-            <p>
-              <span className={`tag ${h.kind === "negative" ? "tag-yellow" : "tag-grey"}`}>
-                {listKinds[h.kind] ?? h.kind}
-              </span>{" "}
-              第 {h.item.no} 项 {h.item.title}
-            </p>
-            <p className="muted">相同的词：{h.words.join("、")}</p>
-          </li>
-        ))}
-      </ul>
+      <ListHits hits={hits} />
     </section>
   );
 }
@@ -158,7 +146,7 @@ function Plan({ plan }: { plan: Check["plan"] }) {
             </p>
             <p className="muted">
               {p.who.join("、") || "待确定"}
-              {p.due_day ? `，${shortDay(p.due_day)}前` : ""}
+              {p.due_day ? `，${shortDay(p.due_day)}${p.on ? "" : "前"}` : ""}
               {p.provisional ? "（暂定）" : ""}
               {former.get(p.title) && former.get(p.title) !== p.due_day && (
                 <span className="tag tag-yellow">原 {shortDay(former.get(p.title))}</span>

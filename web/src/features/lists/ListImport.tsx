@@ -8,9 +8,12 @@ import type { ListReport } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { Field } from "../../components/Field";
 import { BadCells, type CheckedFile, FileImport } from "../../components/FileImport";
+import type { Answers } from "../../components/Questions";
 import { formatCounts } from "./changes";
+import { keywordFault } from "./draft";
 import { Changes } from "./DiffView";
 import { checkList, importList, tableUrl } from "./importApi";
+import { KeywordQuestions } from "./KeywordQuestions";
 import "./lists.css";
 
 /** Brings a list: what it changes is shown before it is published. */
@@ -37,10 +40,11 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
   const { message } = App.useApp();
   const client = useQueryClient();
   const [why, setWhy] = useState("");
+  const [words, setWords] = useState<Answers>({});
   const { header } = useIdempotencyKey();
   const store = useMutation({
     mutationFn: () => {
-      const said = { base: report.base, why: why.trim(), answers };
+      const said = { base: report.base, why: why.trim(), answers: { ...answers, ...words } };
       return importList(district, { file, ...said }, header({ ...said, file: file.lastModified }));
     },
     onSuccess: (v) => {
@@ -83,6 +87,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
           <div className="list-changes">
             <Changes changes={report.changes} />
           </div>
+          <KeywordQuestions items={report.wordless} words={words} onChange={setWords} />
           <Field label="改了什么（写进公告，可以不填）">
             {(id) => <Input id={id} value={why} maxLength={200} onChange={(e) => setWhy(e.target.value)} />}
           </Field>
@@ -91,7 +96,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         {!none && (
-          <Button type="primary" loading={store.isPending} onClick={() => store.mutate()}>
+          <Button type="primary" disabled={Object.values(words).some(keywordFault)} loading={store.isPending} onClick={() => store.mutate()}>
             确认差别，公布新版清单
           </Button>
         )}

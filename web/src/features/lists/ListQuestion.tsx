@@ -2,9 +2,9 @@ import { Button } from "antd";
 import { Link } from "react-router";
 import { ApiError } from "../../api/errors";
 import type { ListAnswer } from "../../api/types";
+import { ListHits } from "../../components/ListHits";
 import { Failure } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
-import { listKinds } from "../../lib/names";
 import { useProcedures } from "../launch/api";
 import { useListAnswer } from "./api";
 
@@ -36,7 +36,7 @@ export function ListQuestion({ district, q, onAsk }: Props) {
             <p>
               <strong>本区还没有清单</strong>
             </p>
-            <p>现在无法回答。准入办导入社区工作清单以后再查；未经准入的工作，社区仍可以拒绝。</p>
+            <p>现在无法回答。准入办导入清单或者采用起步清单以后再查；未经准入的工作，社区仍可以拒绝。</p>
           </div>
         ) : null}
         {q && search.error && !unlisted ? <Failure error={search.error} onRetry={() => search.refetch()} /> : null}
@@ -63,19 +63,7 @@ function Answer({ of: { is, title, text, hits } }: { of: ListAnswer }) {
         <strong>{title}</strong>
       </p>
       <p>{text}</p>
-      {hits.length > 0 && (
-        <ul className="hits">
-          {hits.map((h) => (
-            <li key={h.item.no}>
-              <span className={`tag ${h.kind === "negative" ? "tag-yellow" : "tag-grey"}`}>
-                {listKinds[h.kind] ?? h.kind}
-              </span>{" "}
-              第 {h.item.no} 项 {h.item.title}
-              <span className="muted">，相同的词：{h.words.join("、")}</span>
-            </li>
-          ))}
-        </ul>
-      )}
+      {hits.length > 0 && <ListHits hits={hits} />}
     </div>
   );
 }

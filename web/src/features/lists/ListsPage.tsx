@@ -9,6 +9,7 @@ import { dayOf, shortDay } from "../../lib/dates";
 import { useList, useVersions } from "./api";
 import { DiffView } from "./DiffView";
 import { ItemTable } from "./ItemTable";
+import { ListEditor } from "./ListEditor";
 import { ListImport } from "./ListImport";
 import { ListQuestion } from "./ListQuestion";
 import "./lists.css";
@@ -40,6 +41,7 @@ function Lists({ versions }: { versions: ListVersion[] }) {
   const wanted = search.get("district") ?? home;
   const district = districts.includes(wanted) ? wanted : home || (districts[0] ?? "");
   const [importing, setImporting] = useState(false);
+  const [editing, setEditing] = useState(false);
   const keeps = me.may.keep_list && district === home;
   const own = versions.filter((v) => v.district === district);
   const newest = own[0]?.version ?? "";
@@ -48,14 +50,26 @@ function Lists({ versions }: { versions: ListVersion[] }) {
   const base = search.get("base") ?? undefined;
   const name = (code: string) => units.find((u) => u.code === code)?.name ?? code;
 
+  if (keeps && editing) {
+    return <ListEditor district={district} onDone={() => setEditing(false)} />;
+  }
   return (
     <>
       <ListQuestion district={district} q={search.get("q") ?? ""} onAsk={(q) => set({ q })} />
+      {keeps && own.length === 0 && (
+        <section className="panel panel-pad stack" aria-labelledby="starter-title">
+          <h2 id="starter-title">本区还没有现成的清单？</h2>
+          <p className="muted">可以从一份按《城市居民委员会组织法》整理的起步清单开始，增删修改以后再公布。</p>
+          <div className="row">
+            <Button onClick={() => setEditing(true)}>从起步清单开始</Button>
+          </div>
+        </section>
+      )}
       {keeps && (importing || own.length === 0) && <ListImport district={district} first={own.length === 0} />}
       {own.length === 0 ? (
         !keeps && (
           <div className="panel">
-            <EmptyState title="本区还没有清单" hint="由准入办导入；有了清单才能核对一件事能不能要求社区做。" />
+            <EmptyState title="本区还没有清单" hint="由准入办导入，或者采用起步清单；有了清单才能核对一件事能不能要求社区做。" />
           </div>
         )
       ) : (
@@ -96,11 +110,12 @@ function Lists({ versions }: { versions: ListVersion[] }) {
                 notFoundContent="只有一个版本"
               />
             </span>
+            {keeps && <Button onClick={() => setEditing(true)}>修改清单</Button>}
             {keeps && !importing && <Button onClick={() => setImporting(true)}>导入新版清单</Button>}
             {meta && (
               <p className="muted lists-why">
                 {meta.why}
-                {meta.by ? `（${meta.by} 导入）` : ""}
+                {meta.by ? `（${meta.by} 公布）` : ""}
               </p>
             )}
           </div>

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
-import { api, data } from "../../api/client";
+import { api, data, type once } from "../../api/client";
 import { keys } from "../../api/keys";
+import type { ListEntry } from "../../api/types";
 
 export function useVersions() {
   return useQuery({ queryKey: keys.lists(), queryFn: () => data(api.GET("/api/v1/lists", {})) });
@@ -48,4 +49,15 @@ export function useSimilarCases(number: string, enabled: boolean) {
     enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/alike", { params: { path: { number } } })),
   });
+}
+
+/** The items that a district without a list can begin with. */
+export const starterList = () => data(api.GET("/api/v1/lists/starter", {}));
+
+export function editList(
+  district: string,
+  body: { base: string; why: string; items: ListEntry[] },
+  header: ReturnType<typeof once>,
+) {
+  return data(api.POST("/api/v1/lists/{district}/edits", { params: { path: { district }, header }, body }));
 }

@@ -1,6 +1,7 @@
 import { Button } from "antd";
 import { Link, useParams } from "react-router";
 import { Slot } from "../../app/Slot";
+import { AddressWarning } from "../../components/AddressWarning";
 import { Loaded } from "../../components/Loaded";
 import { dayOf, paperDay } from "../../lib/dates";
 import { useNotice } from "./api";
@@ -33,6 +34,7 @@ export function Component() {
           <>
             <div className="panel panel-pad stack notice-about">
               <NoticeState notice={notice} />
+              <AddressWarning address={notice.public_link} />
               <p className="row">
                 <NoticeLinks notice={notice} />
               </p>

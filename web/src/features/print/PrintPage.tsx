@@ -14,6 +14,7 @@ import { linesOf, sectionsOf } from "../../lib/form";
 import { clockStates, units } from "../../lib/names";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
+import { pageMargins } from "./pageMargins";
 import { ReceiptSheet } from "./ReceiptSheet";
 import "../../components/print.css";
 
@@ -36,6 +37,9 @@ export function Component() {
   );
 }
 
+/** How many deadlines stay on the page of the seals, so that the seals are never alone on one. */
+const lastRows = 2;
+
 function Sheet({ detail }: { detail: CaseDetail }) {
   const { case: c, filing } = detail;
   const unitName = useUnitName(c.closed_at);
@@ -43,23 +47,28 @@ function Sheet({ detail }: { detail: CaseDetail }) {
   const fields = sectionsOf(filing.schema, filing.ui).flatMap((s) => s.fields);
   const lines = linesOf(fields, filing.schema, filing.ui, filing.form, unitName).filter((l) => l.text);
   const groups = opinionGroups(detail.tasks);
+  const resident = c.initiator_role === "resident";
+  const title = `${c.kind_name}${resident ? "办理单" : "审批表"}`;
+  const seals = resident ? ["承办单位"] : ["申请单位", "受理单位", "审定单位"];
+  const earlier = detail.deadlines.slice(0, -lastRows);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone the sheet is moved sideways, also by keys
     <main className="sheet" tabIndex={0}>
-      <h1>{titleOf(c.kind_name)}</h1>
+      <style>{pageMargins(`${title}　${c.number}`, c.title)}</style>
+      <h1>{title}</h1>
       <p className="sheet-number">
         编号 <span className="num">{c.number}</span>
       </p>
       <table>
         <tbody>
           <tr>
-            <th scope="row">申请单位</th>
+            <th scope="row">{resident ? "所在社区" : "申请单位"}</th>
             <td>{c.unit_name}</td>
-            <th scope="row">经办人</th>
+            <th scope="row">{resident ? "反映人" : "经办人"}</th>
             <td>{c.initiator_name}</td>
           </tr>
           <tr>
-            <th scope="row">申请日期</th>
+            <th scope="row">{resident ? "反映日期" : "申请日期"}</th>
             <td className="day">{longDay(dayOf(c.started_at))}</td>
             <th scope="row">{c.closed_at ? "办理结果" : "办理情况"}</th>
             <td>{c.result || withYears(detail.sentence.text)}</td>
@@ -143,7 +152,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
               起算
             </th>
             <th scope="col" className="w-day">
-              届满
+              到期
             </th>
             <th scope="col" className="w-short">
               状态
@@ -152,7 +161,12 @@ function Sheet({ detail }: { detail: CaseDetail }) {
           </tr>
         </thead>
         <tbody>
-          {detail.deadlines.map((d) => (
+          {earlier.map((d) => (
+            <DeadlineRow key={d.clock} of={d} />
+          ))}
+        </tbody>
+        <tbody className="sheet-end">
+          {detail.deadlines.slice(-lastRows).map((d) => (
             <DeadlineRow key={d.clock} of={d} />
           ))}
           {detail.deadlines.length === 0 && (
@@ -160,26 +174,29 @@ function Sheet({ detail }: { detail: CaseDetail }) {
               <td colSpan={5}>尚无期限</td>
             </tr>
           )}
+          <tr>
+            <td colSpan={5} className="sheet-seals">
+              <div className="signatures">
+                {seals.map((who) => (
+                  <div key={who}>
+                    <p>{who}（盖章）</p>
+                    <p className="signature-line">签字</p>
+                    <p>年　　月　　日</p>
+                  </div>
+                ))}
+              </div>
+              <footer>
+                打印于 {longMoment(now)} · 记录 {detail.head.seq} 条
+                {detail.head.hash && (
+                  <>
+                    ，末条摘要 <span className="hash num">{detail.head.hash}</span>
+                  </>
+                )}
+              </footer>
+            </td>
+          </tr>
         </tbody>
       </table>
-
-      <div className="signatures">
-        {["申请单位（盖章）", "受理单位（盖章）", "审定单位（盖章）"].map((who) => (
-          <div key={who}>
-            <p>{who}</p>
-            <p className="signature-line">签字</p>
-            <p>年　　月　　日</p>
-          </div>
-        ))}
-      </div>
-      <footer>
-        打印于 {longMoment(now)} · 记录 {detail.head.seq} 条
-        {detail.head.hash && (
-          <>
-            ，末条摘要 <span className="hash num">{detail.head.hash}</span>
-          </>
-        )}
-      </footer>
     </main>
   );
 }
@@ -202,8 +219,4 @@ function DeadlineRow({ of: d }: { of: Deadline }) {
       <td>{d.basis.text}</td>
     </tr>
   );
-}
-
-function titleOf(kindName: string): string {
-  return `${kindName}审批表`;
 }

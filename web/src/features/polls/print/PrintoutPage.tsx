@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { ApiError } from "../../../api/errors";
 import type { PollHead } from "../../../api/types";
+import { AddressWarning } from "../../../components/AddressWarning";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { MorePrintouts } from "./MorePrintouts";
 import { PollPrint } from "./PollPrint";
@@ -25,6 +26,7 @@ export function PrintoutPage<T>({ pages, empty, hint, children }: Props<T>) {
   }
   return (
     <PollPrint ready={n > 0} note={pages.data && <MorePrintouts n={n} pages={pages} />}>
+      <AddressWarning address={pages.data?.poll.public_link} />
       <Loaded query={pages} rows={12}>
         {({ poll, items }) =>
           items.length === 0 ? (

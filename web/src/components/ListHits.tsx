@@ -1,0 +1,24 @@
+import type { ListAnswer } from "../api/types";
+import { listKinds } from "../lib/names";
+
+/** The items of the list that a piece of work matches or is near, each with the reason. */
+export function ListHits({ hits }: { hits: ListAnswer["hits"] }) {
+  return (
+    <ul className="stack">
+      {hits.map((h) => (
+        <li key={h.item.no}>
+          <p>
+            <span className={`tag ${h.kind === "negative" ? "tag-yellow" : "tag-grey"}`}>
+              {listKinds[h.kind] ?? h.kind}
+            </span>{" "}
+            第 {h.item.no} 项 {h.item.title}
+          </p>
+          <p className="muted">
+            {h.near && "相近，请核对："}
+            {h.why}
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,54 @@
+import { Input } from "antd";
+import type { ListReport } from "../../api/types";
+import { Field } from "../../components/Field";
+import type { Answers } from "../../components/Questions";
+import { keywordFault } from "./draft";
+
+interface Props {
+  items: ListReport["wordless"];
+  words: Answers;
+  onChange: (words: Answers) => void;
+}
+
+/** Asks for the keywords of imported items that have none. The negative items come first, because theirs stop an application. */
+export function KeywordQuestions({ items, words, onChange }: Props) {
+  if (items.length === 0) {
+    return null;
+  }
+  const ask = (item: Props["items"][number]) => {
+    const fault = keywordFault(words[item.id] ?? "");
+    return (
+      <Field key={item.id} label={`「${item.title}」的检索词`}>
+        {(id) => (
+          <>
+            <Input
+              id={id}
+              maxLength={1000}
+              status={fault ? "error" : ""}
+              value={words[item.id] ?? item.keywords.join("、")}
+              onChange={(e) => onChange({ ...words, [item.id]: e.target.value })}
+            />
+            {fault && <p role="alert">{fault}</p>}
+          </>
+        )}
+      </Field>
+    );
+  };
+  const negative = items.filter((i) => i.kind === "negative");
+  const others = items.filter((i) => i.kind !== "negative");
+  return (
+    <section className="stack" aria-labelledby="keywords-title">
+      <h3 id="keywords-title">有 {items.length} 项没有填检索词</h3>
+      <p className="muted">
+        已按名称取了词。部门还会怎么说，请补上，用「、」隔开，如「拆违、拆除违建」。申请里写到负面事项的检索词就会被拦下，不要填太宽泛的词。
+      </p>
+      {negative.map(ask)}
+      {others.length > 0 && (
+        <details open={negative.length === 0}>
+          <summary>职责和协助清单的 {others.length} 项</summary>
+          <div className="stack">{others.map(ask)}</div>
+        </details>
+      )}
+    </section>
+  );
+}

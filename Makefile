@@ -35,8 +35,8 @@ help: ## list the targets
 .PHONY: run
 run: need-go web ## build everything and start the demonstration (星梧区) in ./data/demo
 	@[ -e bin/gongzhi ] || echo 'Building gongzhi. The first time this compiles the embedded Temporal server and takes minutes, silently.'
-	$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
-	bin/gongzhi up --demo --past --data ./data/demo --listen $(LISTEN)
+	@$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
+	@bin/gongzhi up --demo --past --data ./data/demo --log ./data/demo.log --listen $(LISTEN)
 
 ##@ Build
 

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -24,7 +25,8 @@ import (
 // up runs everything on one folder.
 type up struct {
 	data, listen string
-	metrics      string
+	metrics, log string
+	accounts     bool
 	demo, past   bool
 	playing      atomic.Bool // the past
 	now          string
@@ -39,8 +41,10 @@ func upCommand() *cobra.Command {
 	f.StringVar(&u.data, "data", "./data", "数据目录")
 	f.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
 	f.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
+	f.StringVar(&u.log, "log", "", "把日志追加到这个文件；空则写到标准错误")
+	f.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，而不只是建议先用的五个（仅 --demo）")
 	f.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
-	f.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的 40 件办件（仅 --demo）")
+	f.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的办件（仅 --demo）")
 	f.StringVar(&u.now, "now", demo.Present, "演示的起始时间（仅 --demo）")
 	f.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
 	return c
@@ -56,7 +60,16 @@ func (u *up) run(c *cobra.Command) error {
 		u.now = demo.PastFrom
 		u.playing.Store(true)
 	}
-	log := slog.New(slog.NewTextHandler(c.ErrOrStderr(), &slog.HandlerOptions{Level: slog.LevelInfo}))
+	logTo := c.ErrOrStderr()
+	if u.log != "" {
+		file, err := openLog(u.log)
+		if err != nil {
+			return fmt.Errorf("--log：%w", err)
+		}
+		defer file.Close()
+		logTo = file
+	}
+	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	eng, err := embedded.Start(ctx, embedded.Options{Dir: u.data, Logger: log, Beside: map[string]time.Duration{
 		app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
 	if err != nil {
@@ -72,31 +85,39 @@ func (u *up) run(c *cobra.Command) error {
 	if err != nil {
 		return errors.Join(err, stopEngine())
 	}
-	u.announce(out, a.Addr, time.Since(started))
-	if a.Metrics != "" {
-		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
-	}
+	announce := func() { u.announce(out, a, time.Since(started)) }
 	if u.past {
-		go u.playPast(ctx, out, a.Addr)
+		go u.playPast(ctx, out, a.Addr, announce)
+	} else {
+		announce()
 	}
 	return errors.Join(a.Run(ctx), stopEngine())
 }
 
-// playPast fills the demonstration while it serves already.
-func (u *up) playPast(ctx context.Context, out io.Writer, addr string) {
+func openLog(name string) (*os.File, error) {
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		return nil, err
+	}
+	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+}
+
+// playPast fills the demonstration while it serves already, and announces it afterwards, so that the address is the last thing printed.
+func (u *up) playPast(ctx context.Context, out io.Writer, addr string, announce func()) {
 	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
 		addr = net.JoinHostPort("127.0.0.1", port)
 	}
 	began := time.Now()
-	err := demo.Past(ctx, "http://"+addr)
+	err := demo.Past(ctx, "http://"+addr, out)
 	u.playing.Store(false)
 	switch {
 	case ctx.Err() != nil:
+		return
 	case err != nil:
 		fmt.Fprintf(out, "前几个月的办件不全：%v\n演示照常可用；要完整的，换一个数据目录。\n", err)
 	default:
 		fmt.Fprintf(out, "演示已就绪（%d 秒）\n", int(time.Since(began).Seconds()))
 	}
+	announce()
 }
 
 // check refuses what can be judged from the command line.
@@ -107,6 +128,9 @@ func (u *up) check(c *cobra.Command) error {
 	}
 	if u.past && (!u.demo || c.Flags().Changed("now") || c.Flags().Changed("speed")) {
 		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
+	}
+	if u.accounts && !u.demo {
+		errs = append(errs, errors.New("--accounts 要与 --demo 一起使用"))
 	}
 	if u.speed < 1 || u.speed > 1_000_000 {
 		errs = append(errs, errors.New("--speed 须在 1 至 1000000 之间"))
@@ -159,16 +183,18 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 }
 
 // announce tells a newcomer where to go.
-func (u *up) announce(out io.Writer, addr string, took time.Duration) {
-	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s\n", took.Milliseconds(), addr)
+func (u *up) announce(out io.Writer, a *app.App, took time.Duration) {
+	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s\n", took.Milliseconds(), a.Addr)
+	if a.Metrics != "" {
+		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
+	}
 	if !u.demo {
 		return
 	}
 	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
 	for _, p := range demo.People() {
-		fmt.Fprintf(out, "  %-14s %s %s\n", p.Login, p.Name, p.Posts[0].Role.Title())
+		if try := demo.Tries()[p.Login]; try != "" || u.accounts {
+			fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
+		}
 	}
-	fmt.Fprintf(out, "看一遍完整的社区工作准入：gongzhi demo admission --url http://%[1]s\n看三次表决：gongzhi demo consent --url http://%[1]s\n"+
-		"看三个社区换届：gongzhi demo election --url http://%[1]s\n"+
-		"看每种卡点怎样发现和处置：gongzhi demo stuck --url http://%[1]s\n", addr)
 }

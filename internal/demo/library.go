@@ -61,15 +61,16 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 type walk struct {
 	*player
 	sample
-	def  *flow.Definition
-	way  flow.Way
-	form map[string]any
-	said map[string]flow.Step // by round: all who are asked in one say the same
+	community string // that its form names
+	def       *flow.Definition
+	way       flow.Way
+	form      map[string]any
+	said      map[string]flow.Step // by round: all who are asked in one say the same
 }
 
 func (p *player) walking(s sample) *walk {
 	def := flow.Template(s.template)
-	return &walk{player: p, sample: s, def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, said: map[string]flow.Step{}}
+	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, said: map[string]flow.Step{}}
 }
 
 // fill makes a form of what the way needs at a stage.
@@ -78,7 +79,7 @@ func (w *walk) fill(values flow.Values, stage string) error {
 	form := map[string]any{}
 	for _, v := range values {
 		f := w.def.Field(v.Name)
-		units := map[procedure.Level]string{procedure.Community: "0101", procedure.Street: "XW-01", procedure.Department: "XW-WJJ"}
+		units := map[procedure.Level]string{procedure.Community: w.community, procedure.Street: "XW-01", procedure.Department: "XW-WJJ"}
 		switch text := w.texts[f.Name]; {
 		case f.At != stage:
 			form[f.Name] = w.form[f.Name]
@@ -221,15 +222,50 @@ func (w *walk) waits(d detail) error {
 	})
 }
 
-// library plans a case of every template, each a step or two on its way, and three reports.
+// advance is the act of answering all that can be answered today.
+func (w *walk) advance() error {
+	now, err := w.now()
+	if err != nil {
+		return err
+	}
+	return until(w.ctx, "今天的待办", func() (bool, error) {
+		for {
+			d, err := w.look()
+			if err != nil {
+				return false, err
+			}
+			if answered, err := w.next(d); err != nil || !answered {
+				over := func(wait record.Wait) bool { return wait.Closed == nil && wait.Until != nil && !wait.Until.After(now) }
+				return !slices.ContainsFunc(d.Waits, over), err // the case has yet to notice that a wait is over
+			}
+		}
+	})
+}
+
+// library plans a case of every template, and three reports. Those that registers and indicators count begin early enough to get that far;
+// the others are a step or two on their way.
 func (a *agenda) library() {
+	weeks := map[string][]int{
+		"deliberation": {11, 14, 17}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
+	}
 	for i, s := range samples() {
 		w := a.story().walking(s)
-		a.in(lastWeek, w.file)
-		if i%2 == 1 {
-			a.in(lastWeek, w.goesOn)
+		active, early := weeks[s.template]
+		if !early {
+			a.in(lastWeek, w.file)
+			if i%2 == 1 || s.template == "fund" || s.template == "transfer" {
+				a.in(lastWeek, w.goesOn)
+			}
+			continue
+		}
+		a.in(active[0], w.file)
+		for _, n := range active {
+			a.in(n, w.advance)
 		}
 	}
+	matched := a.story().walking(sample{"matching", "sq0101.tao", map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
+		"provider": "示例师范学院", "offers": "每周三个下午，四名学生。", "scheme": "在活动室开辅导班。", "funding": "不需要", "owner": "居委会文教委员"}})
+	a.in(19, matched.file, matched.advance)
 	for i, r := range []struct{ topic, what, place string }{
 		{"垃圾、卫生", "装修垃圾堆了一个星期。", "5 号楼北侧"},
 		{"道路、绿化、设施损坏", "人行道的砖翘起来了，已经绊倒过人。", "小区南门外"},
@@ -240,7 +276,7 @@ func (a *agenda) library() {
 			p.says("grid", "up", "网格上处理不了。", "wg0101.gu"))
 		switch i {
 		case 0:
-			a.in(lastWeek-2, p.says("local", "solved", "已经运走。", "sq0101.tao"), p.says("callback", "unreached", "没有留电话，到现场看过了。", "cy.ye"))
+			a.in(lastWeek-2, p.says("local", "solved", "已经运走。", "sq0101.tao"), p.says("callback", "satisfied", "上门回访，居民满意。", "cy.ye"))
 		case 1:
 			a.in(lastWeek, p.says("local", "up", "人行道归市政管。", "sq0101.tao"))
 		}

@@ -27,7 +27,9 @@ func week(n int) calendar.Date { return civil("2026-04-15").AddDays(7 * n) }
 // agenda is what the stories of the past have still to do.
 type agenda struct {
 	*player
-	entries []entry
+	entries  []entry
+	progress io.Writer
+	month    time.Month // the last one that progress has named
 }
 
 type entry struct {
@@ -35,10 +37,10 @@ type entry struct {
 	do  func() error
 }
 
-// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with some fifty cases in all
-// states. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
-func Past(ctx context.Context, base string) error {
-	a := &agenda{player: &player{ctx: ctx, base: base, out: io.Discard, clients: map[string]*Client{}}}
+// Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with cases in all
+// states, and writes its progress. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
+func Past(ctx context.Context, base string, progress io.Writer) error {
+	a := &agenda{progress: progress, player: &player{ctx: ctx, base: base, out: io.Discard, clients: map[string]*Client{}}}
 	now, err := a.now()
 	if err != nil || now.Format(time.RFC3339) >= Present {
 		return err
@@ -67,6 +69,8 @@ func (a *agenda) play() error {
 	a.disputed()
 	a.grants()
 	a.library()
+	a.contract()
+	a.newCommunity()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := homeCare(a.story()) // it has its own days
 	b.meanwhile = a.until
@@ -80,6 +84,10 @@ func (a *agenda) play() error {
 func (a *agenda) until(to time.Time) error {
 	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
 		e := a.entries[0]
+		if e.day.Month != a.month {
+			a.month = e.day.Month
+			fmt.Fprintf(a.progress, "正在准备演示：%d 月的办件…\n", a.month)
+		}
 		if err := inTurn(func() error { return a.at(e.day.String() + " 10:00") }, e.do); err != nil {
 			return fmt.Errorf("%s：%w", e.day, err)
 		}

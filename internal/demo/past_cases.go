@@ -33,6 +33,17 @@ func (p *player) files(login string, kind procedure.Kind, form any) func() error
 	}
 }
 
+// requests is the act of sending a request whose answer does not matter.
+func (p *player) requests(login, method, path string, body map[string]any) func() error {
+	return func() error {
+		c, err := p.as(login)
+		if err != nil {
+			return err
+		}
+		return c.Do(p.ctx, method, path, body, nil)
+	}
+}
+
 // says is the act of some people who give the same answer.
 func (p *player) says(stage string, answer procedure.Answer, opinion string, logins ...string) func() error {
 	return func() error {
@@ -166,21 +177,12 @@ func (p *player) orphan() error {
 	if err != nil {
 		return err
 	}
-	does := func(who, method, path string, body map[string]any) func() error {
-		return func() error {
-			c, err := p.as(who)
-			if err != nil {
-				return err
-			}
-			return c.Do(p.ctx, method, path, body, nil)
-		}
-	}
 	return inTurn(
-		does("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
-		does("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
-		does("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
+		p.requests("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
+		p.requests("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
+		p.requests("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
 			map[string]any{"action": procedure.ActTransfer, "opinion": "请顾远办理。", "target": map[string]string{"unit": "XW-SGB", "user": login}}),
-		does("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
+		p.requests("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
 	)
 }
 

@@ -48,7 +48,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 	if err := p.at("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
 	}
-	for _, act := range []func() error{b.filed, b.reviewed, b.offered, b.awarded, b.challenged, b.signed, b.registered, b.served, b.archived} {
+	for _, act := range []func() error{b.overlong, b.filed, b.reviewed, b.offered, b.awarded, b.challenged, b.signed, b.registered, b.served, b.archived} {
 		if err := act(); err != nil {
 			return errors.Join(append(p.wrong, err)...)
 		}
@@ -118,8 +118,8 @@ func (b *buyer) on(stage, day string) error {
 	return b.at(day + " 10:00")
 }
 
-// filed: 37 months are too long. What is left is filed.
-func (b *buyer) filed() error {
+// overlong: 37 months are too long.
+func (b *buyer) overlong() error {
 	c, err := b.as(buying)
 	if err != nil {
 		return err
@@ -132,6 +132,14 @@ func (b *buyer) filed() error {
 		return fmt.Errorf("37 个月的服务没有被拦下：%w", err)
 	}
 	b.expect("服务 37 个月：被拦下", problem.Says(rules.CodeTerm), true)
+	return nil
+}
+
+func (b *buyer) filed() error {
+	c, err := b.as(buying)
+	if err != nil {
+		return err
+	}
 	b.number, err = c.File(b.ctx, purchase.Kind, b.form)
 	if err == nil {
 		b.note("梧桐里街道（%s）购买「%s」，编号 %s", c.Name, b.form.Title, b.number)

@@ -35,7 +35,7 @@ async function type(field, text) {
 
 describe("a district at work", () => {
   it("has cases of every procedure, some late and one stuck, and each that runs can be played ahead", async () => {
-    assert.equal(cases.length, 53);
+    assert.equal(cases.length, 56);
     const kindsOf = (all) => new Set(all.map((c) => c.kind));
     assert.deepEqual(kindsOf(cases), kindsOf(await play.ask("audit.dou", "GET", "/procedures")));
     assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);
@@ -46,6 +46,22 @@ describe("a district at work", () => {
       const { steps } = await play.ask("audit.dou", "POST", `/cases/${c.number}/forecast`, {});
       assert.ok(steps.length > 0, c.number);
     }
+  });
+
+  it("has namesakes and somebody with two posts, and no empty page for the suggested accounts", async () => {
+    const accounts = await (await fetch(`${at.url}/api/v1/demo/accounts`)).json();
+    const twins = accounts.filter((a) => a.name === "示例-陶槐" && a.unit_name.includes("槐荫社区"));
+    assert.equal(twins.length, 2);
+    assert.equal((await play.ask("sq0203.tao", "GET", "/session")).posts.length, 2);
+    const suggested = accounts.filter((a) => a.try);
+    assert.equal(suggested.length, 5);
+    for (const { login } of suggested) {
+      const { menu } = await play.ask(login, "GET", "/session");
+      for (const page of ["cases", "polls", "elections", "contracts", "notices", "registers"].filter((p) => menu.includes(p))) {
+        assert.ok((await play.ask(login, "GET", `/${page}`)).items.length > 0, `${login}: ${page}`);
+      }
+    }
+    assert.equal((await play.ask("jd01.jin", "GET", "/suppliers")).length, 2);
   });
 
   visit("shows a decider the question, its basis and the objection before he answers", async (page) => {

@@ -1,0 +1,32 @@
+package demo
+
+import (
+	"net/http"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// newCommunity adds what a real district has: a community named like one in another street, whose head is named like that one's, holds two
+// posts (一肩挑) and has a task in each. Its other posts are vacant.
+func (a *agenda) newCommunity() {
+	const code, head = "0203", "sq0203.tao"
+	admin := func(path string, body map[string]any) func() error {
+		return a.requests("admin.shui", http.MethodPost, path, body)
+	}
+	a.in(lastWeek,
+		admin("/units", map[string]any{"code": code, "name": "槐荫社区", "level": procedure.Community, "parent": "XW-02"}),
+		admin("/users", map[string]any{"id": head, "name": "示例-陶槐", "password": Password}),
+		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.CommunityDirector, "from": week(lastWeek)}),
+		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.PartySecretary, "from": week(lastWeek)}))
+
+	p, f := a.story(), Sample()
+	f.Title, f.Content, f.Need = "健康步道标识选点", "陪同踏勘，提出可以立标识的位置", "社区熟悉居民散步的路线"
+	f.Legal, f.Training, f.Impact, f.Exit, f.Contact = "本年度工作计划（文号示例）", "提供一页操作说明", "不入户", "到期自动退出", "示例-吴卫"
+	f.Start, f.End, f.Communities = week(lastWeek+8), week(lastWeek+10), []string{"0101", code}
+	a.in(lastWeek, p.files("wjj.wu", admission.Kind, f), p.says("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+
+	w := a.story().walking(sample{"appraisal", "jd02.zhu", map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
+	w.community = code
+	a.in(lastWeek, w.file)
+}

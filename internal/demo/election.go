@@ -221,15 +221,23 @@ func (r *race) request() error {
 
 // organise: a committee has five members at least.
 func (r *race) organise() error {
-	r.form.Organisers = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
-	if err := r.fill(r.chair, election.Committee.Name); err != nil {
+	if err := r.chooseOrganisers(); err != nil {
 		return err
 	}
 	r.form.Mode, r.form.Chairs, r.form.Members = r.mode, 1, 3
 	var problem *Problem
 	err := r.fill(r.organiser, election.Method.Name)
 	r.expect("只设 4 个名额：被拦下", errors.As(err, &problem) && problem.Says("election.seats"), true)
-	r.form.Vices, r.form.Members = 1, r.members
+	return r.adoptMethod()
+}
+
+func (r *race) chooseOrganisers() error {
+	r.form.Organisers = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
+	return r.fill(r.chair, election.Committee.Name)
+}
+
+func (r *race) adoptMethod() error {
+	r.form.Mode, r.form.Chairs, r.form.Vices, r.form.Members = r.mode, 1, 1, r.members
 	return r.fill(r.organiser, election.Method.Name)
 }
 

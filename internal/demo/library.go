@@ -246,7 +246,7 @@ func (w *walk) advance() error {
 // the others are a step or two on their way.
 func (a *agenda) library() {
 	weeks := map[string][]int{
-		"deliberation": {11, 14, 17}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
+		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
 	}
 	for i, s := range samples() {
 		w := a.story().walking(s)

@@ -203,7 +203,6 @@ func (a *agenda) votes() {
 	}{
 		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日；预算 45 万元，从住宅专项维修资金列支。"},
 		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日；预算 12 万元，从公共收益列支。"},
-		{19, "单元门禁更新", "更换各单元的门禁，工期 15 日；预算 6 万元，从公共收益列支。"},
 	} {
 		v := stories(a.story())[0]
 		v.form.Title, v.form.Question, v.form.Effect = m.title, "是否同意《听雨花园"+m.title+"方案》？", m.effect
@@ -216,6 +215,9 @@ func (a *agenda) votes() {
 		a.in(m.week+11, v.count)
 		a.in(m.week+13, v.settle)
 	}
+	v := stories(a.story())[2] // of 槐荫社区's households
+	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日；预算 6 万元，由区财政补助，居民不出钱。"
+	a.in(19, v.propose, v.showRoll)
 }
 
 // midterm is a member who is gone, for whom a by-election opens, and one whose recall is asked for.
@@ -244,5 +246,5 @@ func (a *agenda) others() {
 	r := &race{player: a.story(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
 		form: election.Form{Community: "0103", Term: 7, Day: civil("2026-10-25"), Chooser: election.Representatives}}
 	a.in(19, func() error { return deploy(r.player, []*race{r}) })
-	a.in(20, r.says(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.organise)
+	a.in(20, r.says(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
 }

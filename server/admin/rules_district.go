@@ -146,6 +146,9 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 			next.Province, next.Level = now.Province, now.Level
 		}
 	}
+	for i, own := range next.Settings { // those from a pack file have no document yet
+		next.Settings[i].Document, next.Settings[i].Number = cmp.Or(own.Document, "文件待填"), cmp.Or(own.Number, "文号待填")
+	}
 	if v.Packs, err = packsOf(next); err != nil {
 		return nil, err
 	}

@@ -89,7 +89,8 @@ func (c *services) assemble(list []feature) error {
 		}).Module(),
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
 		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Clock: c.clock, Logger: c.log}).Module(),
-		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock}).Module(),
+		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
+			Topics: module.Topics(c.features)}).Module(),
 		admin.New(admin.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
 			Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,

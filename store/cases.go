@@ -98,7 +98,12 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if !ok {
 		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
 	}
-	q, limit, err := o.Page(r.filterCases(within(r.db.Read(ctx), s, casesTable, "number"), s, f), f.After, f.Limit)
+	focus, ok := inFocus(f.Focus, f.Now)
+	if !ok {
+		return page, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
+	}
+	c := seen(s, casesTable, "number").and(concerning(f.Area)).and(focus)
+	q, limit, err := o.Page(r.filterCases(r.db.Read(ctx).Where(c.sql, c.args...), s, f), f.After, f.Limit)
 	if err != nil {
 		return page, err
 	}
@@ -144,10 +149,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if f.Unit != "" {
 		q = q.Where("unit IN (?)", below(q, f.Unit))
 	}
-	if f.Text != "" {
-		q = q.Where(containing(fresh(q), "search", f.Text).Or("unit IN (?)", unitsNamed(q, f.Text)))
-	}
-	return q
+	return searchCases(q, f.Text)
 }
 
 // below chooses the codes of a unit and of all units below it.

@@ -176,10 +176,13 @@ func heldBy(q *gorm.DB, s record.Scope, table, flag string) *gorm.DB {
 	return q.Where(c.sql, c.args...)
 }
 
-// containing limits a query to rows whose search column contains a text. The text is looked for as it was typed, too: names, and rows
-// from before an upgrade, are kept in the width in which they were written.
+// containing limits a query to rows whose search column contains every word of a text. A word is looked for as it was typed, too:
+// names, and rows from before an upgrade, are kept in the width in which they were written.
 func containing(q *gorm.DB, column, text string) *gorm.DB {
-	return db.Containing(q, column, record.Searched(text), text)
+	for _, word := range searchWords(text) {
+		q = db.Containing(q, column, record.Searched(word), word)
+	}
+	return q
 }
 
 // Visible returns which of the cases a scope may see, for the change feed.

@@ -12,11 +12,14 @@ import (
 )
 
 // segment is the part of the stage bar in which a row of cases is.
-func (r *Reader) segment() clause.Expr {
+func (r *Reader) segment() clause.Expr { return r.member("segment") }
+
+// member is a text member of a row's JSON body.
+func (r *Reader) member(name string) clause.Expr {
 	if r.db.Postgres() {
-		return gorm.Expr("(CAST(body AS json) ->> 'segment')")
+		return gorm.Expr("(CAST(body AS json) ->> CAST(? AS TEXT))", name)
 	}
-	return gorm.Expr("(body ->> 'segment')")
+	return gorm.Expr("(body ->> ?)", name)
 }
 
 // Standings counts the open cases of a procedure that the scope sees, in no order.

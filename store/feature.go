@@ -54,8 +54,7 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 		q = q.Where("unit IN (?)", below(q, unit))
 	}
 	if text != "" {
-		named := fresh(q).Table(casesTable).Select("number").Where(containing(fresh(q), "search", text).Or("unit IN (?)", unitsNamed(q, text)))
-		q = q.Where("number IN (?)", named)
+		q = q.Where("number IN (?)", searchCases(fresh(q).Table(casesTable).Select("number"), text))
 	}
 	return q
 }

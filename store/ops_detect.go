@@ -57,7 +57,7 @@ func scanBody[V any](rows *sql.Rows) (v V, err error) {
 func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedTask, error) {
 	scan := func(rows *sql.Rows) (t ops.UnmannedTask, err error) {
 		var body string
-		if err := rows.Scan(&body, &t.Disabled); err != nil {
+		if err := rows.Scan(&body, &t.Disabled, &t.District, &t.Path); err != nil {
 			return t, err
 		}
 		t.Task, err = db.Decode[record.Task](body)
@@ -76,7 +76,8 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 			UNION ALL SELECT u, r, p, coalesce((SELECT users.name FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.p = held.p AND NOT valid.disabled)
 		)
-		SELECT tasks.body, coalesce(vacant.disabled, '') FROM tasks
+		SELECT tasks.body, coalesce(vacant.disabled, ''), coalesce(units.district, ''), coalesce(units.path, '') FROM tasks
+		LEFT JOIN units ON units.code = tasks.holder_unit
 		LEFT JOIN vacant ON tasks.holder_unit = vacant.u AND tasks.holder_role = vacant.r AND tasks.holder_user = vacant.p
 		WHERE tasks.open = TRUE AND tasks.state = 'open' AND (vacant.u IS NOT NULL OR tasks.body LIKE '%"all_recused":true%')
 		ORDER BY tasks.case_number, tasks.id`, day, day)

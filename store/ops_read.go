@@ -47,7 +47,10 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 		q = q.Where("kind = ?", string(f.Kind))
 	}
 	if f.Unit != "" {
-		q = q.Where("unit IN (?)", below(q, f.Unit))
+		// A vacancy in several units is filed under the unit above them, and is found under each.
+		vacancies := fresh(q).Table(affectedTable).Select("1").Joins("JOIN tasks ON tasks.id = incident_cases.task").
+			Where("incident = incidents.id AND holder_unit IN (?)", below(q, f.Unit))
+		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)", below(q, f.Unit), string(ops.Unmanned), vacancies)
 	}
 	if f.Assignee != "" {
 		q = q.Where("assignee = ?", f.Assignee)

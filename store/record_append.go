@@ -283,6 +283,7 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	}
 	var w rowset
 	var told outbox
+	var forms []searchForm
 	for _, p := range parts {
 		f, err := newFold(from, p.chain.CaseNumber)
 		if err != nil {
@@ -292,11 +293,17 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 		if err := f.apply(p.list); err != nil {
 			return err
 		}
+		if form, changed := newForm(f.c, p.list); changed {
+			forms = append(forms, form)
+		}
 		if err := f.rows(&w); err != nil {
 			return err
 		}
 	}
 	if err := w.write(c); err != nil {
+		return err
+	}
+	if err := s.index(c.TX, forms); err != nil {
 		return err
 	}
 	if err := told.write(c); err != nil {

@@ -158,6 +158,7 @@ const (
 	noticesTable   = "notices"
 	listsTable     = "list_versions"
 	entriesTable   = "register_entries"
+	wordsTable     = "case_words"
 )
 
 // folded lets a search ignore case and width.

@@ -41,7 +41,10 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 				}
 			}
 		}
-		return nil
+		if err := c.Run(); err != nil {
+			return err
+		}
+		return s.indexMissing(tx)
 	})
 	report.Took = s.now().Sub(began)
 	return report, err
@@ -68,7 +71,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		for _, text := range []string{
 			"DELETE FROM case_areas WHERE case_number = ?", "DELETE FROM stages WHERE case_number = ?",
 			"DELETE FROM deadlines WHERE case_number = ?", "DELETE FROM spells WHERE case_number = ?",
-			"DELETE FROM cases WHERE number = ?",
+			"DELETE FROM case_words WHERE case_number = ?", "DELETE FROM cases WHERE number = ?",
 		} {
 			if err := c.TX.Exec(text, number).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
@@ -78,7 +81,13 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if _, err := refold(c.TX, number, &w); err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
 		}
-		return w.write(c)
+		if err := w.write(c); err != nil {
+			return err
+		}
+		if err := c.Run(); err != nil {
+			return err
+		}
+		return s.indexStored(c.TX, []string{number})
 	})
 }
 
@@ -96,6 +105,7 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 func dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
 		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable, entriesTable,
+		wordsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)

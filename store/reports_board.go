@@ -96,6 +96,8 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 func inColumn(f record.DueFilter) (condition, error) {
 	now := db.Micros(f.Now)
 	switch f.Column {
+	case record.DueAll:
+		return where("1 = 1"), nil
 	case record.DuePaused:
 		return where("paused AND due = ?", db.Never), nil
 	case record.DueUndated:

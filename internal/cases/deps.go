@@ -66,6 +66,8 @@ type Reader interface {
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
 	// Filers returns who filed each of the cases.
 	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
+	// HaltedSince returns when a technical failure stopped a case, or nil if none does now.
+	HaltedSince(ctx context.Context, number string) (*time.Time, error)
 	// OpenDesks returns the cases with open tasks, each with those tasks and with the placeholder tasks for missing
 	// posts.
 	OpenDesks(ctx context.Context) ([]record.Desk, error)

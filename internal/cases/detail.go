@@ -201,6 +201,9 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 
 // sayCase says where a case stands.
 func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
+	if halted, err := s.sayHalted(ctx, m.Case); err != nil || halted.Text != "" {
+		return halted, err
+	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Sentence{}, err

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -22,6 +23,8 @@ type Module struct {
 	Cases *cases.Extension
 	// Menu returns the console's menu entries that a role gets.
 	Menu func(procedure.Role) []string
+	// Topics are the groups of procedures that the overview (总览) shows stage by stage.
+	Topics []record.Topic
 	// Checks are the module's health checks.
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
@@ -87,6 +90,14 @@ func Extensions(modules []Module) (all []cases.Extension) {
 func Checks(modules []Module) (all []Check) {
 	for _, m := range modules {
 		all = append(all, m.Checks...)
+	}
+	return all
+}
+
+// Topics returns the overview's topics of all modules.
+func Topics(modules []Module) (all []record.Topic) {
+	for _, m := range modules {
+		all = append(all, m.Topics...)
 	}
 	return all
 }

@@ -2,6 +2,7 @@ package ops
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"gongzhi/internal/record"
@@ -22,19 +23,33 @@ type ChildDetector struct {
 // Kind implements Detector.
 func (ChildDetector) Kind() Kind { return ChildFailed }
 
-// Detect implements Detector.
+// Detect implements Detector: one finding for each case and holder, however many of its linked cases have failed.
 func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.FailedChildTasks(ctx)
 	if err != nil {
 		return nil, err
 	}
-	found := make([]Finding, 0, len(tasks))
+	byCause := map[string][]record.Task{}
 	for _, t := range tasks {
-		found = append(found, Finding{
-			Cause: t.ID, Since: t.OpenedAt, Court: courtOf(t.Holder), Unit: t.Holder.Unit,
-			Sentence: say(procedure.ToneRed, procedure.FullStop(t.Subject)+"等 ", courtOf(t.Holder), " 重新发起或者终止本件。"),
-			Facts:    map[string]string{"task": t.ID}, Cases: []Affected{{Number: t.Case, Title: t.CaseTitle, Task: t.ID}},
-		})
+		cause := t.Case + "/" + t.Holder.Unit + "/" + string(t.Holder.Role) + "/" + t.Holder.User
+		byCause[cause] = append(byCause[cause], t)
+	}
+	found := make([]Finding, 0, len(byCause))
+	for _, cause := range sorted(byCause) {
+		same := byCause[cause]
+		first := same[0]
+		what := procedure.FullStop(first.Subject)
+		if len(same) > 1 {
+			what = fmt.Sprintf("%d 件子办件没有办成，其中一件：%s", len(same), what)
+		}
+		f := Finding{
+			Cause: cause, Since: first.OpenedAt, Court: courtOf(first.Holder), Unit: first.Holder.Unit,
+			Sentence: say(procedure.ToneRed, what+"等 ", courtOf(first.Holder), " 重新发起或者终止本件。"), Facts: map[string]string{"task": first.ID},
+		}
+		for _, t := range same {
+			f.Cases = append(f.Cases, Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID})
+		}
+		found = append(found, f)
 	}
 	return found, nil
 }

@@ -1,19 +1,22 @@
 package ops
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// Failing detects cases whose workflow code fails. Cases with the same cause form one
-// finding.
+// Failing detects cases whose workflow code fails. Cases with the same error form one finding.
 type Failing struct {
 	Inspector interface {
 		Problems(ctx context.Context) ([]record.Problem, error)
+		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
 	}
 	Titles Titles
 }
@@ -23,9 +26,13 @@ func (Failing) Kind() Kind { return Code }
 
 var causes = map[string]string{
 	"NonDeterministicError":          "新版程序与办件的历史不一致",
-	"WorkflowWorkerUnhandledFailure": "程序出错（异常）",
+	"WorkflowWorkerUnhandledFailure": "程序出错",
 	"GrpcMessageTooLarge":            "一步的数据过大",
 }
+
+// maxDescribed bounds for how many failing cases a sweep reads the error text, which costs two calls to the engine each. Further cases
+// are grouped by the engine's name for the cause alone.
+const maxDescribed = 200
 
 // Detect implements Detector.
 func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
@@ -33,22 +40,42 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	if err != nil {
 		return nil, err
 	}
-	byCause := map[string][]string{}
-	for _, p := range problems {
-		byCause[p.Cause] = append(byCause[p.Cause], p.Case)
+	slices.SortFunc(problems, func(a, b record.Problem) int { return strings.Compare(a.Case, b.Case) })
+	numbers, facts := map[string][]string{}, map[string]map[string]string{}
+	for n, p := range problems {
+		var in record.Inside
+		if n < maxDescribed {
+			if in, _, err = d.Inspector.Inside(ctx, p.Case); err != nil {
+				return nil, err
+			}
+		}
+		cause, known := p.Cause, map[string]string{"cause": p.Cause}
+		if in.Failing != "" {
+			cause += ": " + Fingerprint(strings.ReplaceAll(in.Failing, p.Case, ""))
+			known["error"] = in.Failing
+		}
+		if numbers[cause] = append(numbers[cause], p.Case); facts[cause] == nil {
+			facts[cause] = known
+		}
 	}
 	var found []Finding
-	for _, cause := range sorted(byCause) {
-		cases, err := affected(ctx, d.Titles, byCause[cause])
+	for _, cause := range sorted(numbers) {
+		cases, err := affected(ctx, d.Titles, numbers[cause])
 		if err != nil {
 			return nil, err
 		}
-		what, known := causes[cause]
-		if !known {
-			what = "程序出错（" + cause + "）"
-		}
-		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Facts: map[string]string{"cause": cause},
-			Sentence: words(fmt.Sprintf("%s，已停住，%d 件同因。", what, len(cases)), procedure.ToneRed)})
+		name := facts[cause]["cause"]
+		what := cmp.Or(causes[name], "程序出错（"+name+"）")
+		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Facts: facts[cause],
+			Sentence: words(what+"，"+halted(len(cases))+"。", procedure.ToneRed)})
 	}
 	return found, nil
+}
+
+// halted says how many cases one cause has stopped.
+func halted(n int) string {
+	if n == 1 {
+		return "办件已停住"
+	}
+	return fmt.Sprintf("%d 件办件已停住", n)
 }

@@ -84,7 +84,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		}
 		found = append(found, Finding{Cause: cause, Since: d.Case(since), Court: technicians, Cases: cases,
 			Facts:    map[string]string{"activity": same[0].Type, "error": same[0].Error},
-			Sentence: words(fmt.Sprintf("「%s」第 %d 次重试仍失败：%s，%d 件同因。", ActivityTitle(same[0].Type), attempts, brief(same[0].Error), len(cases)), procedure.ToneRed)})
+			Sentence: words(fmt.Sprintf("「%s」第 %d 次重试仍失败，%s：%s。", ActivityTitle(same[0].Type), attempts, halted(len(cases)), brief(same[0].Error)), procedure.ToneRed)})
 	}
 	return found, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -16,6 +17,8 @@ import (
 type UnmannedTask struct {
 	record.Task
 	Disabled string // name of the person who holds the post and whose account is disabled; empty: the post is vacant
+	District string // of the holder's unit
+	Path     string // of the holder's unit
 }
 
 // UnmannedTasks reads what UnmannedDetector needs.
@@ -34,7 +37,8 @@ type UnmannedDetector struct {
 // Kind implements Detector.
 func (UnmannedDetector) Kind() Kind { return Unmanned }
 
-// Detect implements Detector: one finding for each vacant post, with all tasks that wait for it.
+// Detect implements Detector: one finding for each kind of post that is vacant in a district, in however many units, with all tasks that
+// wait for it.
 func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.UnmannedTasks(ctx, calendar.DateOf(now).String())
 	if err != nil {
@@ -44,6 +48,9 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 	var order []string
 	for _, t := range tasks {
 		cause := "post/" + t.Holder.Unit + "/" + string(t.Holder.Role)
+		if t.Disabled == "" && t.District != "" {
+			cause = "vacant/" + t.District + "/" + string(t.Holder.Role)
+		}
 		if t.Holder.User != "" {
 			cause = "user/" + t.Holder.User
 		}
@@ -69,7 +76,9 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 		Facts: map[string]string{"unit": first.Holder.Unit, "role": string(first.Holder.Role), "user": first.Holder.User},
 	}
 	var stages []string
+	units := map[string]string{} // names by path
 	for _, t := range tasks {
+		units[t.Path] = t.Holder.UnitName
 		f.Cases = append(f.Cases, Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID})
 		if !slices.Contains(stages, t.Title) {
 			stages = append(stages, t.Title)
@@ -93,6 +102,15 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 		who, why = first.Disabled, "已停用"
 	case first.Holder.User != "":
 		who, why = first.Holder.Title(), "已没有岗位"
+	case len(units) > 1:
+		paths := sorted(units)
+		names := make([]string, len(paths))
+		for i, path := range paths {
+			names[i] = units[path]
+		}
+		f.Court, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
+		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
+		who = f.Court + "的「" + first.Holder.Role.Title() + "」岗位"
 	}
 	after := why
 	if len(tasks) > 1 {
@@ -100,4 +118,13 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	}
 	f.Sentence = say(procedure.ToneRed, what+"无人可办：", who, after+"。")
 	return f
+}
+
+// commonUnit returns the code of the lowest unit on both paths.
+func commonUnit(a, b string) (code string) {
+	left, right := strings.Split(strings.Trim(a, "/"), "/"), strings.Split(strings.Trim(b, "/"), "/")
+	for i := 0; i < min(len(left), len(right)) && left[i] == right[i]; i++ {
+		code = left[i]
+	}
+	return code
 }

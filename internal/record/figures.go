@@ -16,6 +16,9 @@ const (
 	DueUndated = "undated" // it has no deadline
 )
 
+// DueAll is the DueFilter.Column that selects the tasks of all columns.
+const DueAll = "all"
+
 // DueFilter selects open tasks by their deadline.
 type DueFilter struct {
 	Now    time.Time // case time

@@ -1,6 +1,10 @@
 package record
 
-import "gongzhi/procedure"
+import (
+	"time"
+
+	"gongzhi/procedure"
+)
 
 // Page is a page of a list with the cursor of the next.
 type Page[T any] struct {
@@ -31,11 +35,14 @@ type CaseFilter struct {
 	Open    *bool
 	Card    string // yellow, red
 	Unit    string // subtree of this unit code
-	Mine    bool   // started by one of the scope's people
-	Text    string // number, title, unit, person
-	Sort    string // due (default), started, changed
-	After   string // cursor
-	Limit   int    // 1..200; 0 means 50
+	Area    string // filed or ever held in the subtree of this unit code
+	Focus   Focus
+	Now     time.Time // case time, which Focus needs
+	Mine    bool      // started by one of the scope's people
+	Text    string    // words, each in the number, the title, the unit, the applicant or the form
+	Sort    string    // due (default), started, changed
+	After   string    // cursor
+	Limit   int       // 1..200; 0 means 50
 }
 
 // TaskBox is a tab of the workbench (工作台).

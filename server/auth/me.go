@@ -52,6 +52,9 @@ func (s *Service) menuOf(who *access.Principal) []string {
 // menu lists the console's menu entries for a role.
 func (s *Service) menu(role procedure.Role, district string) []string {
 	menu := []string{"desk"}
+	if slices.Contains(access.Leaders(), role) {
+		menu = append(menu, "overview")
+	}
 	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Starts(role) && p.Offered(district) }) || role == procedure.Assistant {
 		menu = append(menu, "launch")
 	}

@@ -11,15 +11,21 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {
+func (s *Service) caseFilter(in CaseQuery) record.CaseFilter {
 	f := record.CaseFilter{
 		Kind: procedure.Kind(in.Kind), State: procedure.CaseState(in.State), Card: in.Card, Unit: in.Unit, Mine: in.Mine,
-		Segment: in.Segment, Text: in.Text, Sort: in.Sort, After: in.After, Limit: in.Limit,
+		Segment: in.Segment, Text: in.Text, Sort: in.Sort, Area: in.Area, Focus: record.Focus(in.Focus), Now: s.Clock.Now(),
 	}
 	if in.Open != "" {
 		open := in.Open == "true"
 		f.Open = &open
 	}
+	return f
+}
+
+func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {
+	f := s.caseFilter(in.CaseQuery)
+	f.After, f.Limit = in.After, in.Limit
 	page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
 	if err != nil {
 		return nil, err

@@ -35,6 +35,8 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.Bind(s.startCase)).Creating().MayBePending(),
 		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)),
+		rest.Get("/cases.xlsx", "casesXLSX", access.Sees, "下载办件列表", rest.Bind(s.casesXLSX)).
+			Described("筛选条件与办件列表相同，不分页。至多 20000 行，更多时 422 export.many。"),
 		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)),
 		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.caseEvents)),
 		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账", rest.Bind(s.caseDeadline)),

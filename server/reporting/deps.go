@@ -24,6 +24,7 @@ type Deps struct {
 	Registers  Registers
 	Indicators Indicators
 	Clock      clock.Clock
+	Topics     []record.Topic // optional
 }
 
 // Service holds the handlers.
@@ -45,6 +46,8 @@ func (s *Service) Module() module.Module {
 type Reader interface {
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	Overview(ctx context.Context, scope record.Scope, f record.OverviewFilter) (record.Overview, error)
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)
 	// SpellCases counts the cases in which something was answered, by procedure.

@@ -129,7 +129,7 @@ func (w *World) assemble(c Config) {
 	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
 		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),
 		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
-		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k}).Module(),
+		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
 	}, features...)
 	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, Inbox: f, Audit: f,
 		Idempotency: f, Clock: k, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,

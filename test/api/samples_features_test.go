@@ -250,6 +250,9 @@ func registerSamples() map[string]sample {
 
 func reportSamples() map[string]sample {
 	return map[string]sample{
+		"overview":        {path: "/overview", by: "street"},
+		"casesXLSX":       {path: "/cases.xlsx", by: "street"},
+		"dueTasksXLSX":    {path: "/board/deadlines.xlsx", by: "street"},
 		"dueBoard":        {path: "/board/deadlines", by: "street"},
 		"dueTasks":        {path: "/board/deadlines/tasks?column=overdue", by: "street"},
 		"performance":     {path: "/reports/performance", by: "street"},

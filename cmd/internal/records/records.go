@@ -16,6 +16,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/record"
+	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 )
 
@@ -57,7 +58,7 @@ func (d *database) open(c *cobra.Command) (*store.Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return store.Open(c.Context(), store.Options{URL: url})
+	return store.Open(c.Context(), store.Options{URL: url, Catalog: catalog.All()})
 }
 
 func migrateCommand(url string) *cobra.Command {

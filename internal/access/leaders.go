@@ -1,0 +1,14 @@
+package access
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Leaders returns the roles that have the overview (总览).
+func Leaders() []procedure.Role {
+	all := slices.Concat(Heads, DistrictRoles, []procedure.Role{procedure.StreetParty, procedure.Organisation})
+	slices.Sort(all)
+	return slices.Compact(all)
+}

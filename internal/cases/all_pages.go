@@ -1,0 +1,33 @@
+package cases
+
+import (
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// MaxExported is how many rows the export of a list may have. A workbook is built in memory.
+const MaxExported = 20_000
+
+// AllPages reads a whole list for an export, and refuses one of more than MaxExported rows. A row that moves to a later page meanwhile is
+// kept once, by its id.
+func AllPages[T any](read func(after string, limit int) (record.Page[T], error), id func(T) string) ([]T, error) {
+	var all []T
+	seen := map[string]bool{}
+	for after := ""; ; {
+		page, err := read(after, 200)
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range page.Items {
+			if !seen[id(row)] {
+				seen[id(row)], all = true, append(all, row)
+			}
+		}
+		if len(all) > MaxExported {
+			return nil, rest.Invalid("export.many", "一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
+		}
+		if after = page.Next; after == "" {
+			return all, nil
+		}
+	}
+}

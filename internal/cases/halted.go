@@ -1,0 +1,24 @@
+package cases
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// sayHalted returns the banner of an open case that a technical failure has stopped, or the zero value. It replaces the usual one, which
+// would name the holders of the open tasks as the cause.
+func (s *Service) sayHalted(ctx context.Context, c record.Case) (procedure.Sentence, error) {
+	if !c.State.Open() {
+		return procedure.Sentence{}, nil
+	}
+	since, err := s.Reader.HaltedSince(ctx, c.Number)
+	if err != nil || since == nil {
+		return procedure.Sentence{}, err
+	}
+	what := "程序出错，办件已停住"
+	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) + "列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
+	return procedure.Sentence{Text: what + rest, Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}}, Tone: procedure.ToneRed}, nil
+}

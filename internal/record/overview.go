@@ -1,0 +1,88 @@
+package record
+
+import (
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Focus selects the cases behind one number of the overview (总览). The count and the list use the same condition.
+type Focus string
+
+// The values of Focus. All but FocusEnded select open cases.
+const (
+	FocusLate  Focus = "late"  // a deadline has passed
+	FocusSoon  Focus = "soon"  // a task falls due, or a wait ends, within SoonDays
+	FocusEnded Focus = "ended" // ended in the current year
+	FocusStuck Focus = "stuck" // any of StuckCauses
+
+	FocusUnmanned    Focus = "unmanned"
+	FocusFault       Focus = "fault" // a technical failure
+	FocusChildFailed Focus = "child_failed"
+	FocusClock       Focus = "clock"
+	FocusLost        Focus = "lost"
+	FocusSilent      Focus = "silent"
+	FocusCircling    Focus = "circling"
+	FocusSuspended   Focus = "suspended"
+)
+
+// SoonDays is how many days after today FocusSoon covers.
+const SoonDays = 7
+
+// StuckCauses lists the reasons for which a case counts as stuck. A case can have several.
+func StuckCauses() []Focus {
+	return []Focus{FocusUnmanned, FocusFault, FocusChildFailed, FocusClock, FocusLost, FocusSilent, FocusCircling, FocusSuspended}
+}
+
+var focusTitles = map[Focus]string{
+	FocusLate: "已超期", FocusSoon: "7 天内到期", FocusEnded: "今年已结束", FocusStuck: "卡住了",
+	FocusUnmanned: "无人可办", FocusFault: "系统故障", FocusChildFailed: "子办件没有办成", FocusClock: "法定时限有误", FocusLost: "表决已不可能通过",
+	FocusSilent: "外部未回复", FocusCircling: "反复退回", FocusSuspended: "已挂起",
+}
+
+// Title returns the display name.
+func (f Focus) Title() string { return focusTitles[f] }
+
+// OverviewFilter says what an overview covers.
+type OverviewFilter struct {
+	Now   time.Time        // case time
+	Area  string           // as CaseFilter.Area
+	Parts []string         // codes of units that get counts of their own
+	Ended []procedure.Kind // procedures whose ended cases are counted
+	Lines int              // length of Overview.Agenda
+}
+
+// Overview holds the counts of the cases that a scope sees.
+type Overview struct {
+	Segments []SegmentCount
+	Parts    map[string]CaseCount // by unit code; absent without open cases
+	Ended    map[procedure.Kind]int
+	Agenda   []AgendaLine // the nearest first
+}
+
+// CaseCount is a number of open cases, and how many of them each Focus selects.
+type CaseCount struct {
+	Open  int
+	Focus map[Focus]int
+}
+
+// SegmentCount counts the open cases in one part of a procedure's stage bar.
+type SegmentCount struct {
+	Kind    procedure.Kind
+	Segment string
+	CaseCount
+}
+
+// AgendaLine is a deadline, or the end of a wait, within SoonDays.
+type AgendaLine struct {
+	Case  string `json:"case"`
+	Title string `json:"title"`
+	Day   string `json:"day"`
+	What  string `json:"what" doc:"the stage that falls due, or what is waited for"`
+}
+
+// Topic is a group of procedures that the overview shows stage by stage, such as all kinds of election.
+type Topic struct {
+	Title string
+	Kinds []procedure.Kind
+}

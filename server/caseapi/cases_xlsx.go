@@ -1,0 +1,114 @@
+package caseapi
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// casesXLSX exports all pages of the case list.
+func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, error) {
+	f := s.caseFilter(*in)
+	list, err := cases.AllPages(func(after string, limit int) (record.Page[record.Case], error) {
+		f.After, f.Limit = after, limit
+		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+	}, func(c record.Case) string { return c.Number })
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	kinds := map[procedure.Kind]procedure.Procedure{}
+	for _, p := range s.Cases.Catalog() {
+		kinds[p.Kind] = p
+	}
+	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 28, 12, 16, 22, 18, 12, 17, 17, 40},
+		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果"}}
+	for _, c := range list {
+		street, segment, ended := "", c.Segment, ""
+		if u := units[c.Unit]; u.Level == procedure.Community {
+			street = units[u.Parent].Name
+		}
+		if c.ClosedAt != nil {
+			segment, ended = "", minute(*c.ClosedAt)
+		}
+		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, kinds[c.Kind].StateName(c.State), segment, waitsFor(c), c.NextDay,
+			warning(c, f.Now), c.UnitName, street, c.InitiatorName, minute(c.StartedAt), ended, c.Result})
+	}
+	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
+		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", minute(f.Now), len(list), cases.MaxExported)}}}
+	for _, line := range describeFilter(f, kinds[f.Kind], units) {
+		about.Rows = append(about.Rows, []any{line})
+	}
+	title := "办件 " + calendar.DateOf(f.Now).String()
+	s.exporting.Lock()
+	defer s.exporting.Unlock()
+	content, err := table.Workbook(title, []table.Sheet{sheet, about})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+func minute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
+
+func waitsFor(c record.Case) string {
+	if c.OpenTasks > 1 {
+		return fmt.Sprintf("%s等 %d 项待办", c.NextWho, c.OpenTasks)
+	}
+	return c.NextWho
+}
+
+var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
+
+// warning is the most pressing remark on an open case.
+func warning(c record.Case, now time.Time) string {
+	switch {
+	case !c.State.Open():
+		return ""
+	case c.Suspended != nil:
+		return "已挂起"
+	case c.Unmanned:
+		return "无人可办"
+	case c.Card == "red" || c.NextDue != nil && !c.NextDue.After(now):
+		return "已超期"
+	case c.Paused:
+		return "暂停计时"
+	}
+	return cardTitles[c.Card]
+}
+
+// describeFilter returns a line for each condition that is set.
+func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[string]record.Unit) (lines []string) {
+	add := func(name, value string) {
+		if value != "" {
+			lines = append(lines, name+"："+value)
+		}
+	}
+	add("文字", f.Text)
+	add("事项", cmp.Or(kind.Name, string(f.Kind)))
+	add("到哪一步", f.Segment)
+	add("状态", procedure.Procedure{}.StateName(f.State))
+	if f.Open != nil {
+		add("状态", map[bool]string{true: "未办结", false: "已结束"}[*f.Open])
+	}
+	add("牌", cardTitles[f.Card])
+	add("发起单位（含下级）", cmp.Or(units[f.Unit].Name, f.Unit))
+	add("涉及单位（含下级）", cmp.Or(units[f.Area].Name, f.Area))
+	add("只看", f.Focus.Title())
+	if f.Mine {
+		add("只看", "我发起的")
+	}
+	return lines
+}

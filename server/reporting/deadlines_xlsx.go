@@ -1,0 +1,76 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/server/rest"
+)
+
+type boardExportInput struct {
+	BoardFilter
+	Column string `query:"column" maxLength:"10" default:"all" doc:"a day, or overdue, later, paused, undated, all"`
+	Holder string `query:"holder" maxLength:"32" doc:"in the court of this unit itself"`
+}
+
+var columnTitles = map[string]string{
+	record.DueAll: "全部", record.DueOverdue: "已超期", record.DueLater: "以后", record.DuePaused: "暂停计时", record.DueUndated: "没有期限",
+}
+
+// dueTasksXLSX exports the tasks of the deadline board, or of one of its cells.
+func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest.Stream, error) {
+	f, today := s.dueFilter(in.BoardFilter)
+	f.Column, f.Holder = in.Column, in.Holder
+	tasks, err := cases.AllPages(func(after string, limit int) (record.Page[record.Task], error) {
+		f.After, f.Limit = after, limit
+		return s.Reader.DueTasks(ctx, access.From(ctx).Scope, f)
+	}, func(t record.Task) string { return t.ID })
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	sheet := table.Sheet{Name: "待办", Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
+		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"}}
+	for _, t := range tasks {
+		state := "未到期"
+		switch {
+		case t.Paused:
+			state = columnTitles[record.DuePaused]
+		case t.Due == nil:
+			state = columnTitles[record.DueUndated]
+		case !t.Due.After(f.Now):
+			state = columnTitles[record.DueOverdue]
+		}
+		sheet.Rows = append(sheet.Rows, []any{t.Case, t.CaseTitle, t.KindName, t.Title, t.Holder.Title(), above(units, t.Holder.Unit), t.Day, state,
+			map[string]string{"yellow": "黄牌", "red": "红牌"}[t.Card], map[bool]string{true: "是"}[t.Unmanned]})
+	}
+	column, named := columnTitles[f.Column]
+	if !named {
+		column = f.Column + " 到期"
+	} else if f.Column == record.DueLater {
+		column = f.Last + " 以后到期"
+	}
+	about := table.Sheet{Name: "说明", Heads: []any{"期限看板"}, Texts: []float64{80}, Rows: [][]any{
+		{fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。", f.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported)},
+		{"期限：" + column}}}
+	if f.Unit != "" {
+		about.Rows = append(about.Rows, []any{"单位（含下级）：" + nameOf(units, f.Unit)})
+	}
+	if f.Holder != "" {
+		about.Rows = append(about.Rows, []any{"在谁处：" + nameOf(units, f.Holder)})
+	}
+	title := "期限看板 " + today.String()
+	content, err := table.Workbook(title, []table.Sheet{sheet, about})
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}

@@ -1,0 +1,195 @@
+package reporting
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// overviewLines is how many cases the overview names below a number.
+const overviewLines = 3
+
+type overviewInput struct {
+	Area string `query:"area" maxLength:"32" doc:"cases that this unit, or one below it, has filed or ever held; empty: all that the session sees"`
+}
+
+// OverviewView is the leader's page (总览). Every number counts cases.
+type OverviewView struct {
+	Now     time.Time           `json:"now"`
+	Name    string              `json:"name" doc:"of the area"`
+	Total   OverviewCounts      `json:"total"`
+	Late    []cases.CaseRow     `json:"late" doc:"the first few, the longest overdue first"`
+	Causes  []OverviewCause     `json:"causes" doc:"why cases are stuck; a case can have several causes"`
+	Agenda  []record.AgendaLine `json:"agenda" doc:"the first few"`
+	Topics  []OverviewTopic     `json:"topics"`
+	Others  []OverviewKind      `json:"others" doc:"procedures outside the topics that have open cases"`
+	Streets []OverviewStreet    `json:"streets" doc:"in the order of the tree; of an area above streets"`
+}
+
+// OverviewCounts are the open cases, and those of them with focus=late, stuck and soon.
+type OverviewCounts struct {
+	Open  int `json:"open"`
+	Late  int `json:"late"`
+	Stuck int `json:"stuck"`
+	Soon  int `json:"soon"`
+}
+
+// OverviewCause counts the cases that are stuck for one reason.
+type OverviewCause struct {
+	Focus record.Focus `json:"focus"`
+	Title string       `json:"title"`
+	Cases int          `json:"cases"`
+}
+
+// OverviewTopic is a group of procedures. It lists those with open cases, or with cases that ended this year.
+type OverviewTopic struct {
+	Title string         `json:"title"`
+	Kinds []OverviewKind `json:"kinds"`
+}
+
+// OverviewKind counts the cases of one procedure.
+type OverviewKind struct {
+	Kind procedure.Kind `json:"kind"`
+	Name string         `json:"name"`
+	OverviewCounts
+	Ended    int               `json:"ended" doc:"this year; counted within topics only"`
+	Segments []OverviewSegment `json:"segments" doc:"those with open cases, in order"`
+}
+
+// OverviewSegment counts the open cases in one part of a stage bar.
+type OverviewSegment struct {
+	Segment string `json:"segment"`
+	Cases   int    `json:"cases"`
+}
+
+// OverviewStreet counts the cases that concern a street. A case can concern several.
+type OverviewStreet struct {
+	Unit string `json:"unit"`
+	Name string `json:"name"`
+	OverviewCounts
+}
+
+func (c *OverviewCounts) add(n record.CaseCount) {
+	c.Open += n.Open
+	c.Late += n.Focus[record.FocusLate]
+	c.Stuck += n.Focus[record.FocusStuck]
+	c.Soon += n.Focus[record.FocusSoon]
+}
+
+func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
+	scope := access.From(ctx).Scope
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	covered := coveredUnits(scope, units, in.Area)
+	if _, ok := covered[in.Area]; in.Area != "" && !ok {
+		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "没有这个单位，或者它不在您的查看范围内。")
+	}
+	v := OverviewView{Now: s.Clock.Now()}
+	f := record.OverviewFilter{Now: v.Now, Area: in.Area, Lines: overviewLines}
+	var tops []string
+	for _, code := range inTree(units, covered) {
+		if _, below := covered[units[code].Parent]; !below {
+			tops = append(tops, units[code].Name)
+		} else if units[code].Level == procedure.Street {
+			f.Parts = append(f.Parts, code)
+		}
+	}
+	v.Name = strings.Join(tops, "、")
+	for _, t := range s.Topics {
+		f.Ended = append(f.Ended, t.Kinds...)
+	}
+	o, err := s.Reader.Overview(ctx, scope, f)
+	if err != nil {
+		return nil, err
+	}
+	late, err := s.Reader.Cases(ctx, scope, record.CaseFilter{Area: in.Area, Focus: record.FocusLate, Now: v.Now, Limit: overviewLines})
+	if err != nil {
+		return nil, err
+	}
+	if v.Late, err = s.Cases.Rows(ctx, late.Items); err != nil {
+		return nil, err
+	}
+	v.Agenda, v.Causes = o.Agenda, causesOf(o)
+	for _, n := range o.Segments {
+		v.Total.add(n.CaseCount)
+	}
+	for _, code := range f.Parts {
+		street := OverviewStreet{Unit: code, Name: units[code].Name}
+		if street.add(o.Parts[code]); street.Open > 0 || !units[code].Disabled {
+			v.Streets = append(v.Streets, street)
+		}
+	}
+	v.Topics, v.Others = s.byTopic(o)
+	return rest.Answer(v), nil
+}
+
+// coveredUnits returns the units all of whose cases a scope sees, within an area if one is named.
+func coveredUnits(scope record.Scope, units map[string]record.Unit, area string) map[string]record.Unit {
+	covered := map[string]record.Unit{}
+	for code, u := range units {
+		sees := func(g record.Grant) bool {
+			return len(g.Kinds) == 0 && (g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return strings.HasPrefix(u.Path, path) }))
+		}
+		if strings.HasPrefix(u.Path, units[area].Path) && slices.ContainsFunc(scope, sees) {
+			covered[code] = u
+		}
+	}
+	return covered
+}
+
+func causesOf(o record.Overview) (causes []OverviewCause) {
+	for _, focus := range record.StuckCauses() {
+		cause := OverviewCause{Focus: focus, Title: focus.Title()}
+		for _, n := range o.Segments {
+			cause.Cases += n.Focus[focus]
+		}
+		if cause.Cases > 0 {
+			causes = append(causes, cause)
+		}
+	}
+	return causes
+}
+
+// byTopic sorts the procedures that have cases into the topics, in the order of the catalogue.
+func (s *Service) byTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
+	for _, t := range s.Topics {
+		topics = append(topics, OverviewTopic{Title: t.Title})
+	}
+	for _, p := range s.Cases.Catalog() {
+		k := kindOf(p, o)
+		if k.Open+k.Ended == 0 {
+			continue
+		}
+		if i := slices.IndexFunc(s.Topics, func(t record.Topic) bool { return slices.Contains(t.Kinds, p.Kind) }); i >= 0 {
+			topics[i].Kinds = append(topics[i].Kinds, k)
+		} else {
+			others = append(others, k)
+		}
+	}
+	return topics, others
+}
+
+func kindOf(p procedure.Procedure, o record.Overview) OverviewKind {
+	k := OverviewKind{Kind: p.Kind, Name: p.Name, Ended: o.Ended[p.Kind]}
+	for _, n := range o.Segments {
+		if n.Kind != p.Kind {
+			continue
+		}
+		if k.add(n.CaseCount); n.Segment != "" { // a case that has entered no stage yet is in the total only
+			k.Segments = append(k.Segments, OverviewSegment{Segment: n.Segment, Cases: n.Open})
+		}
+	}
+	slices.SortStableFunc(k.Segments, func(a, b OverviewSegment) int {
+		return slices.Index(p.Segments, a.Segment) - slices.Index(p.Segments, b.Segment)
+	})
+	return k
+}

@@ -1,0 +1,162 @@
+package reporting_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/module"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/server/auth"
+	"gongzhi/server/reporting"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+// votesTopic is a feature with nothing but a topic.
+type votesTopic struct{}
+
+func (votesTopic) Module() module.Module {
+	return module.Module{Name: "votes", Topics: []record.Topic{{Title: "表决", Kinds: []procedure.Kind{consent.Kind}}}}
+}
+
+// busyDistrict has a vote in 梧桐里街道 whose program has crashed, and n overdue applications at 望潮街道.
+func busyDistrict(t *testing.T, n int) *servertest.Stored {
+	w := servertest.NewStored(t, func(c *servertest.Config) {
+		c.Features = append(c.Features, func(*servertest.World) servertest.Feature { return votesTopic{} })
+	})
+	w.Hires("head", "示例-街道负责人", "XW-01", procedure.StreetHead)
+	w.Happens(procedure.StageEntered, procedure.Entered{Stage: "roll", Segment: "清册", Round: 1})
+	w.Stuck(ops.Code, "", servertest.PollNumber)
+	for i := range n {
+		by := procedure.Actor{User: "clerk", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
+		s := storetest.Begin(fmt.Sprintf("XW-ZR-2026-%03d", i+100), by, procedure.Started{Title: "=1+1",
+			Filing: procedure.Filing{Kind: "admission", Version: 1, District: "XW", Initiator: by}})
+		s.Task(storetest.StreetB, 1)
+		_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+		require.NoError(t, err)
+	}
+	return w
+}
+
+func TestOverview(t *testing.T) {
+	t.Parallel()
+	w := busyDistrict(t, 4)
+	var district, street, chosen reporting.OverviewView
+	shows(w.World, "office", "/overview", &district)
+	require.Equal(t, reporting.OverviewCounts{Open: 5, Late: 4, Stuck: 1}, district.Total)
+	require.Len(t, district.Late, 3)
+	require.Equal(t, []reporting.OverviewCause{{Focus: record.FocusFault, Title: "系统故障", Cases: 1}}, district.Causes)
+	require.Equal(t, []reporting.OverviewSegment{{Segment: "清册", Cases: 1}}, district.Topics[0].Kinds[0].Segments)
+	require.Equal(t, []any{procedure.Kind("admission"), 4}, []any{district.Others[0].Kind, district.Others[0].Late})
+	require.Equal(t, []reporting.OverviewStreet{
+		{Unit: "XW-01", Name: "梧桐里街道办事处", OverviewCounts: reporting.OverviewCounts{Open: 1, Stuck: 1}},
+		{Unit: "XW-02", Name: "望潮街道办事处", OverviewCounts: reporting.OverviewCounts{Open: 4, Late: 4}},
+	}, district.Streets)
+	for query, want := range map[string]int{
+		"open=true": 5, "focus=late": 4, "focus=fault": 1, "focus=soon": 0, "area=XW-01&open=true": 1, "area=XW-01&focus=late": 0,
+		"open=true&kind=" + string(consent.Kind) + "&segment=" + url.QueryEscape("清册"): 1,
+	} {
+		var list record.Page[cases.CaseRow]
+		shows(w.World, "office", "/cases?"+query, &list)
+		require.Len(t, list.Items, want, query)
+	}
+
+	shows(w.World, "head", "/overview", &street)
+	shows(w.World, "office", "/overview?area=XW-01", &chosen)
+	for _, v := range []reporting.OverviewView{street, chosen} {
+		require.Equal(t, []any{"梧桐里街道办事处", reporting.OverviewCounts{Open: 1, Stuck: 1}}, []any{v.Name, v.Total})
+		require.Empty(t, v.Streets)
+	}
+	for _, area := range []string{"XW-02", "XW", "nowhere"} {
+		servertest.RefusedWith(t, w.As("head").Do(http.MethodGet, "/overview?area="+area, nil), 404, "overview.area")
+	}
+	servertest.RefusedWith(t, w.As("head").Do(http.MethodGet, "/cases?focus=odd", nil), 422, "input.invalid")
+	var head, director auth.Me
+	shows(w.World, "head", "/session", &head)
+	shows(w.World, "director", "/session", &director)
+	require.Contains(t, head.Menu, "overview")
+	require.NotContains(t, director.Menu, "overview")
+	for _, board := range []string{procedure.Polls, procedure.Elections} {
+		require.True(t, w.App.Access.Follows(procedure.StreetHead, board), board)
+		require.False(t, w.App.Access.Follows(procedure.DepartmentHead, board), board)
+	}
+}
+
+func TestACrashedCaseSaysSo(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
+	s.Task(storetest.StreetB, 1)
+	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+	require.NoError(t, err)
+	var crashed, late cases.CaseDetail
+	shows(w.World, "office", "/cases/"+s.Number, &late)
+	require.Contains(t, late.Sentence.Text, storetest.StreetB.UnitName)
+	w.Stuck(ops.Code, "", s.Number)
+	shows(w.World, "office", "/cases/"+s.Number, &crashed)
+	require.Contains(t, crashed.Sentence.Text, "程序出错，办件已停住")
+	require.NotContains(t, crashed.Sentence.Text, storetest.StreetB.UnitName)
+}
+
+func TestListsExportAllPages(t *testing.T) {
+	t.Parallel()
+	w := busyDistrict(t, 205)
+	for _, c := range []struct {
+		who, path, says string
+		rows            int
+	}{
+		{"office", "/cases.xlsx", "共 206 件。一次至多导出 20000 件", 206},
+		{"office", "/cases.xlsx?focus=late&area=XW-02", "只看：已超期", 205},
+		{"head", "/cases.xlsx?focus=late", "共 0 件", 0},
+		{"office", "/board/deadlines.xlsx", "共 205 项", 205},
+		{"office", "/board/deadlines.xlsx?column=overdue&holder=XW-01", "在谁处：梧桐里街道办事处", 0},
+		{"office", "/board/deadlines.xlsx?column=paused", "期限：暂停计时", 0},
+		{"head", "/board/deadlines.xlsx", "共 0 项", 0},
+	} {
+		r := w.As(c.who).Do(http.MethodGet, c.path, nil)
+		require.Equal(t, 200, r.Code, c.path)
+		book, err := excelize.OpenReader(r.Body)
+		require.NoError(t, err)
+		rows, err := book.GetRows(book.GetSheetName(0))
+		require.NoError(t, err)
+		require.Len(t, rows, c.rows+1, c.path)
+		if c.rows > 0 {
+			require.Equal(t, "'=1+1", rows[1][1], "a title is never a formula")
+		}
+		about, err := book.GetRows("说明")
+		require.NoError(t, err)
+		require.Contains(t, fmt.Sprint(about), c.says)
+		require.NoError(t, book.Close())
+	}
+}
+
+func TestAnExportHasALimit(t *testing.T) {
+	t.Parallel()
+	read := func(n int) ([]int, error) {
+		next := 0
+		return cases.AllPages(func(_ string, limit int) (page record.Page[int], _ error) {
+			page.Items = []int{0} // it has moved, and comes again
+			for ; next < n && len(page.Items) < limit; next++ {
+				page.Items = append(page.Items, next)
+			}
+			if next < n {
+				page.Next = "more"
+			}
+			return page, nil
+		}, func(i int) string { return fmt.Sprint(i) })
+	}
+	all, err := read(cases.MaxExported)
+	require.NoError(t, err)
+	require.Len(t, all, cases.MaxExported)
+	_, err = read(cases.MaxExported + 1)
+	require.ErrorContains(t, err, "一次至多导出 20000 行")
+}

@@ -1,0 +1,80 @@
+package store
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// The conditions on cases that the overview counts by and the case list filters by.
+
+// stuckKinds are the kinds of incident behind each cause.
+var stuckKinds = map[record.Focus][]ops.Kind{
+	record.FocusUnmanned: {ops.Unmanned}, record.FocusFault: {ops.Code, ops.Retrying, ops.Disagree}, record.FocusChildFailed: {ops.ChildFailed},
+	record.FocusClock: {ops.Clock}, record.FocusLost: {ops.Lost}, record.FocusSilent: {ops.Silent}, record.FocusCircling: {ops.Circling},
+}
+
+// inFocus returns the condition of a focus; ok is false for an unknown one. The empty focus selects all cases.
+func inFocus(f record.Focus, now time.Time) (c condition, ok bool) {
+	open := where("cases.open = TRUE")
+	switch f {
+	case "":
+		return where("1 = 1"), true
+	case record.FocusEnded:
+		return where("cases.open = FALSE AND cases.changed_at >= ?", db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
+	case record.FocusLate: // by the date too: a case whose workflow is stuck gets no card
+		return open.and(where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
+	case record.FocusSoon:
+		from, to := soon(now)
+		return open.and(where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
+			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`, from, to, from, to)), true
+	case record.FocusSuspended:
+		return open.and(suspended()), true
+	case record.FocusStuck:
+		var kinds []ops.Kind
+		for _, cause := range record.StuckCauses() {
+			kinds = append(kinds, stuckKinds[cause]...)
+		}
+		return open.and(either([]condition{inIncident(kinds), suspended()})), true
+	}
+	kinds, ok := stuckKinds[f]
+	return open.and(inIncident(kinds)), ok
+}
+
+// soon returns the bounds of FocusSoon; the first is exclusive.
+func soon(now time.Time) (from, to int64) {
+	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
+}
+
+func suspended() condition { return where(`cases.body LIKE '%"suspended":{%'`) }
+
+func inIncident(kinds []ops.Kind) condition {
+	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
+		WHERE incidents.live AND incidents.kind IN ?)`, kinds)
+}
+
+// concerning selects the cases that a unit, or one below it, has filed or ever held. The empty unit selects all.
+func concerning(unit string) condition {
+	if unit == "" {
+		return where("1 = 1")
+	}
+	return where("EXISTS (SELECT 1 FROM case_areas WHERE path = (SELECT path FROM units WHERE code = ?) AND case_number = cases.number)", unit)
+}
+
+// HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.
+func (r *Reader) HaltedSince(ctx context.Context, number string) (*time.Time, error) {
+	list, err := gatherRows(ctx, r, "the incidents of the case", scanBody[ops.Incident], `SELECT incidents.body FROM incident_cases
+		JOIN incidents ON incidents.id = incident_cases.incident
+		WHERE incident_cases.case_number = ? AND (incidents.live OR incidents.quiet) AND incidents.kind IN ?`, number, stuckKinds[record.FocusFault])
+	var since *time.Time
+	for _, i := range list {
+		if i.Missing == nil && (since == nil || i.Since.Before(*since)) {
+			since = &i.Since
+		}
+	}
+	return since, err
+}

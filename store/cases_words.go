@@ -1,0 +1,185 @@
+package store
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/store/db"
+)
+
+// wordsRow is the searchable text of a case's current form.
+type wordsRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Words      string
+}
+
+func (wordsRow) TableName() string { return wordsTable }
+
+// searchWords splits what was typed into a search box at spaces and list punctuation. Punctuation alone is searched as it is.
+func searchWords(text string) []string {
+	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",，、;；", r) })
+	if len(words) == 0 {
+		words = strings.Fields(text)
+	}
+	slices.Sort(words)
+	return slices.Compact(words)
+}
+
+// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant, unit or form.
+func searchCases(q *gorm.DB, text string) *gorm.DB {
+	for _, word := range searchWords(text) {
+		inForm := containing(fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"), "words", word)
+		q = q.Where(containing(fresh(q), "search", word).Or("unit IN (?)", unitsNamed(q, word)).Or("EXISTS (?)", inForm))
+	}
+	return q
+}
+
+// searchForm is a case whose form is to be indexed.
+type searchForm struct {
+	of        caseDoc
+	corrected json.RawMessage // nil: the form as filed
+}
+
+// newForm reports whether some new events of a case, already folded into c, bring it a form.
+func newForm(c caseDoc, list []procedure.Event) (searchForm, bool) {
+	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
+		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
+	}
+	return searchForm{of: c}, list[0].Seq == 1
+}
+
+// IndexForms makes the forms of the cases that an earlier release recorded searchable. It is safe to repeat, and to run from several
+// processes at once.
+func (s *Store) IndexForms(ctx context.Context) error {
+	numbers, err := unindexed(s.db.Read(ctx))
+	if err != nil {
+		return err
+	}
+	for part := range slices.Chunk(numbers, indexBatch) {
+		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+			locks := make([]*addition, len(part))
+			for i, number := range part {
+				locks[i] = &addition{number: number}
+			}
+			if _, err := s.lockChains(tx, locks); err != nil { // or a correction could be overwritten by the form before it
+				return err
+			}
+			return s.indexStored(tx, part)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// indexBatch is how many stored cases are indexed with one statement.
+const indexBatch = 200
+
+func unindexed(tx *gorm.DB) (numbers []string, err error) {
+	err = tx.Raw("SELECT number FROM cases WHERE NOT EXISTS (SELECT 1 FROM case_words WHERE case_number = number) ORDER BY number").Scan(&numbers).Error
+	if err != nil {
+		return nil, fmt.Errorf("look for cases that are not indexed: %w", err)
+	}
+	return numbers, nil
+}
+
+// indexMissing is IndexForms within a transaction that has stopped all appends.
+func (r *Reader) indexMissing(tx *gorm.DB) error {
+	numbers, err := unindexed(tx)
+	for part := range slices.Chunk(numbers, indexBatch) {
+		if err := r.indexStored(tx, part); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// indexStored indexes the current forms of cases whose rows are stored.
+func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
+	var rows []caseRow
+	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the cases to index: %w", err)
+	}
+	forms, err := db.Convert(rows, func(row caseRow) (searchForm, error) {
+		c, err := db.Decode[caseDoc](row.Body)
+		if err != nil || len(c.Amended) == 0 {
+			return searchForm{of: c}, err
+		}
+		var carrier []eventRow
+		if err := tx.Where("case_number = ? AND seq = ?", c.Number, c.Amended[len(c.Amended)-1]).Find(&carrier).Error; err != nil {
+			return searchForm{}, fmt.Errorf("read the correction: %w", err)
+		}
+		list, err := events(carrier)
+		if err != nil || len(list) == 0 {
+			return searchForm{of: c}, err
+		}
+		return searchForm{c, list[0].Fields}, nil
+	})
+	if err != nil {
+		return err
+	}
+	return r.index(tx, forms)
+}
+
+// index writes the rows of case_words. A case of an unknown procedure gets none, because its private fields are unknown too.
+func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
+	if len(forms) == 0 {
+		return nil
+	}
+	numbers := make([]string, len(forms))
+	for i, f := range forms {
+		numbers[i] = f.of.Number
+	}
+	var filings []filingRow
+	if err := tx.Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
+		return fmt.Errorf("read the forms to index: %w", err)
+	}
+	var rows []wordsRow
+	for _, f := range forms {
+		p, err := r.procedureOf(tx, f.of)
+		if err != nil {
+			return err
+		}
+		if p == nil {
+			continue
+		}
+		form := f.corrected
+		if i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.of.Number }); i >= 0 && len(form) == 0 {
+			form = json.RawMessage(filings[i].Form)
+		}
+		// PostgreSQL refuses NUL in a text, which JSON can carry.
+		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(folded(searchTexts(*p, form)...), "\x00", "")})
+	}
+	if err := upsert(tx, rows, "case_number"); err != nil {
+		return fmt.Errorf("index the forms: %w", err)
+	}
+	return nil
+}
+
+// procedureOf returns the procedure of a case, a definition in the version that the case was filed under; nil if it is unknown.
+func (r *Reader) procedureOf(tx *gorm.DB, c caseDoc) (*procedure.Procedure, error) {
+	if i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind }); i >= 0 {
+		return &r.published.compiled[i], nil
+	}
+	if versions := r.published.last.Load().versions[c.Kind]; c.Version >= 1 && c.Version <= len(versions) {
+		return &versions[c.Version-1].Procedure, nil
+	}
+	var rows []definitionVersionRow // another process has published it
+	if err := tx.Where("kind = ? AND version = ?", string(c.Kind), c.Version).Find(&rows).Error; err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	v, err := flow.Publish([]byte(rows[0].Body), c.District, c.Kind, c.Version)
+	if err != nil {
+		return nil, err
+	}
+	return &v.Procedure, nil
+}

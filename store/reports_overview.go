@@ -1,0 +1,113 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Overview counts the cases that a scope sees, with the conditions by which Cases lists them.
+func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.OverviewFilter) (record.Overview, error) {
+	o := record.Overview{Parts: map[string]record.CaseCount{}, Ended: map[procedure.Kind]int{}}
+	visible := seenNamed(s, casesTable, "number")
+	chosen := visible.and(concerning(f.Area))
+	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
+	})
+	if err != nil {
+		return o, fmt.Errorf("read the overview: %w", err)
+	}
+	return o, nil
+}
+
+// countOpen groups the open cases of a query by two columns, and counts in each group those of each focus.
+func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Time, add func(a, b string, n record.CaseCount)) error {
+	columns := condition{groups.sql + ", count(*)", groups.args}
+	for _, focus := range focuses {
+		c, _ := inFocus(focus, now)
+		columns = condition{columns.sql + ", count(CASE WHEN " + c.sql + " THEN 1 END)", append(columns.args, c.args...)}
+	}
+	rows, err := q.Where("cases.open = TRUE").Select("?", gorm.Expr(columns.sql, columns.args...)).Group("1, 2").Rows()
+	if err != nil {
+		return err
+	}
+	for err == nil && rows.Next() {
+		var a, b sql.NullString
+		n, counts := record.CaseCount{Focus: map[record.Focus]int{}}, make([]int, len(focuses))
+		into := []any{&a, &b, &n.Open}
+		for i := range counts {
+			into = append(into, &counts[i])
+		}
+		err = rows.Scan(into...)
+		for i, focus := range focuses {
+			n.Focus[focus] = counts[i]
+		}
+		add(a.String, b.String, n)
+	}
+	return errors.Join(err, rows.Err(), rows.Close())
+}
+
+func (r *Reader) countSegments(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+	focuses := append(record.StuckCauses(), record.FocusLate, record.FocusStuck, record.FocusSoon)
+	return countOpen(fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segment()), focuses, f.Now,
+		func(kind, segment string, n record.CaseCount) {
+			o.Segments = append(o.Segments, record.SegmentCount{Kind: procedure.Kind(kind), Segment: segment, CaseCount: n})
+		})
+}
+
+func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+	if len(f.Parts) == 0 {
+		return nil
+	}
+	// SQLite keeps the order of a cross join: it starts from the open cases, which are few.
+	q := fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part CROSS JOIN case_areas AS area").
+		Where("part.code IN ? AND area.path = part.path AND area.case_number = cases.number", f.Parts).Where(c.sql, c.args...)
+	return countOpen(q, where("part.code, part.name"), []record.Focus{record.FocusLate, record.FocusStuck, record.FocusSoon}, f.Now,
+		func(code, _ string, n record.CaseCount) { o.Parts[code] = n })
+}
+
+func countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+	if len(f.Ended) == 0 {
+		return nil
+	}
+	ended, _ := inFocus(record.FocusEnded, f.Now)
+	c = where("kind IN ?", f.Ended).and(ended).and(c)
+	var rows []struct {
+		Kind procedure.Kind
+		N    int
+	}
+	err := fresh(tx).Table(casesTable).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
+	for _, row := range rows {
+		o.Ended[row.Kind] = row.N
+	}
+	return err
+}
+
+// agenda reads the nearest deadlines and ends of waits. Tasks of one stage that fall due together are one line.
+func (r *Reader) agenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+	from, to := soon(f.Now)
+	visible := fresh(tx).Table(casesTable).Select("?", r.member("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)
+	var rows []struct {
+		CaseNumber, What, Title string
+		At                      int64
+	}
+	err := fresh(tx).Raw(`SELECT * FROM (SELECT coming.*, (?) AS title FROM (
+			SELECT case_number, due AS at, ? AS what FROM tasks WHERE open AND due > ? AND due <= ?
+			UNION SELECT case_number, until, ? FROM waits WHERE open = TRUE AND until > ? AND until <= ?) AS coming) AS titled
+		WHERE title IS NOT NULL ORDER BY at, case_number, what LIMIT ?`,
+		visible, r.member("title"), from, to, r.member("for"), from, to, f.Lines).Scan(&rows).Error
+	for _, row := range rows {
+		day := calendar.DateOf(db.Moment(row.At - 1)) // 24:00 is stored as 00:00 of the next day
+		o.Agenda = append(o.Agenda, record.AgendaLine{Case: row.CaseNumber, Title: row.Title, Day: day.String(), What: row.What})
+	}
+	return err
+}

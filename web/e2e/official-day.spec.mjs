@@ -14,7 +14,7 @@ const at = serving(async (url) => {
 
 /** Signs in by one click, found by unit and post as a visitor of the demonstration would. */
 async function signIn(page, words) {
-  await page.goto("/login");
+  await page.goto("/login?next=/desk");
   await page.getByLabel("查找演示账号").fill(words);
   const account = page.locator(".login-account").first();
   await account.waitFor();

@@ -141,6 +141,7 @@ export type SavedView = S["OpsView"];
 export type Trouble = S["Trouble"];
 
 // Reports.
+export type Overview = S["OverviewView"];
 export type DueBoard = S["DueBoardView"];
 export type DueCell = S["DueCell"];
 export type DueTask = S["DueTask"];

@@ -5,6 +5,7 @@ import {
   BarChartOutlined,
   CalendarOutlined,
   CarryOutOutlined,
+  DashboardOutlined,
   FolderOpenOutlined,
   NotificationOutlined,
   OrderedListOutlined,
@@ -19,6 +20,7 @@ import { features } from "./features";
 // Entries the server may name and that have no page yet are not shown.
 const entries: MenuEntry[] = [
   { key: "desk", to: "/desk", label: "工作台", Icon: CarryOutOutlined },
+  { key: "overview", to: "/overview", label: "总览", Icon: DashboardOutlined },
   { key: "launch", to: "/launch", label: "发起", Icon: AppstoreAddOutlined },
   { key: "cases", to: "/cases", label: "办件", Icon: FolderOpenOutlined },
   ...features.flatMap((f) => f.menu),
@@ -44,7 +46,7 @@ export function isAt(entry: MenuEntry, pathname: string): boolean {
 
 /** Whether a path is below a restricted menu entry that the user lacks. */
 export function isForbidden(me: Me, pathname: string): boolean {
-  const closed = (e: MenuEntry) => ["ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
+  const closed = (e: MenuEntry) => ["overview", "ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
   return entries.some((e) => closed(e) && isAt(e, pathname));
 }
 

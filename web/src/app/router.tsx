@@ -30,6 +30,7 @@ export const router = createBrowserRouter([
             errorElement: <CrashPage />,
             children: [
               { index: true, Component: Home },
+              { path: "/overview", lazy: () => import("../features/overview/OverviewPage") },
               { path: "/desk", lazy: () => import("../features/desk/DeskPage") },
               { path: "/launch", lazy: () => import("../features/launch/LaunchPage") },
               { path: "/launch/:kind", lazy: () => import("../features/launch/FormPage") },

@@ -1,19 +1,22 @@
 import { useQuery } from "@tanstack/react-query";
-import { Button, Checkbox, Select } from "antd";
+import { Button, Checkbox, Select, Tag } from "antd";
 import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
+import { ExportButton } from "../../components/ExportButton";
 import { ListPage } from "../../components/ListPage";
 import { SearchField } from "../../components/SearchField";
 import { caseStates, states } from "../../components/Tags";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
+import { useUnitName } from "../../components/useUnitName";
 import { compact, oneOf } from "../../lib/filters";
 import { useOperates } from "../ops/api";
 import { batchLink } from "../ops/batchLink";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
+import { focuses, focusTitles } from "./focus";
 import { StageCounts } from "./StageCounts";
 import "./cases.css";
 
@@ -30,6 +33,8 @@ export function Component() {
     open: oneOf(search.get("open"), ["true", "false"] as const),
     card: oneOf(search.get("card"), cards),
     unit: search.get("unit") ?? undefined,
+    area: search.get("area") ?? undefined,
+    focus: oneOf(search.get("focus"), focuses),
     text: search.get("text") ?? undefined,
     mine: search.get("mine") === "1",
     sort: oneOf(search.get("sort"), sorts),
@@ -42,6 +47,14 @@ export function Component() {
     queryFn: () => data(api.GET("/api/v1/procedures")),
   });
   const operates = useOperates();
+  const unitName = useUnitName();
+  // What a number of the overview has chosen. Neither a batch nor the counts by stage know these conditions.
+  const narrowed = Boolean(filter.area || filter.focus);
+  const chosen = {
+    area: filter.area && `涉及：${unitName(filter.area)}`,
+    focus: filter.focus && `只看：${focusTitles[filter.focus]}`,
+    segment: filter.segment && `到哪一步：${filter.segment}`,
+  };
   const state = filter.state ?? (filter.open === "true" ? "open" : filter.open === "false" ? "closed" : undefined);
 
   return (
@@ -49,16 +62,19 @@ export function Component() {
       title="办件"
       hint="您的岗位可以查看的全部办件，最近到期的排在最前面。选一个事项，可以看到各到哪一步。"
       actions={
-        operates &&
-        // A batch does not choose by stage: it would take more than the list shows.
-        !filter.segment && (
-          <Link to={batchLink("cases", { ...filter })}>
-            <Button>批量处置…</Button>
-          </Link>
-        )
+        <>
+          {/* A batch does not choose by stage: it would take more than the list shows. */}
+          {operates && !filter.segment && !narrowed && (
+            <Link to={batchLink("cases", { ...filter })}>
+              <Button>批量处置…</Button>
+            </Link>
+          )}
+          <ExportButton name="办件" request={() => api.GET("/api/v1/cases.xlsx", { params: { query: filter }, parseAs: "blob" })} />
+        </>
       }
       above={
-        filter.kind && (
+        filter.kind &&
+        !narrowed && (
           <StageCounts
             kind={filter.kind}
             chosen={filter.segment}
@@ -68,15 +84,15 @@ export function Component() {
       }
       pages={pages}
       empty="有人发起事项后，您的岗位可以查看的办件会列在这里。"
-      widen="编号要写完整，标题写其中几个字即可。"
+      widen="可以写几个词，用空格隔开，每个词都出现的才算。"
       filters={
         <>
           <SearchField
             value={filter.text ?? ""}
             onSearch={(text) => set({ text })}
-            placeholder="编号、标题、人员、单位"
+            placeholder="编号、标题、单位、表内文字"
             label="按文字查找"
-            width={212}
+            width={240}
           />
           <Select
             aria-label="状态"
@@ -139,6 +155,14 @@ export function Component() {
           <Checkbox checked={filter.mine === true} onChange={(e) => set({ mine: e.target.checked ? "1" : undefined })}>
             只看我发起的
           </Checkbox>
+          {Object.entries(chosen).map(
+            ([name, label]) =>
+              label && (
+                <Tag key={name} closable={{ "aria-label": `取消${label}` }} onClose={() => set({ [name]: undefined })}>
+                  {label}
+                </Tag>
+              ),
+          )}
         </>
       }
     >

@@ -1,10 +1,11 @@
 import { Drawer } from "antd";
 import { Link } from "react-router";
 import type { DueTask } from "../../api/types";
+import { ExportButton } from "../../components/ExportButton";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { DueTag, HolderTag } from "../../components/Tags";
-import { type BoardFilter, type CellChoice, useCell } from "./api";
+import { type BoardFilter, type CellChoice, requestWorkbook, useCell } from "./api";
 import { formatColumn } from "./board";
 
 interface Props {
@@ -20,7 +21,14 @@ export function CellDrawer({ filter, cell, name, onClose }: Props) {
   const pages = useCell(filter, cell);
   const title = [name, formatColumn(cell.column)].filter(Boolean).join("：");
   return (
-    <Drawer open onClose={onClose} title={title} size={560} destroyOnHidden>
+    <Drawer
+      open
+      onClose={onClose}
+      title={title}
+      size={560}
+      destroyOnHidden
+      extra={<ExportButton name="期限看板" request={() => requestWorkbook(filter, cell)} />}
+    >
       <Loaded query={pages}>
         {(rows) =>
           rows.length === 0 ? (

@@ -1,10 +1,11 @@
 import { Segmented } from "antd";
 import type { DueBoard } from "../../api/types";
+import { ExportButton } from "../../components/ExportButton";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { compact, oneOf } from "../../lib/filters";
-import { type BoardFilter, useBoard } from "./api";
+import { type BoardFilter, requestWorkbook, useBoard } from "./api";
 import { formatBoard } from "./board";
 import { CellDrawer } from "./CellDrawer";
 import { Grid } from "./Grid";
@@ -27,6 +28,7 @@ export function Component() {
           <h1>期限看板</h1>
           <p className="muted">在办待办按到期日排列，一件待办只在一格里。</p>
         </div>
+        <ExportButton name="期限看板" request={() => requestWorkbook(filter)} />
       </div>
       <search className="filters" aria-label="筛选期限">
         <Segmented

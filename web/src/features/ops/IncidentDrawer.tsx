@@ -78,10 +78,10 @@ function Facts({ of }: { of: Incident }) {
           <dd>{of.basis.text}</dd>
         </>
       )}
-      {of.facts?.error && (
+      {of.facts?.units && (
         <>
-          <dt>原因</dt>
-          <dd className="pre">{of.facts.error}</dd>
+          <dt>空缺的单位</dt>
+          <dd>{of.facts.units}。请系统管理员任命，人多的用「批量导入」；任命以后待办自动送到。</dd>
         </>
       )}
       <dt>最近检测到</dt>

@@ -50,6 +50,7 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
     <li className="ops-item">
       <div className="ops-main">
         <Sentence of={of.sentence} />
+        {of.kind === "code" && of.facts?.error && <p className="ops-error">{of.facts.error}</p>}
         <p className="task-meta">
           <IncidentTag of={of} />
           {of.times > 1 && <span className="tag tag-grey">第 {of.times} 次出现</span>}

@@ -12,8 +12,8 @@ import { compact, oneOf } from "../../lib/filters";
 import { type IncidentFilter, useIncidentCounts, useIncidents, useOperates, useRuns, useSweep, useView } from "./api";
 import { batchLink } from "./batchLink";
 import { IncidentDrawer } from "./IncidentDrawer";
-import { IncidentItem } from "./IncidentItem";
 import { byKind, incidentStates, kindIn } from "./incidents";
+import { KindGroup } from "./KindGroup";
 import { KindChips, OpsFilters } from "./OpsFilters";
 import { Proposals } from "./Proposals";
 import { Views } from "./Views";
@@ -92,16 +92,7 @@ function Ops({ search, set }: { search: URLSearchParams; set: ReturnType<typeof 
               ) : (
                 <>
                   {byKind(rows).map((group) => (
-                    <section key={group.kind} aria-labelledby={`kind-${group.kind}`}>
-                      <h2 className="ops-kind" id={`kind-${group.kind}`}>
-                        {group.title} <span className="count">{group.rows.length} 件</span>
-                      </h2>
-                      <ul>
-                        {group.rows.map((i) => (
-                          <IncidentItem key={i.id} of={i} search={search.toString()} />
-                        ))}
-                      </ul>
-                    </section>
+                    <KindGroup key={group.kind} group={group} filter={filter} search={search.toString()} />
                   ))}
                   <LoadMore pages={pages} />
                 </>

@@ -12,13 +12,15 @@ export function Remedies({ detail }: { detail: IncidentDetail }) {
   const [open, setOpen] = useState<string>();
   const [result, setResult] = useState<RemedyResult>();
   const chosen = remedies.find((r) => r.remedy === open && !whyNot(r));
-  if (remedies.length === 0 && !result) {
+  const error = incident.facts?.error;
+  if (remedies.length === 0 && !result && !error) {
     return null;
   }
   return (
     <section className="stack" aria-labelledby="incident-remedies">
       <h2 id="incident-remedies">处置</h2>
       {result && <Outcome of={settled(result, incident)} />}
+      {error && <p className="ops-error">错误信息：{error}</p>}
       <div className="row">
         {remedies.map((r, i) => (
           <RemedyButton

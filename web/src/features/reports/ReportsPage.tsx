@@ -11,6 +11,7 @@ import { longDay } from "../../lib/dates";
 import { compact } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
 import { type ReportFilter, usePerformance, workbookLink } from "./api";
+import { Folded } from "./Folded";
 import { isPeriod, quarters, recentMonths, summary } from "./figures";
 import { StageMap } from "./StageMap";
 import { MonthTable, StageTable, UnitTable, WaitTable } from "./Tables";
@@ -137,18 +138,28 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
           <MonthTable rows={r.months} />
         </section>
       )}
-      {r.kinds.map((k) => (
-        <section key={k.kind} className="panel report-kind" aria-labelledby={`kind-${k.kind}`}>
-          <h2 id={`kind-${k.kind}`}>
-            {k.name}{" "}
-            <span className="count">
-              办理 {k.figures.count} 次，涉及 {k.cases} 件办件
-            </span>
-          </h2>
-          <StageMap of={k} />
-          <StageTable of={k} />
+      {r.kinds.length > 0 && (
+        <section className="panel report-kind" aria-labelledby="report-kinds">
+          <h2 id="report-kinds">各事项</h2>
+          {r.kinds.map((k, i) => (
+            <Folded
+              key={`${k.kind}/${i === 0}`}
+              open={i === 0}
+              summary={
+                <>
+                  {k.name}{" "}
+                  <span className="count">
+                    办理 {k.figures.count} 次，涉及 {k.cases} 件办件{k.figures.late > 0 && `，超期 ${k.figures.late} 次`}
+                  </span>
+                </>
+              }
+            >
+              <StageMap of={k} />
+              <StageTable of={k} />
+            </Folded>
+          ))}
         </section>
-      ))}
+      )}
       {r.units.length > 0 && (
         <section className="panel report-kind" aria-labelledby="report-units">
           <h2 id="report-units">各单位</h2>
@@ -170,7 +181,7 @@ function Notes() {
     <section className="panel panel-pad report-notes" aria-labelledby="report-notes">
       <h2 id="report-notes">怎么算的</h2>
       <ul>
-        <li>时长按工作日计：收到当日不计，办结当日计入，当日办结为 0；时钟暂停的工作日不计。</li>
+        <li>时长按工作日计：收到当日不计，办结当日计入，收到当日就办结的写「当日」；时钟暂停的工作日不计。</li>
         <li>
           办理按次计：只计期内办结（含逾期未反馈）的待办，一家办一次算一次，一件办件可以有许多次；转办的计在最后办理的单位；撤销、终止而没有答复的不计。
         </li>

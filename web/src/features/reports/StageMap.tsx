@@ -1,5 +1,5 @@
 import type { KindFigures, StageFigures } from "../../api/types";
-import { bySegment, type Heat, heatLabels, heatOf } from "./figures";
+import { bySegment, type Heat, heatLabels, heatOf, mostly, took } from "./figures";
 
 const shown: Heat[] = ["cool", "warm", "hot", "over", "unlimited", "none"];
 
@@ -43,11 +43,11 @@ function Stage({ of: s }: { of: StageFigures }) {
       ) : (
         <>
           <span className="heat-median">
-            {s.figures.median}
+            {took(s.figures.median)}
             <span className="heat-of"> / {s.limit_days ? `限 ${s.limit_days}` : "无期限"}</span>
           </span>
           <span className="heat-note">
-            九成在 {s.figures.p90} 以内 · {s.figures.count} 次{s.shared ? " · 共用时钟" : ""}
+            {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 共用时钟" : ""}
           </span>
         </>
       )}

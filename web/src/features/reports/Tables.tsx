@@ -2,7 +2,8 @@ import { Table, type TableColumnsType } from "antd";
 import type { ReactNode } from "react";
 import type { Figures, KindFigures, MonthFigures, StageFigures, UnitFigures, WaitFigures } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
-import { cards, share } from "./figures";
+import { Folded } from "./Folded";
+import { byStreet, cards, mostly, share, took } from "./figures";
 
 interface Row {
   figures: Figures;
@@ -11,7 +12,7 @@ interface Row {
 /** What every row of figures shows; of nothing there are none. */
 function columns<T extends Row>(late?: (row: T) => string): TableColumnsType<T> {
   const number = (key: "median" | "p90" | "longest") => (_: unknown, r: T) =>
-    r.figures.count === 0 ? "—" : r.figures[key];
+    r.figures.count === 0 ? "—" : took(r.figures[key]);
   return [
     { title: "办理（次）", key: "count", width: 92, align: "right", render: (_, r) => r.figures.count },
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
@@ -50,7 +51,7 @@ function Cards({ rows }: { rows: { key: string; title: ReactNode; sub?: string; 
           <span className="num">
             {f.count === 0
               ? "期内没有办结"
-              : `办理 ${f.count} 次，中位数 ${f.median}，九成在 ${f.p90} 以内；超期 ${share(f.late, f.dated, f.late_percent)}，退回 ${share(f.returned, f.count, f.returned_percent)}`}
+              : `办理 ${f.count} 次，${mostly(f)}；超期 ${share(f.late, f.dated, f.late_percent)}，退回 ${share(f.returned, f.count, f.returned_percent)}`}
             {f.red + f.yellow > 0 && `；${cards(f)}`}
           </span>
           {late && <span className="report-late">{late}</span>}
@@ -60,10 +61,10 @@ function Cards({ rows }: { rows: { key: string; title: ReactNode; sub?: string; 
   );
 }
 
-const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `此刻超期未办 ${u.overdue_now} 件` : "");
+const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `此刻超期未办 ${u.overdue_now} 项` : "");
 
 const period = (s: StageFigures) =>
-  `${s.limit ? `期限 ${s.limit}${s.shared ? "（共用时钟）" : ""}` : "没有固定期限"}，最长 ${s.figures.longest}`;
+  `${s.limit ? `期限 ${s.limit}${s.shared ? "（共用时钟）" : ""}` : "没有固定期限"}，${s.figures.longest === 0 ? "都在当日办完" : `最长 ${s.figures.longest} 个工作日`}`;
 
 /** Each stage, and each unit in it. */
 export function StageTable({ of: k }: { of: KindFigures }) {
@@ -99,8 +100,45 @@ export function StageTable({ of: k }: { of: KindFigures }) {
   );
 }
 
-/** The units in the order of the tree: nobody is ranked. */
+/** Up to how many units are shown without folding. */
+const unfolded = 10;
+
+/** The units in the order of the tree: nobody is ranked. Of many units, the communities of each street are folded into one line. */
 export function UnitTable({ rows }: { rows: UnitFigures[] }) {
+  if (rows.length <= unfolded) {
+    return <UnitRows rows={rows} />;
+  }
+  const { others, streets } = byStreet(rows);
+  return (
+    <>
+      {others.length > 0 && <UnitGroup title={`${others.length} 个部门、街道`} rows={others} open={others.length <= unfolded} />}
+      {streets.map(([street, communities]) => (
+        <UnitGroup key={street} title={`${street}的 ${communities.length} 个社区`} rows={communities} />
+      ))}
+    </>
+  );
+}
+
+function UnitGroup({ title, rows, open }: { title: string; rows: UnitFigures[]; open?: boolean }) {
+  const sum = (of: (u: UnitFigures) => number) => rows.reduce((n, u) => n + of(u), 0);
+  const now = sum((u) => u.overdue_now);
+  const summary = (
+    <>
+      {title}{" "}
+      <span className="count">
+        办理 {sum((u) => u.figures.count)} 次，其中超期 {sum((u) => u.figures.late)} 次
+      </span>{" "}
+      {now > 0 && <span className="report-late">此刻超期未办 {now} 项</span>}
+    </>
+  );
+  return (
+    <Folded summary={summary} open={open}>
+      <UnitRows rows={rows} />
+    </Folded>
+  );
+}
+
+function UnitRows({ rows }: { rows: UnitFigures[] }) {
   return (
     <>
       <Table<UnitFigures>
@@ -185,9 +223,9 @@ export function WaitTable({ rows }: { rows: WaitFigures[] }) {
         { title: "等谁（工作日）", key: "court", render: (_, w) => w.court },
         { title: "次数", key: "count", width: 64, align: "right", render: (_, w) => w.count },
         { title: "合计", key: "days", width: 68, align: "right", render: (_, w) => w.days },
-        { title: "中位数", key: "median", width: 76, align: "right", render: (_, w) => w.median },
-        { title: "九成以内", key: "p90", responsive: ["md"], width: 84, align: "right", render: (_, w) => w.p90 },
-        { title: "最长", key: "longest", responsive: ["md"], width: 72, align: "right", render: (_, w) => w.longest },
+        { title: "中位数", key: "median", width: 76, align: "right", render: (_, w) => took(w.median) },
+        { title: "九成以内", key: "p90", responsive: ["md"], width: 84, align: "right", render: (_, w) => took(w.p90) },
+        { title: "最长", key: "longest", responsive: ["md"], width: 72, align: "right", render: (_, w) => took(w.longest) },
       ]}
     />
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Figures, StageFigures } from "../../api/types";
-import { bySegment, cards, heatOf, isPeriod, quarters, recentMonths, share, summary } from "./figures";
+import { bySegment, byStreet, cards, heatOf, isPeriod, quarters, recentMonths, share, summary, took } from "./figures";
 
 const figures = (of: Partial<Figures>): Figures => ({
   count: 0,
@@ -69,9 +69,20 @@ describe("words", () => {
   it("answer the question of the page", () => {
     const f = figures({ count: 20, median: 2, p90: 5, dated: 18, late: 3, late_percent: 16, returned: 1, returned_percent: 5, red: 3, yellow: 4 });
     expect(summary(f, 8, 2)).toBe(
-      "办理 20 次，涉及 8 件办件：中位数 2 个工作日，九成在 5 个工作日以内；超期 3/18（16%），退回 1/20（5%）；红牌 3 次，黄牌 4 次。此刻还有 2 件超期未办。",
+      "此刻有 2 项待办超期未办。期内办理 20 次，涉及 8 件办件：超期 3/18（16%），退回 1/20（5%）；九成在 5 个工作日内办完。",
     );
-    expect(summary(figures({}), 0, 0)).toBe("期内没有办结的待办，此刻没有超期未办的。");
+    expect(summary(figures({}), 0, 0)).toBe("此刻没有超期未办的。期内没有办结的待办。");
+  });
+
+  it("call no duration zero", () => {
+    expect(summary(figures({ count: 3 }), 1, 0)).toBe("此刻没有超期未办的。期内办理 3 次，涉及 1 件办件：没有超期的；九成当日办完。");
+    expect([took(0), took(2)]).toEqual(["当日", "2"]);
+  });
+
+  it("fold 130 communities into their 5 streets", () => {
+    const unit = (n: number, above?: string) => ({ unit: `${n}`, name: "", above, figures: figures({}), overdue_now: 0 });
+    const { others, streets } = byStreet([unit(-1), ...Array.from({ length: 130 }, (_, n) => unit(n, `街道${n % 5}`))]);
+    expect([others.length, ...streets.map(([, rows]) => rows.length)]).toEqual([1, 26, 26, 26, 26, 26]);
   });
 });
 

@@ -1,4 +1,4 @@
-import type { Figures, KindFigures, StageFigures } from "../../api/types";
+import type { Figures, KindFigures, StageFigures, UnitFigures } from "../../api/types";
 import { addDays, type Day, daysBetween } from "../../lib/dates";
 
 interface Period {
@@ -89,13 +89,34 @@ export function bySegment(k: KindFigures): { title: string; stages: StageFigures
     .filter((s) => s.stages.length > 0);
 }
 
-/** The answer of the page in one sentence. */
+/** A duration in working days, in a table. */
+export function took(days: number): string {
+  return days === 0 ? "当日" : String(days);
+}
+
+/** Within how long nine tenths were done. */
+export function mostly(f: Pick<Figures, "p90">): string {
+  return f.p90 === 0 ? "九成当日办完" : `九成在 ${f.p90} 个工作日内办完`;
+}
+
+/** The answer of the page: first what needs attention, then how fast the work was. */
 export function summary(f: Figures, cases: number, overdueNow: number): string {
-  const now = overdueNow > 0 ? `此刻还有 ${overdueNow} 件超期未办。` : "此刻没有超期未办的。";
+  const now = overdueNow > 0 ? `此刻有 ${overdueNow} 项待办超期未办。` : "此刻没有超期未办的。";
   if (f.count === 0) {
-    return `期内没有办结的待办，${now}`;
+    return `${now}期内没有办结的待办。`;
   }
-  const late = f.dated > 0 ? `超期 ${share(f.late, f.dated, f.late_percent)}` : "都没有期限";
-  const returned = `退回 ${share(f.returned, f.count, f.returned_percent)}`;
-  return `办理 ${f.count} 次，涉及 ${cases} 件办件：中位数 ${f.median} 个工作日，九成在 ${f.p90} 个工作日以内；${late}，${returned}；红牌 ${f.red} 次，黄牌 ${f.yellow} 次。${now}`;
+  const late = f.late > 0 ? `超期 ${share(f.late, f.dated, f.late_percent)}` : "没有超期的";
+  const returned = f.returned > 0 ? `，退回 ${share(f.returned, f.count, f.returned_percent)}` : "";
+  return `${now}期内办理 ${f.count} 次，涉及 ${cases} 件办件：${late}${returned}；${mostly(f)}。`;
+}
+
+/** Separates the communities, by street, from the other units. The order stays. */
+export function byStreet(rows: UnitFigures[]): { others: UnitFigures[]; streets: [string, UnitFigures[]][] } {
+  const streets = new Map<string, UnitFigures[]>();
+  for (const u of rows) {
+    if (u.above) {
+      streets.set(u.above, [...(streets.get(u.above) ?? []), u]);
+    }
+  }
+  return { others: rows.filter((u) => !u.above), streets: [...streets] };
 }

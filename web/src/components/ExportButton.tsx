@@ -1,0 +1,33 @@
+import { DownloadOutlined } from "@ant-design/icons";
+import { useMutation } from "@tanstack/react-query";
+import { App, Button } from "antd";
+import { data } from "../api/client";
+import { errorMessage } from "../api/errors";
+import { useToday } from "../app/now";
+import { saveBlob } from "../lib/files";
+
+interface Props {
+  /** Of the file, before the date. */
+  name: string;
+  request: () => Promise<{ data?: Blob }>;
+}
+
+/** Downloads a list as a workbook. Unlike a link, it shows why the server refused. */
+export function ExportButton({ name, request }: Props) {
+  const { message } = App.useApp();
+  const today = useToday();
+  const download = useMutation({
+    mutationFn: async () => saveBlob(`${name} ${today}.xlsx`, await data(request())),
+    onError: (error) => message.warning(errorMessage(error), 8),
+  });
+  return (
+    <Button
+      icon={<DownloadOutlined aria-hidden />}
+      title="按现在的筛选条件导出全部，一次至多 20000 行"
+      loading={download.isPending}
+      onClick={() => download.mutate()}
+    >
+      导出 Excel
+    </Button>
+  );
+}

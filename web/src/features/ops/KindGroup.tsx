@@ -1,0 +1,43 @@
+import { Button } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import type { Incident } from "../../api/types";
+import { type IncidentFilter, useOperates } from "./api";
+import { batchLink } from "./batchLink";
+import { IncidentItem } from "./IncidentItem";
+
+/** How many rows of a kind are shown before the rest is folded away, so that one kind does not push the others off the page. */
+const shown = 8;
+
+interface Props {
+  group: { kind: Incident["kind"]; title: string; rows: Incident[] };
+  filter: IncidentFilter;
+  search: string;
+}
+
+/** The incidents of one kind, with one action for all of them. */
+export function KindGroup({ group: { kind, title, rows }, filter, search }: Props) {
+  const [all, setAll] = useState(false);
+  const folded = !all && !filter.kind && rows.length > shown;
+  const together = useOperates() && rows.filter((i) => i.state !== "resolved" && i.count > 0).length > 1;
+  return (
+    <section aria-labelledby={`kind-${kind}`}>
+      <div className="ops-kind">
+        <h2 id={`kind-${kind}`}>
+          {title} <span className="count">{rows.length} 件</span>
+        </h2>
+        {together && <Link to={batchLink("incidents", { ...filter, kind })}>一起处置…</Link>}
+      </div>
+      <ul>
+        {(folded ? rows.slice(0, shown) : rows).map((i) => (
+          <IncidentItem key={i.id} of={i} search={search} />
+        ))}
+      </ul>
+      {folded && (
+        <Button type="link" block onClick={() => setAll(true)}>
+          展开其余 {rows.length - shown} 件
+        </Button>
+      )}
+    </section>
+  );
+}

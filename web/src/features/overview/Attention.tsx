@@ -1,0 +1,68 @@
+import type { ReactNode } from "react";
+import { Link } from "react-router";
+import type { Overview } from "../../api/types";
+import { shortDay } from "../../lib/dates";
+import { Count } from "./Count";
+
+interface CardProps {
+  title: string;
+  focus: "late" | "stuck" | "soon";
+  of: Overview;
+  area?: string;
+  /** Shown in place of the lines when the number is zero. */
+  none: string;
+  children: ReactNode;
+}
+
+function Card({ title, focus, of, area, none, children }: CardProps) {
+  const n = of.total[focus];
+  return (
+    <section className="panel overview-card" aria-labelledby={`overview-${focus}`}>
+      <div className="overview-head">
+        <h2 id={`overview-${focus}`}>{title}</h2>
+        <p className="overview-big">
+          <Count of={{ area, focus }} n={n} name={title} /> <span className="muted">件</span>
+        </p>
+      </div>
+      {n === 0 ? <p className="muted">{none}</p> : <ul className="overview-lines">{children}</ul>}
+    </section>
+  );
+}
+
+function CaseLine({ number, title, note }: { number: string; title: string; note: string }) {
+  return (
+    <li className="overview-case">
+      <Link to={`/cases/${encodeURIComponent(number)}`} title={title}>
+        {title}
+      </Link>
+      <span className="muted" title={note}>
+        {note}
+      </span>
+    </li>
+  );
+}
+
+/** What is late, what is stuck, and what comes in the next week. */
+export function Attention({ of, area }: { of: Overview; area?: string }) {
+  return (
+    <div className="overview-grid">
+      <Card title="已超期" focus="late" of={of} area={area} none="没有超期的办件。">
+        {of.late.map((c) => (
+          <CaseLine key={c.number} number={c.number} title={c.title} note={`${shortDay(c.next_day)}到期 · ${c.next_title}`} />
+        ))}
+      </Card>
+      <Card title="卡住了" focus="stuck" of={of} area={area} none="没有因岗位空缺、系统故障等停住的办件。">
+        {of.causes.map((c) => (
+          <li key={c.focus}>
+            <Count of={{ area, focus: c.focus }} n={c.cases} label={c.title} />
+          </li>
+        ))}
+      </Card>
+      <Card title="7 天内到期" focus="soon" of={of} area={area} none="今后 7 天没有到期的待办、公示和投票。">
+        {of.agenda.map((a) => (
+          <CaseLine key={`${a.case}/${a.day}/${a.what}`} number={a.case} title={a.title} note={`${shortDay(a.day)} · ${a.what}`} />
+        ))}
+      </Card>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import { useQuery } from "@tanstack/react-query";
+import { Button } from "antd";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { Loaded } from "../../components/Loaded";
+import { useFilters } from "../../components/useFilters";
+import { moment } from "../../lib/dates";
+import { compact } from "../../lib/filters";
+import { Attention } from "./Attention";
+import { Count } from "./Count";
+import { Tables, Topics } from "./Standing";
+import "./overview.css";
+
+/** The leader's page: how the work of a street or a district stands. */
+export function Component() {
+  const [search, set] = useFilters();
+  const area = search.get("area") || undefined;
+  const overview = useQuery({
+    queryKey: keys.cases({ overview: area ?? "" }),
+    queryFn: () => data(api.GET("/api/v1/overview", { params: { query: compact({ area }) } })),
+    refetchInterval: 60_000,
+    staleTime: 0,
+  });
+  const o = overview.data;
+  return (
+    <div className="page">
+      <div className="page-head">
+        <div className="grow">
+          <h1>总览{o?.name && `：${o.name}`}</h1>
+          {o && (
+            <p className="muted">
+              {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" /> 件。点数字看是哪几件，列表可以导出。
+            </p>
+          )}
+        </div>
+        {area && <Button onClick={() => set({ area: undefined })}>看全部</Button>}
+      </div>
+      <Loaded query={overview} rows={8}>
+        {(of) => (
+          <>
+            <Attention of={of} area={area} />
+            <Topics of={of} area={area} />
+            <Tables of={of} area={area} />
+          </>
+        )}
+      </Loaded>
+    </div>
+  );
+}

@@ -1,0 +1,101 @@
+import { Link } from "react-router";
+import type { Overview } from "../../api/types";
+import { Count } from "./Count";
+
+/** How the procedures of each topic stand, part by part. */
+export function Topics({ of, area }: { of: Overview; area?: string }) {
+  return (
+    <div className="overview-grid">
+      {of.topics.map((t) => (
+        <section key={t.title} className="panel overview-card" aria-label={t.title}>
+          <h2>{t.title}</h2>
+          {t.kinds.length === 0 && <p className="muted">没有在办的，今年也没有结束的。</p>}
+          {t.kinds.map(({ kind, ...k }) => (
+            <div key={kind}>
+              <div className="overview-row">
+                <h3>{k.name}</h3>
+                <Count of={{ area, kind }} n={k.open} label="在办" />
+                {k.late > 0 && <Count of={{ area, kind, focus: "late" }} n={k.late} label="超期" />}
+                {k.stuck > 0 && <Count of={{ area, kind, focus: "stuck" }} n={k.stuck} label="卡住" />}
+              </div>
+              <p className="overview-row overview-steps">
+                {k.segments.map((s) => (
+                  <Count key={s.segment} of={{ area, kind, segment: s.segment }} n={s.cases} label={s.segment} />
+                ))}
+                {k.ended > 0 && <Count of={{ area, kind, focus: "ended" }} n={k.ended} label="今年已结束" />}
+              </p>
+            </div>
+          ))}
+        </section>
+      ))}
+    </div>
+  );
+}
+
+const columns = [
+  ["open", "在办"],
+  ["late", "超期"],
+  ["stuck", "卡住"],
+  ["soon", "7 天内"],
+] as const;
+
+interface Row {
+  name: string;
+  to?: string;
+  filter: { area?: string; kind?: string };
+  counts: Overview["total"];
+}
+
+function CountTable({ title, note, rows }: { title: string; note?: string; rows: Row[] }) {
+  if (rows.length === 0) {
+    return null;
+  }
+  return (
+    <section className="panel overview-card" aria-label={title}>
+      <table className="overview-table">
+        <thead>
+          <tr>
+            <th scope="col">{title}</th>
+            {columns.map(([key, label]) => (
+              <th key={key} scope="col">
+                {label}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((r) => (
+            <tr key={`${r.filter.area}/${r.filter.kind}`}>
+              <th scope="row">{r.to ? <Link to={r.to}>{r.name}</Link> : r.name}</th>
+              {columns.map(([key, label]) => (
+                <td key={key}>
+                  <Count of={{ ...r.filter, focus: key === "open" ? undefined : key }} n={r.counts[key]} name={`${r.name}${label}`} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {note && <p className="muted overview-note">{note}</p>}
+    </section>
+  );
+}
+
+/** The counts by street, and those of the procedures that belong to no topic. */
+export function Tables({ of, area }: { of: Overview; area?: string }) {
+  return (
+    <div className="overview-grid">
+      <CountTable
+        title="各街道"
+        note="街道及其社区发起、经办过的都算，一件可以涉及几个街道；超期的不一定在街道手上。"
+        rows={of.streets.map((s) => ({
+          name: s.name,
+          to: `/overview?area=${encodeURIComponent(s.unit)}`,
+          filter: { area: s.unit },
+          counts: s,
+        }))}
+      />
+      <CountTable title="其他事项" rows={of.others.map((k) => ({ name: k.name, filter: { area, kind: k.kind }, counts: k }))} />
+    </div>
+  );
+}

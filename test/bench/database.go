@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 )
 
@@ -71,7 +72,7 @@ func (p *place) running(ctx context.Context, work func(s *shape) error) (err err
 
 // stored does work with the store alone.
 func (p *place) stored(ctx context.Context, work func(s *store.Store) error) (err error) {
-	s, err := store.Open(ctx, store.Options{URL: p.address})
+	s, err := store.Open(ctx, store.Options{URL: p.address, Catalog: catalog.All()})
 	if err != nil {
 		return err
 	}

@@ -118,6 +118,7 @@ func figures() []figure {
 		{"decisions", "Decisions through the API against a bare workflow on the same engine", decisions},
 		{"steps", "History events of one human step", steps},
 		{"pages", "Pages over a full database", pages},
+		{"district", "Desk, overview and search in a district of real size", district},
 		{"elections", "The board of very many elections", elections},
 		{"people", "The choice of a person among very many accounts", people},
 		{"votes", "Ballots through the API against bare commits, and a vote of very many", votes},

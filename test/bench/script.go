@@ -87,6 +87,9 @@ func (s *script) filing() (record.StartCase, error) {
 		form = refusal.Form{Matter: what, Department: to.Unit, Demanded: calendar.DateOf(s.at).String(), Reason: refusal.OffList}
 		facts = refusal.Facts{Title: title, Community: community.Unit, Department: to.Unit, Receipt: community.UnitName + "拒绝" + what}
 	}
+	if s.kind != admission.Kind && s.kind != refusal.Kind {
+		form, facts = struct{}{}, struct{}{}
+	}
 	rawForm, err := json.Marshal(form)
 	if err != nil {
 		return record.StartCase{}, err
@@ -109,8 +112,10 @@ func (s *script) record(filed record.Command, title string) ([]procedure.Event, 
 		s.meet(filed.Actor)
 	case s.kind == refusal.Kind:
 		s.refused(filed)
-	default:
+	case s.kind == admission.Kind:
 		s.admitted()
+	default:
+		s.atCommunity()
 	}
 	return s.events, s.failed
 }

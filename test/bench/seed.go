@@ -37,6 +37,13 @@ func (b *bench) seedCases(ctx context.Context, s *store.Store) (seeded, error) {
 	if err != nil {
 		return out, err
 	}
+	err = m.writeAll(ctx, s, plan)
+	out.took = time.Since(began)
+	return out, err
+}
+
+// writeAll writes the cases of a plan.
+func (m *maker) writeAll(ctx context.Context, s *store.Store, plan []invented) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	const writers = 4 // SQLite has one; the others prepare what it writes next
@@ -56,8 +63,7 @@ func (b *bench) seedCases(ctx context.Context, s *store.Store) (seeded, error) {
 		})
 	}
 	wait.Wait()
-	out.took = time.Since(began)
-	return out, context.Cause(ctx)
+	return context.Cause(ctx)
 }
 
 // world makes the districts.

@@ -207,6 +207,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/board/deadlines.xlsx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 下载期限看板的待办
+         * @description 整个看板，或者其中一格。至多 20000 行，更多时 422 export.many。
+         */
+        get: operations["dueTasksXLSX"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/board/deadlines/tasks": {
         parameters: {
             query?: never;
@@ -350,6 +370,26 @@ export interface paths {
         put?: never;
         /** 发起办件 */
         post: operations["startCase"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cases.xlsx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 下载办件列表
+         * @description 筛选条件与办件列表相同，不分页。至多 20000 行，更多时 422 export.many。
+         */
+        get: operations["casesXLSX"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2405,6 +2445,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 总览
+         * @description 每个数是办件的件数，等于 GET /cases 用同样的 area、kind、segment、focus 列出的行数。不含任何个人的数字。
+         */
+        get: operations["overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/people": {
         parameters: {
             query?: never;
@@ -4152,6 +4212,13 @@ export interface components {
             /** @description of the amendment that was opened */
             task?: string;
             where?: string;
+        };
+        AgendaLine: {
+            case: string;
+            day: string;
+            title: string;
+            /** @description the stage that falls due, or what is waited for */
+            what: string;
         };
         AlikeCase: {
             number: string;
@@ -7349,7 +7416,7 @@ export interface components {
              */
             first?: "password" | "factor";
             may: components["schemas"]["MeRights"];
-            menu: ("desk" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "registers" | "ops" | "stats" | "indicators" | "definitions" | "admin")[];
+            menu: ("desk" | "overview" | "launch" | "cases" | "votes" | "elections" | "contracts" | "lists" | "notices" | "deadlines" | "registers" | "ops" | "stats" | "indicators" | "definitions" | "admin")[];
             /** Format: date-time */
             now: string;
             posts: components["schemas"]["Post"][];
@@ -7835,6 +7902,80 @@ export interface components {
             saved: string;
             user: string;
             user_name: string;
+        };
+        OverviewCause: {
+            /** Format: int64 */
+            cases: number;
+            focus: string;
+            title: string;
+        };
+        OverviewCounts: {
+            /** Format: int64 */
+            late: number;
+            /** Format: int64 */
+            open: number;
+            /** Format: int64 */
+            soon: number;
+            /** Format: int64 */
+            stuck: number;
+        };
+        OverviewKind: {
+            /**
+             * Format: int64
+             * @description this year; counted within topics only
+             */
+            ended: number;
+            kind: string;
+            /** Format: int64 */
+            late: number;
+            name: string;
+            /** Format: int64 */
+            open: number;
+            /** @description those with open cases, in order */
+            segments: components["schemas"]["OverviewSegment"][];
+            /** Format: int64 */
+            soon: number;
+            /** Format: int64 */
+            stuck: number;
+        };
+        OverviewSegment: {
+            /** Format: int64 */
+            cases: number;
+            segment: string;
+        };
+        OverviewStreet: {
+            /** Format: int64 */
+            late: number;
+            name: string;
+            /** Format: int64 */
+            open: number;
+            /** Format: int64 */
+            soon: number;
+            /** Format: int64 */
+            stuck: number;
+            unit: string;
+        };
+        OverviewTopic: {
+            kinds: components["schemas"]["OverviewKind"][];
+            title: string;
+        };
+        OverviewView: {
+            /** @description the first few */
+            agenda: components["schemas"]["AgendaLine"][];
+            /** @description why cases are stuck; a case can have several causes */
+            causes: components["schemas"]["OverviewCause"][];
+            /** @description the first few, the longest overdue first */
+            late: components["schemas"]["CaseRow"][];
+            /** @description of the area */
+            name: string;
+            /** Format: date-time */
+            now: string;
+            /** @description procedures outside the topics that have open cases */
+            others: components["schemas"]["OverviewKind"][];
+            /** @description in the order of the tree; of an area above streets */
+            streets: components["schemas"]["OverviewStreet"][];
+            topics: components["schemas"]["OverviewTopic"][];
+            total: components["schemas"]["OverviewCounts"];
         };
         OwnSession: {
             browser: string;
@@ -10531,6 +10672,42 @@ export interface operations {
             };
         };
     };
+    dueTasksXLSX: {
+        parameters: {
+            query?: {
+                /** @description calendar days after today */
+                days?: number;
+                /** @description this unit and those below it */
+                unit?: string;
+                /** @description a day, or overdue, later, paused, undated, all */
+                column?: string;
+                /** @description in the court of this unit itself */
+                holder?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     dueTasks: {
         parameters: {
             query: {
@@ -10786,7 +10963,12 @@ export interface operations {
                 card?: "yellow" | "red";
                 /** @description subtree of this unit */
                 unit?: string;
+                /** @description filed or ever held by this unit, or by one below it */
+                area?: string;
+                /** @description the cases behind a number of the overview */
+                focus?: "late" | "soon" | "ended" | "stuck" | "unmanned" | "fault" | "child_failed" | "clock" | "lost" | "silent" | "circling" | "suspended";
                 mine?: boolean;
+                /** @description words in any order, each in the number, title, unit, applicant or the form's unrestricted fields */
                 text?: string;
                 sort?: "due" | "started" | "changed";
             };
@@ -10849,6 +11031,50 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["FilingResult"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    casesXLSX: {
+        parameters: {
+            query?: {
+                /** @description part of the stage bar */
+                segment?: string;
+                kind?: string;
+                state?: "running" | "executing" | "completed" | "rejected" | "refused" | "withdrawn" | "cancelled" | "revoked" | "lapsed" | "terminated";
+                open?: "true" | "false";
+                card?: "yellow" | "red";
+                /** @description subtree of this unit */
+                unit?: string;
+                /** @description filed or ever held by this unit, or by one below it */
+                area?: string;
+                /** @description the cases behind a number of the overview */
+                focus?: "late" | "soon" | "ended" | "stuck" | "unmanned" | "fault" | "child_failed" | "clock" | "lost" | "silent" | "circling" | "suspended";
+                mine?: boolean;
+                /** @description words in any order, each in the number, title, unit, applicant or the form's unrestricted fields */
+                text?: string;
+                sort?: "due" | "started" | "changed";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {
@@ -15213,6 +15439,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HealthView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    overview: {
+        parameters: {
+            query?: {
+                /** @description cases that this unit, or one below it, has filed or ever held; empty: all that the session sees */
+                area?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewView"];
                 };
             };
             /** @description 出错 */

@@ -10,7 +10,6 @@ const unused: Record<string, string> = {
   card: "card",
   carousel: "carousel",
   cascader: "cascader",
-  collapse: "collapse",
   "color-picker": "color-picker",
   descriptions: "descriptions",
   flex: "flex",

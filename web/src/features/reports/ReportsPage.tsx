@@ -143,13 +143,14 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
           <h2 id="report-kinds">各事项</h2>
           {r.kinds.map((k, i) => (
             <Folded
-              key={`${k.kind}/${i === 0}`}
+              key={`${k.kind}/${k === r.kinds[0]}`}
               open={i === 0}
               summary={
                 <>
                   {k.name}{" "}
                   <span className="count">
-                    办理 {k.figures.count} 次，涉及 {k.cases} 件办件{k.figures.late > 0 && `，超期 ${k.figures.late} 次`}
+                    办理 {k.figures.count} 次，涉及 {k.cases} 件办件
+                    {k.figures.late > 0 && `，超期 ${k.figures.late} 次`}
                   </span>
                 </>
               }

@@ -74,6 +74,11 @@ func (c *counted) elected() (names []string) {
 	return names
 }
 
+// wholeList reports whether the following ballot has all candidates: it is the first, or too few took part before anybody had a seat.
+func (c *counted) wholeList() bool {
+	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
+}
+
 // next is what the following ballot asks, with the candidates of a list.
 func (c *counted) next(list rules.Election) []rules.Contest {
 	switch {

@@ -112,21 +112,24 @@ func listed(contests []rules.Contest) string {
 // nextBallot lists the seats and the candidates of the coming ballot.
 func (f Form) nextBallot(what string, before []procedure.Event) (string, error) {
 	last, err := lastCount(before)
-	if err != nil || what != PaperAgain && (last == nil || len(last.Result.Seated) == 0 && last.Result.State == rules.ElectionTooFew) {
+	if err != nil || what != PaperAgain && last.wholeList() {
 		return f.listed(), err
 	}
 	list, _ := f.Election(nil) // the rule plays no part
 	return listed(last.next(list)), nil
 }
 
-// withOpenSeats adds to the text of a notice what is still voted on, where some are elected already.
+// withOpenSeats adds to the text of a notice what is voted on, once there has been a ballot.
 func (f Form) withOpenSeats(text string, before []procedure.Event) (string, error) {
 	last, err := lastCount(before)
-	if err != nil || len(last.elected()) == 0 {
+	if err != nil || last == nil {
 		return text, err
 	}
-	list, err := f.nextBallot(PaperAgain, before)
-	return strings.TrimSpace(text + "\n已经当选的不受影响，这次只选缺额。\n" + list), err
+	if len(last.elected()) > 0 {
+		text += "\n已经当选的不受影响，这次只选缺额。"
+	}
+	list, err := f.nextBallot(PaperNewDay, before)
+	return strings.TrimSpace(text + "\n" + list), err
 }
 
 // newlyBarred are those whose election the latest ruling voids.

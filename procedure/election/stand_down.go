@@ -81,11 +81,19 @@ func (k *checker) successor(h history, p Person, free bool) {
 		k.Block("election.successor", "people", "%s已经退出，不能递补", p.Name)
 	case !free:
 		k.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
+	case !k.form.onNextBallot(h.last, p):
+		k.Block("election.successor", "people", "再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
 	default:
 		k.unchanged(p, h.vetted[at], "这里不能更改")
 		k.withoutDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
 		k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
 	}
+}
+
+// onNextBallot reports whether a person on the form's list stands in the ballot that follows a count.
+func (f Form) onNextBallot(last *counted, p Person) bool {
+	list, _ := f.Election(nil) // the rule plays no part
+	return last.wholeList() || slices.ContainsFunc(last.next(list), func(c rules.Contest) bool { return p.among(c.Candidates) })
 }
 
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).

@@ -190,6 +190,8 @@ func (a *electionAudit) posted(e procedure.Event) {
 		}
 	case "renominated":
 		names, a.listed = a.run.added, a.listed+text
+	case "new_day":
+		a.listed += text
 	case "barred":
 		names = a.form.Barred[len(a.form.Barred)-1:]
 	case "result":

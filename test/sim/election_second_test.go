@@ -70,3 +70,33 @@ func TestElection_WriteInOfSomebodyVoidedBlocksNoSeat(t *testing.T) {
 		require.Equal(t, "主乙", e.seated()[0])
 	})
 }
+
+func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		with := func(names ...string) []Object {
+			return scriptedPeople(slices.Concat(scriptedNames, []string{"委丁"}, names)...)
+		}
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		e.untilFinal(with("主丙", "委己", "委庚"))
+		e.submit("preselection", Object{"people": with()})
+		e.submit("final", Object{})
+		e.place("一站")
+		e.submit("candidates_meeting", nil)
+		e.to("2026-11-22")
+		e.sheet("一站", 850, 851, scriptedWinners)
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		e.submit("arrange", Object{"next": "2026-11-28"})
+
+		needless := Object{"withdrawn": []string{"委丁"}, "people": with("委己")}
+		e.refused(e.try(e.organiser, "stand_down", "submit", needless), "election.successor", "委己不会列入选票")
+		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}, "people": with("主丙")})
+		e.to("2026-11-28")
+		require.Equal(t, []string{"主甲", "主丙"}, e.board().Ballots[1].Contests[0].Candidates)
+
+		e.vote(400, map[string]int{"主甲": 300})
+		e.do(e.street, "new_day", "submit", Object{"day": "2026-12-13"})
+		require.Contains(t, e.lastNotice("选举日变更公告"), "主任（应选 1 人）：主甲、主丙")
+	})
+}

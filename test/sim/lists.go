@@ -92,7 +92,7 @@ func driveRevision(c *Case) Driver {
 	var before []procedure.ListItem
 	return Driver{
 		Judges: func(stage string) bool { return stage == "decision" },
-		Answer: func(*Turn) { before = c.W.listedItems() },
+		Step:   func() { before = c.W.listedItems() }, // any step may publish, an added signer's too
 		Check: func() {
 			published := len(EventsOf[procedure.Published](c, procedure.ListPublished)) > 0
 			last := lastStageAnswers(c)

@@ -141,7 +141,7 @@ func unitCommand(url string) *cobra.Command {
 			}
 			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) { return addUnit(ctx, s, in) })
 		}}))
-	unit.AddCommand(d.reorganiseCommand("move CODE PARENT", "把单位划到另一个上级", false), d.reorganiseCommand("merge CODE INTO", "把单位并入同级的另一个单位", true))
+	unit.AddCommand(d.reorganiseCommands()...)
 	return unit
 }
 

@@ -84,3 +84,32 @@ func TestFirstAccounts(t *testing.T) {
 	require.Equal(t, "张某", users[0].Name)
 	require.Equal(t, "XW-SJJ", users[0].Posts[0].Unit)
 }
+
+func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
+	t.Parallel()
+	url, run := installation(t)
+	must := func(args string) string {
+		said, err := run("", strings.Fields(args)...)
+		require.NoError(t, err, args)
+		return said
+	}
+	for _, args := range []string{"migrate", "unit add XW 星梧区 district", "unit add A 东关街道 street XW", "unit add B 西苑街道 street XW",
+		"unit add C 槐荫社区 community A", "unit add D 柳岸社区 community B"} {
+		must(args)
+	}
+	unit := func() record.Unit {
+		s, err := store.Open(t.Context(), store.Options{URL: url})
+		require.NoError(t, err)
+		defer func() { require.NoError(t, s.Close()) }()
+		u, err := s.Unit(t.Context(), "C")
+		require.NoError(t, err)
+		return u
+	}
+	require.Contains(t, must("unit move C B"), "还没有保存")
+	require.Equal(t, "A", unit().Parent)
+	require.Contains(t, must("unit move C B --yes"), "已保存")
+	require.Equal(t, "B", unit().Parent)
+	require.False(t, unit().Disabled)
+	must("unit merge C D --yes")
+	require.True(t, unit().Disabled)
+}

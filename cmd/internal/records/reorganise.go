@@ -10,19 +10,24 @@ import (
 	"gongzhi/store"
 )
 
-// reorganiseCommand returns the command that moves or merges a unit. It reaches across the areas of administrators.
-func (d *database) reorganiseCommand(use, short string, merge bool) *cobra.Command {
+// reorganiseCommands returns the commands that move and merge a unit. They reach across the areas of administrators.
+func (d *database) reorganiseCommands() []*cobra.Command {
+	move := &cobra.Command{Use: "move CODE PARENT", Short: "把单位划到另一个上级"}
+	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
 	var yes bool
-	c := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(2), RunE: func(c *cobra.Command, args []string) error {
+	run := func(c *cobra.Command, args []string) error {
 		return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
-			done, err := s.Reorganise(ctx, record.Reorganisation{Unit: args[0], To: args[1], Merge: merge, Preview: !yes})
+			done, err := s.Reorganise(ctx, record.Reorganisation{Unit: args[0], To: args[1], Merge: c == merge, Preview: !yes})
 			end := "还没有保存。确认无误，请加上 --yes 再运行一次。"
 			if yes {
 				end = "已保存。"
 			}
 			return done.Summary + "\n  " + strings.Join(done.Changes, "\n  ") + "\n" + end, err
 		})
-	}}
-	c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")
-	return d.flags(c)
+	}
+	for _, c := range []*cobra.Command{move, merge} {
+		c.Args, c.RunE = cobra.ExactArgs(2), run
+		c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")
+	}
+	return []*cobra.Command{d.flags(move), d.flags(merge)}
 }

@@ -71,6 +71,7 @@ func (a *agenda) play() error {
 	a.library()
 	a.contract()
 	a.newCommunity()
+	a.secondPost()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := homeCare(a.story()) // it has its own days
 	b.meanwhile = a.until

@@ -7,6 +7,12 @@ import (
 	"gongzhi/procedure/admission"
 )
 
+// secondPost gives one of the suggested accounts two posts: the director of 槐荫社区 also looks after a grid.
+func (a *agenda) secondPost() {
+	a.in(lastWeek, a.requests("admin.shui", http.MethodPost, "/posts",
+		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
+}
+
 // newCommunity adds what a real district has: a community named like one in another street, whose head is named like that one's, holds two
 // posts (一肩挑) and has a task in each. Its other posts are vacant.
 func (a *agenda) newCommunity() {

@@ -53,16 +53,20 @@ export const program = fileURLToPath(new URL("../../bin/gongzhi", import.meta.ur
 // The spec that is being played, for the names of what it leaves behind.
 let spec = basename(process.argv[1], ".spec.mjs");
 
-/** The address under test: BASE_URL, or a fresh demonstration of the built program, on a free port unless one is named. */
-export async function target({ flags = [], env = {}, port = 0 } = {}) {
-  if (process.env.BASE_URL) {
+/**
+ * The address under test: BASE_URL, or a fresh demonstration of the built program, on a free port unless one is named.
+ * With `install`, which prepares the empty data directory, the program always starts, and without the demonstration.
+ */
+export async function target({ flags = [], env = {}, port = 0, install } = {}) {
+  if (process.env.BASE_URL && !install) {
     return { url: process.env.BASE_URL.replace(/\/$/, ""), close: () => {} };
   }
   if (!existsSync(program)) {
     throw new Error(`${program} is missing: run «make build», or set BASE_URL to a running demonstration`);
   }
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
-  const child = spawn(program, ["up", "--demo", "--data", data, "--listen", `127.0.0.1:${port}`, ...flags], {
+  install?.(data);
+  const child = spawn(program, ["up", ...(install ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags], {
     env: { GOGC: "400", ...process.env, ...env },
     stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
   });
@@ -210,7 +214,8 @@ async function leave(page) {
   await page.evaluate(() => sessionStorage.clear());
   if (inConsole(page)) {
     await page.evaluate(() => {
-      history.pushState(null, "", "/login");
+      // Without `next` it would go to the user's first page, whose redirect overtakes the page that the next visit opens.
+      history.pushState(null, "", "/login?next=/desk");
       dispatchEvent(new PopStateEvent("popstate"));
     });
     await page.locator(".login").waitFor();

@@ -55,6 +55,8 @@ describe("a district at work", () => {
     assert.equal((await play.ask("sq0203.tao", "GET", "/session")).posts.length, 2);
     const suggested = accounts.filter((a) => a.try);
     assert.equal(suggested.length, 5);
+    assert.ok(suggested.some((a) => a.login === "sq0101.tao"));
+    assert.equal((await play.ask("sq0101.tao", "GET", "/session")).posts.length, 2);
     for (const { login } of suggested) {
       const { menu } = await play.ask(login, "GET", "/session");
       for (const page of ["cases", "polls", "elections", "contracts", "notices", "registers"].filter((p) => menu.includes(p))) {

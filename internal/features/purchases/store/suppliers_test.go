@@ -1,7 +1,6 @@
 package store_test
 
 import (
-	"gongzhi/store/storetest"
 	"testing"
 	"time"
 
@@ -9,6 +8,8 @@ import (
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
 )
 
 // testFormerOffers: of an offer that was replaced or taken back the record stays; its files are deleted when their time has come, and those of the
@@ -33,19 +34,21 @@ func testFormerOffers(t *testing.T, b bundle) {
 	require.NoError(t, safe.Drop(ctx, r, ASupplier(1).ID))
 	require.Len(t, blobs.all, 3)
 
+	keep, err := bidding.Keep(procedure.Filing{})
+	require.NoError(t, err)
 	former, err := safe.Formers(ctx, []bidding.Round{r}, ASupplier(0).ID)
 	require.NoError(t, err)
 	require.Len(t, former[0], 1)
 	require.Equal(t, first.Fingerprint, former[0][0].Fingerprint)
 	require.True(t, former[0][0].Replaced)
-	require.True(t, former[0][0].Clears.Equal(came.Add(safe.Keep)))
+	require.True(t, former[0][0].Clears.Equal(came.Add(keep)))
 	_, err = safe.Replaced(ctx, r)
 	storetest.Refused(t, err, bidding.CodeSealed)
 
 	n, err := safe.Clear(ctx)
 	require.NoError(t, err)
 	require.Zero(t, n, "it is too early")
-	safe.Clock = at(came.Add(safe.Keep))
+	safe.Clock = at(came.Add(keep))
 	for _, want := range []int{2, 0} {
 		n, err = safe.Clear(ctx)
 		require.NoError(t, err)

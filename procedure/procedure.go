@@ -233,6 +233,8 @@ type Stage struct {
 	Recall bool `json:"recall,omitempty"`
 	// Corrects: the applicant answers with the application itself, corrected (补正).
 	Corrects bool `json:"corrects,omitempty"`
+	// Irrevocable: no later answer can undo what its form has recorded, so nobody signs after its holder (后加签).
+	Irrevocable bool `json:"-"`
 	// Asks are fields of the application that are asked for here and not before: what the stage itself establishes. Such a stage Corrects.
 	Asks []string `json:"asks,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.

@@ -128,7 +128,7 @@ func (m Loaded) barred(c procedure.Command) *procedure.Error {
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
-	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && stage.Optional && stage.Corrects {
+	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && (stage.Irrevocable || stage.Optional && stage.Corrects) {
 		return procedure.NoSignerAfter(stage)
 	}
 	return m.recusedFrom(t)

@@ -144,7 +144,7 @@ var (
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		Excludes: candidatesRecuse,
-		Basis:    law(lawCommittee+"第二十二条", "T"), Seat: street, Corrects: true, Asks: []string{"barred"},
+		Basis:    law(lawCommittee+"第二十二条", "T"), Seat: street, Corrects: true, Irrevocable: true, Asks: []string{"barred"},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}},
 			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},

@@ -136,3 +136,17 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 		require.Len(t, e.seated(), 5)
 	})
 }
+
+func TestElection_VoidingTakesNoSignerAfterIt(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.do(e.street, "review", "object", nil)
+		add := func(action string) *Response {
+			return e.street.Post("/tasks/"+e.open("bar").ID+"/actions",
+				Object{"action": action, "target": Object{"unit": scriptedCommunity, "user": e.witness.User}})
+		}
+		e.refused(add("add_after"), "amend.add_after", "前加签")
+		add("add_before").Must()
+	})
+}

@@ -105,3 +105,15 @@ func TargetRecused(h Holder, why, stage string) *Error {
 	return Errorf(Invalid, "target.recused", "%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
 		h.Post(), why, stage)
 }
+
+// Electing is the kind of party of everybody with a post in a community whose election the street has opened. They are recused from the
+// stages that judge the election, as they would be if the community had filed it.
+const Electing PartyKind = "electing"
+
+// ElectingIn returns that party; none if the form names no community, which then is the applicant.
+func ElectingIn(community string) []Party {
+	if community == "" {
+		return nil
+	}
+	return []Party{{Kind: Electing, Unit: community, Why: "在本次选举的社区任职"}}
+}

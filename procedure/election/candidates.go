@@ -25,7 +25,7 @@ var (
 		Seat:  organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
 	Revetting = procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: candidatesRecuse, Options: []procedure.Option{
+		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: communityRecuses, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "都符合条件，公布名单", Effect: procedure.Forward},
 			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"renomination"}},
 		}}

@@ -62,7 +62,7 @@ var (
 	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: planned,
 		Basis: law(lawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street, Options: publish("公布会议通知")}
 	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: planned,
-		Basis: law(lawCommittee+"第三十八条", "T"), Seat: street,
+		Basis: law(lawCommittee+"第三十八条", "T"), Seat: street, Excludes: communityRecuses,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
 	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: planned,
 		Basis: law(lawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"organisers", "reserves", "meetings"},
@@ -88,7 +88,7 @@ var (
 		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
 		Options: submit("提交资格审查")}
 	Vetting = procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
-		Excludes: candidatesRecuse,
+		Excludes: communityRecuses,
 		Basis:    law(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "都符合条件", Effect: procedure.Forward, Then: []string{"nominees"}},
 			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"nomination"}},
@@ -137,13 +137,13 @@ var (
 		Basis: law(lawCommittee+"第十九条", "T"), Seat: street, Corrects: true, Options: submit("公布新的选举日")}
 
 	Review = procedure.Stage{Name: "review", Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
-		Excludes: candidatesRecuse,
+		Excludes: communityRecuses,
 		Basis:    procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
-		Excludes: candidatesRecuse,
+		Excludes: communityRecuses,
 		Basis:    law(lawCommittee+"第二十二条", "T"), Seat: street, Corrects: true, Irrevocable: true, Asks: []string{"barred"},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "公布当选无效，重新确定结果", Effect: procedure.Forward, Then: []string{"review"}},

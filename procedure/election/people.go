@@ -14,19 +14,22 @@ const Candidate procedure.PartyKind = "candidate"
 // candidatesRecuse marks the stages in which a candidate has no part (art. 15, 四川 art. 26).
 var candidatesRecuse = []procedure.PartyKind{Candidate}
 
+// communityRecuses marks the stages in which the street judges the election, or the outgoing committee.
+var communityRecuses = []procedure.PartyKind{Candidate, procedure.Electing}
+
 // Parties implements procedure.PartyNamer.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	return f.Parties(), err
 }
 
-// Parties returns the nominees.
+// Parties returns the nominees, and the community that elects.
 func (f Form) Parties() []procedure.Party {
 	parties := make([]procedure.Party, len(f.People))
 	for i, p := range f.People {
 		parties[i] = procedure.Party{Kind: Candidate, Name: p.written(), Unit: f.Community, Why: "是本次选举的候选人（" + lawCommittee + "第十五条）"}
 	}
-	return parties
+	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
 // Drop normalises a decoded form: namesakes get their roll number added to their name, and those who have withdrawn are removed.

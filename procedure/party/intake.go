@@ -74,7 +74,7 @@ func blankVotes(names []string) (votes []Vote) {
 	return votes
 }
 
-// Parties implements procedure.PartyNamer: whoever stands, or was named on a ballot.
+// Parties implements procedure.PartyNamer: whoever stands or was named on a ballot, and the community that elects.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	names := slices.Clone(f.People)
@@ -87,7 +87,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	for _, name := range names {
 		parties = append(parties, procedure.Party{Kind: Candidate, Name: name, Unit: f.Community, Why: "是本次选举的候选人"})
 	}
-	return parties, err
+	return append(parties, procedure.ElectingIn(f.Community)...), err
 }
 
 // home is the community whose organisation elects.

@@ -43,7 +43,8 @@ var (
 // or approves.
 const Candidate procedure.PartyKind = "candidate"
 
-var candidates = []procedure.PartyKind{Candidate}
+// interested are recused from the stages that judge the election.
+var interested = []procedure.PartyKind{Candidate, procedure.Electing}
 
 func basis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
@@ -64,7 +65,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward, Then: []string{"reply"}}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门", Seat: street, EscalateTo: district,
 		Basis: basis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: within("reply", calendar.Workday), RemindDays: 3,
-		Corrects: true, Asks: []string{"departments"},
+		Corrects: true, Asks: []string{"departments"}, Excludes: interested, Confirms: []string{Request.Name},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward, Then: []string{"recommend"}},
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -72,13 +73,13 @@ var (
 	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
 		Basis: basis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: within("recommend", calendar.Day), RemindDays: 3,
 		Corrects: true, Asks: []string{"people"}, Options: submit("提交联审")}
-	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, Excludes: candidates,
+	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, Excludes: interested,
 		Basis: basis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: within("vetting", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
 		}}
-	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选", Seat: street, EscalateTo: district, Excludes: candidates,
+	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选", Seat: street, EscalateTo: district, Excludes: interested,
 		Basis: basis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: within("approve", calendar.Workday), RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward, Then: []string{"meeting"}},
@@ -88,7 +89,7 @@ var (
 		Basis: basis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定", Corrects: true, Anew: true,
 		Asks:    []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
-	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选", Seat: street, EscalateTo: district, Excludes: candidates,
+	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选", Seat: street, EscalateTo: district, Excludes: interested,
 		Basis: basis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "以实到会计算，当选", Said: "当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
@@ -103,7 +104,7 @@ var (
 		EscalateTo: street, Basis: basis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: within("report", calendar.Workday), RemindDays: 1,
 		Corrects: true, Asks: []string{"secretary", "deputies"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true, Then: []string{"approval"}}}}
-	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记", Seat: street, EscalateTo: district, Excludes: candidates,
+	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记", Seat: street, EscalateTo: district, Excludes: interested,
 		Basis: basis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: within("approval", calendar.Workday), RemindDays: 3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Then: []string{"handover"}},

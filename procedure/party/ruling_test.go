@@ -182,9 +182,25 @@ func TestCandidatesAreParties(t *testing.T) {
 	require.NoError(t, err)
 	var names []string
 	for _, p := range parties {
-		names = append(names, p.Name)
+		if p.Kind == Candidate {
+			names = append(names, p.Name)
+		}
 	}
 	require.Equal(t, slices.Concat(six, []string{"庚"}), names)
+}
+
+func TestNobodyOfTheCommunityRulesOnItsRequest(t *testing.T) {
+	t.Parallel()
+	parties, err := intake{}.Parties(t.Context(), encoded(t, Form{Community: "0101"}))
+	require.NoError(t, err)
+	recused := func(s procedure.Stage, units ...string) bool {
+		return procedure.NewRecusal(procedure.Actor{Unit: "01"}, false, s.Excludes, parties).Reason(procedure.Person{User: "wu", Units: units}, "01") != ""
+	}
+	for _, s := range []procedure.Stage{Reply, Vetting, Approve, Base, Approval} {
+		require.True(t, recused(s, "01", "0101"), s.Name)
+		require.False(t, recused(s, "01", "0102"), s.Name)
+	}
+	require.False(t, recused(Request, "01", "0101"))
 }
 
 func TestRulingSaysWhomItConcernsAndWhatFollows(t *testing.T) {

@@ -23,6 +23,14 @@ type wordsRow struct {
 
 func (wordsRow) TableName() string { return wordsTable }
 
+// formUnitRow says that a case's current form names a unit.
+type formUnitRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Unit       string `gorm:"primaryKey"`
+}
+
+func (formUnitRow) TableName() string { return formUnitsTable }
+
 // searchWords splits what was typed into a search box at spaces and list punctuation. Punctuation alone is searched as it is.
 func searchWords(text string) []string {
 	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",，、;；", r) })
@@ -33,11 +41,12 @@ func searchWords(text string) []string {
 	return slices.Compact(words)
 }
 
-// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant, unit or form.
+// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant, unit, procedure or form.
 func searchCases(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range searchWords(text) {
 		inForm := containing(fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"), "words", word)
-		q = q.Where(containing(fresh(q), "search", word).Or("unit IN (?)", unitsNamed(q, word)).Or("EXISTS (?)", inForm))
+		naming := fresh(q).Table(formUnitsTable).Select("1").Where("case_number = cases.number AND case_form_units.unit IN (?)", unitsNamed(q, word))
+		q = q.Where(containing(fresh(q), "search", word).Or("unit IN (?)", unitsNamed(q, word)).Or("EXISTS (?)", inForm).Or("EXISTS (?)", naming))
 	}
 	return q
 }
@@ -130,7 +139,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	return r.index(tx, forms)
 }
 
-// index writes the rows of case_words. A case of an unknown procedure gets none, because its private fields are unknown too.
+// index writes the rows of case_words and case_form_units. A case of an unknown procedure gets none, because its private fields are unknown too.
 func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil
@@ -144,6 +153,7 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 		return fmt.Errorf("read the forms to index: %w", err)
 	}
 	var rows []wordsRow
+	var named []formUnitRow
 	for _, f := range forms {
 		p, err := r.procedureOf(tx, f.of)
 		if err != nil {
@@ -156,11 +166,24 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 		if i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.of.Number }); i >= 0 && len(form) == 0 {
 			form = json.RawMessage(filings[i].Form)
 		}
+		found := searchTerms(*p, form)
+		for _, code := range found.units {
+			named = append(named, formUnitRow{f.of.Number, strings.ReplaceAll(code, "\x00", "")})
+		}
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
-		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(folded(searchTexts(*p, form)...), "\x00", "")})
+		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(folded(append(found.texts, p.Name)...), "\x00", "")})
 	}
 	if err := upsert(tx, rows, "case_number"); err != nil {
 		return fmt.Errorf("index the forms: %w", err)
+	}
+	if err := tx.Where("case_number IN ?", numbers).Delete(&formUnitRow{}).Error; err != nil {
+		return fmt.Errorf("clear the units of the forms: %w", err)
+	}
+	if len(named) == 0 {
+		return nil
+	}
+	if err := db.Once(tx, "case_number", "unit").CreateInBatches(named, 500).Error; err != nil {
+		return fmt.Errorf("index the units of the forms: %w", err)
 	}
 	return nil
 }

@@ -1,29 +1,45 @@
 package store
 
 import (
+	"bytes"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"gongzhi/procedure"
 )
 
-// searchTexts returns the texts of a form that everybody who sees the case may read, with each choice as its title. Private fields are
-// left out for all readers, because a search hit would reveal them. A form, schema or layout that cannot be read has no such texts.
-func searchTexts(p procedure.Procedure, form json.RawMessage) []string {
+// formTerms is what a form can be found by.
+type formTerms struct {
+	widgets map[string]string // by dotted path
+	texts   []string
+	units   []string // codes
+}
+
+// searchTerms returns the values of a form that everybody who sees the case may read, as the screen shows them. Private fields are
+// left out for all readers, because a search hit would reveal them. A form, schema or layout that cannot be read has no terms.
+func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	private, err := p.Private()
 	var schema searchField
+	var ui struct{ Widgets map[string]string }
 	var filled map[string]any
-	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || json.Unmarshal(form, &filled) != nil {
-		return nil
+	decoder := json.NewDecoder(bytes.NewReader(form))
+	decoder.UseNumber()
+	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || decoder.Decode(&filled) != nil || len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil {
+		return formTerms{}
 	}
 	for field := range private {
 		delete(filled, field)
 	}
-	return schema.texts(nil, filled)
+	terms := formTerms{widgets: ui.Widgets}
+	terms.add(schema, "", filled)
+	return terms
 }
 
-// searchField is what searchTexts reads of a JSON Schema.
+// searchField is what searchTerms reads of a JSON Schema.
 type searchField struct {
 	Properties map[string]searchField
 	Items      *searchField
@@ -33,24 +49,41 @@ type searchField struct {
 	}
 }
 
-// texts appends the strings of a value. Members that the schema does not name are skipped.
-func (f searchField) texts(all []string, value any) []string {
+// add collects the terms of a value. Members that the schema does not name are skipped.
+func (t *formTerms) add(f searchField, path string, value any) {
 	switch v := value.(type) {
 	case string:
-		for _, choice := range f.OneOf {
-			if choice.Const == value {
-				return append(all, choice.Title)
-			}
+		if strings.HasPrefix(t.widgets[path], "unit") {
+			t.units = append(t.units, v)
+		} else {
+			t.texts = append(t.texts, f.shown(v))
 		}
-		return append(all, v)
+	case json.Number:
+		if fen, err := v.Int64(); err == nil && t.widgets[path] == "money" {
+			t.texts = append(t.texts, fmt.Sprintf("%d.%02d元 %[1]d元", fen/100, fen%100))
+		} else {
+			t.texts = append(t.texts, v.String())
+		}
 	case []any:
 		for i := 0; f.Items != nil && i < len(v); i++ {
-			all = f.Items.texts(all, v[i])
+			t.add(*f.Items, path, v[i])
 		}
 	case map[string]any:
 		for _, name := range slices.Sorted(maps.Keys(f.Properties)) {
-			all = f.Properties[name].texts(all, v[name])
+			t.add(f.Properties[name], strings.TrimPrefix(path+"."+name, "."), v[name])
 		}
 	}
-	return all
+}
+
+// shown returns a choice as its title, and a date in both notations.
+func (f searchField) shown(value string) string {
+	for _, choice := range f.OneOf {
+		if choice.Const == any(value) {
+			return choice.Title
+		}
+	}
+	if day, err := time.Parse(time.DateOnly, value); err == nil {
+		return value + " " + day.Format("2006年1月2日")
+	}
+	return value
 }

@@ -159,6 +159,7 @@ const (
 	listsTable     = "list_versions"
 	entriesTable   = "register_entries"
 	wordsTable     = "case_words"
+	formUnitsTable = "case_form_units"
 )
 
 // folded lets a search ignore case and width.

@@ -63,7 +63,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if _, err := s.lockChains(c.TX, []*addition{{number: number}}); err != nil {
 			return err
 		}
-		for _, row := range []any{&holderRow{}, &taskRow{}, &copyRow{}, &waitRow{}, &noticeRow{}, &listRow{}, &registerEntryRow{}} {
+		for _, row := range []any{&holderRow{}, &taskRow{}, &copyRow{}, &waitRow{}, &noticeRow{}, &listRow{}, &registerEntryRow{}, &formUnitRow{}} {
 			if err := c.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
@@ -105,7 +105,7 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 func dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
 		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable, entriesTable,
-		wordsTable,
+		wordsTable, formUnitsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)

@@ -45,16 +45,20 @@ func testSearchWords(t *testing.T, b Bundle) {
 	ctx, unaware := t.Context(), b
 	b = withCatalog(t, b)
 	s := File(t, b.Store, purchase.Kind, "XW", "0101", Now, `{"need":"人口变动抽样住址核对，ＡＰＰ 100%","channel":"talks",
-		"asked":["明德社工"],"judges":[{"name":"评委甲"}],"bidders":[{"name":"密封公司"}],"unknown":"表外文字"}`)
+		"budget":960000,"communities":["0201"],"asked":["明德社工"],"judges":[{"name":"评委甲"}],"bidders":[{"name":"密封公司"}],"unknown":"表外文字"}`)
 	AppendAll(t, b, s)
 	finds := func(text string) bool { return len(listed(t, b, Everything, record.CaseFilter{Text: text})) == 1 }
 	for text, want := range map[string]bool{
 		"住址 核对": true, "核对　住址": true, "核对，抽样、人口": true, "结对 桂花 住址 " + s.Number: true, "app 100%": true, "竞争性磋商": true, "明德": true,
 		"住址 没有": false, "1%0": false, "talks": false, "need": false, "，，": false, "评委甲": false, "密封公司": false, "住址 密封": false, "表外文字": false,
+		"政府购买服务 住址": true, "9600": true, "9,600.00": true, "960000": false, unitOf(t, b, "0201").Name: true, unitOf(t, b, "0102").Name: false,
 	} {
 		require.Equal(t, want, finds(text), text)
 	}
 	require.Empty(t, listed(t, b, record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.CaseFilter{Text: "住址"}), "another street")
+
+	require.NoError(t, b.ChangeUnit(ctx, "0201", record.UnitChange{Name: new("改名社区")}))
+	require.True(t, finds("改名社区"))
 
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"need":"独居老人探访","judges":[{"name":"评委乙"}]}`)}
 	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, Initiator
@@ -65,7 +69,7 @@ func testSearchWords(t *testing.T, b Bundle) {
 	more(t, b, s.Add(procedure.TaskAnswered, Initiator, "again", corrected))
 	s.Task(Office, 3)
 	more(t, b, s)
-	require.Equal(t, []bool{true, false, false}, []bool{finds("探访 独居"), finds("住址"), finds("评委乙")})
+	require.Equal(t, []bool{true, false, false, false}, []bool{finds("探访 独居"), finds("改名社区"), finds("住址"), finds("评委乙")})
 
 	// A store that does not know the procedure indexes nothing, like an earlier release.
 	AppendAll(t, unaware, File(t, b.Store, purchase.Kind, "XW", "0102", Now, `{"need":"楼道堆物清理","judges":[{"name":"评委丙"}]}`))

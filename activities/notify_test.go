@@ -133,7 +133,7 @@ func TestDigest(t *testing.T) {
 	require.Equal(t, "li0", mail.sent[0].ID)
 	require.Equal(t, "今日汇总：3 件即将到期", mail.sent[0].Subject)
 	for i := range 3 {
-		require.Contains(t, mail.sent[0].Text, fmt.Sprintf("XW-ZR-2026-li%d「统计表」的会审，2026年9月9日（周三）到期", i))
+		require.Contains(t, mail.sent[0].Text, fmt.Sprintf("XW-ZR-2026-li%d「统计表」的「会审」，2026年9月9日（周三）到期", i))
 	}
 	require.NotContains(t, mail.sent[0].Text, "wang")
 	require.Equal(t, "https://gongzhi.example/desk", mail.sent[0].Link)

@@ -3,6 +3,7 @@ package procedure
 import (
 	"encoding/json"
 	"math"
+	"strings"
 	"time"
 
 	"gongzhi/rules"
@@ -134,15 +135,25 @@ func (a Actor) Title() string {
 	if a.For != "" {
 		name += " 代 " + a.ForName
 	}
-	switch {
-	case a.Post != "" && a.Preparer != "":
-		return name + "（" + a.Post + "，" + a.PreparerName + " 代拟）"
-	case a.Post != "":
-		return name + "（" + a.Post + "）"
-	case a.Preparer != "":
-		return name + "（" + a.PreparerName + " 代拟）"
+	if a.Post != "" {
+		name = withRemark(name, a.Post)
+	}
+	if a.Preparer != "" {
+		name = withRemark(name, a.PreparerName+" 代拟")
 	}
 	return name
+}
+
+// withRemark adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless they have it already.
+func withRemark(name, remark string) string {
+	open, bracketed := strings.CutSuffix(name, "）")
+	switch {
+	case !bracketed:
+		return name + "（" + remark + "）"
+	case strings.HasSuffix(open, "（"+remark) || strings.Contains(open, "（"+remark+"，"):
+		return name
+	}
+	return open + "，" + remark + "）"
 }
 
 // Holder is a task's assignee: a post in a unit, or one named person.
@@ -158,7 +169,7 @@ type Holder struct {
 // Title returns the holder's display name: «梧桐里街道办事处» or «示例-李四（区财政局）».
 func (h Holder) Title() string {
 	if h.User != "" {
-		return h.UserName + "（" + h.UnitName + "）"
+		return withRemark(h.UserName, h.UnitName)
 	}
 	return h.UnitName
 }

@@ -181,7 +181,7 @@ var tellings = map[EventType]telling{
 		}
 		return text + p.Overdue.text() + "。" + remark
 	}),
-	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return orElse(p.Text, "无人可办：岗位空缺。") }),
+	TaskUnmanned: told("alert", func(_ Event, p Tasked) string { return FullStop(orElse(p.Text, "无人可办：岗位空缺")) }),
 	TaskRead:     told("read", func(e Event, _ Tasked) string { return by(e) + "已阅。" }),
 	TaskReminded: told("remind", func(e Event, p Reminded) string {
 		text := orElse(rungTexts[p.Rung], string(p.Rung))
@@ -207,8 +207,7 @@ var tellings = map[EventType]telling{
 		return "办理期限改为 " + dayOf(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.text() + "。"
 	}),
 	TaskAnswered: told("answer", func(e Event, p Answered) string {
-		unit := "（" + p.Holder.UnitName + "）"
-		text := strings.TrimSuffix(strings.TrimSpace(by(e)), unit) + unit + "办理「" + p.Title + "」：" + p.Words()
+		text := withRemark(strings.TrimSpace(by(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" + p.Words()
 		switch p.Mode {
 		case Rerun:
 			text += "（重走）"

@@ -181,10 +181,10 @@ func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, strin
 		return record.User{}, "", fmt.Errorf("read the user: %w", err)
 	}
 	u := row.user()
-	if u.Qualifier, err = r.qualifier(ctx, row); err != nil {
+	if u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id)); err != nil {
 		return u, "", err
 	}
-	u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id))
+	err = r.qualify(ctx, &u, row.Home)
 	return u, row.PasswordHash, err
 }
 

@@ -1,26 +1,44 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
+
+	"gongzhi/internal/record"
 )
 
-// qualifier returns what tells a user from namesakes in the same district: the unit, or the login if they share it.
-// It is empty without a namesake.
-func (r *Reader) qualifier(ctx context.Context, user userRow) (string, error) {
-	var rows []struct{ Home, UnitName string }
-	err := r.db.Read(ctx).Raw(`SELECT users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
+// qualify sets what tells a user from namesakes in the same district: the unit; if they share it, a post; failing that, the login.
+func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error {
+	var rows []struct{ ID, Home, UnitName string }
+	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
 		JOIN units AS own ON own.code = ? AND own.district = units.district WHERE users.name = ? AND users.id <> ?`,
-		user.Home, user.Name, user.ID).Scan(&rows).Error
+		home, u.Name, u.ID).Scan(&rows).Error
 	if err != nil {
-		return "", fmt.Errorf("look for namesakes: %w", err)
+		return fmt.Errorf("look for namesakes: %w", err)
 	}
-	qualifier := ""
+	var namesakes []string
 	for _, namesake := range rows {
-		if namesake.Home == user.Home {
-			return user.ID, nil
-		}
-		qualifier = namesake.UnitName
+		namesakes = append(namesakes, namesake.ID)
+		u.Qualifier, u.SharesUnit = namesake.UnitName, u.SharesUnit || namesake.Home == home
 	}
-	return qualifier, nil
+	if !u.SharesUnit {
+		return nil
+	}
+	theirs, err := r.posts(r.postQuery(ctx).Where("posts.user_id IN ?", namesakes))
+	u.Qualifier = cmp.Or(distinctPost(u.Posts, theirs), u.ID)
+	return err
+}
+
+// distinctPost returns the title of the post that ends last, among those whose title does not occur in others. It is empty if there is none.
+func distinctPost(own, others []record.Post) string {
+	var title, last string
+	for _, p := range own {
+		shared := slices.ContainsFunc(others, func(o record.Post) bool { return o.Title() == p.Title() })
+		if end := cmp.Or(p.To, "9999-12-31"); !shared && end > last {
+			title, last = p.Title(), end
+		}
+	}
+	return title
 }

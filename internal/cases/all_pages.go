@@ -2,6 +2,7 @@ package cases
 
 import (
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -30,4 +31,16 @@ func AllPages[T any](read func(after string, limit int) (record.Page[T], error),
 			return all, nil
 		}
 	}
+}
+
+// StreetOf returns the name of the street to which a unit belongs, for exports. A street belongs to itself, and a department to none.
+func StreetOf(units map[string]record.Unit, code string) string {
+	u := units[code]
+	if u.Level == procedure.Community {
+		u = units[u.Parent]
+	}
+	if u.Level != procedure.Street {
+		return ""
+	}
+	return u.Name
 }

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -141,6 +142,10 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	children, err := s.childTitles(ctx, m, events)
+	if err != nil {
+		return nil, err
+	}
 	lines := []EventView{}
 	for _, e := range events {
 		if e, err = eventWithout(e, hidden); err != nil {
@@ -148,7 +153,10 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		}
 		line := EventView{Event: e}
 		line.Text, line.Icon = e.Text()
-		line.About = m.about(e)
+		line.About = cmp.Or(m.about(e), children[childOf(e)])
+		if e.Actor.User != "" && e.Actor.Role != "" {
+			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
+		}
 		for _, f := range files {
 			if slices.Contains(e.Files, f.ID) {
 				line.Attachments = append(line.Attachments, f)

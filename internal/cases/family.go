@@ -133,17 +133,62 @@ func (s *Service) countChildren(ctx context.Context, waits []record.Wait) error 
 		if family == nil {
 			continue
 		}
-		running := 0
-		for _, c := range family.Children {
-			if c.State.Open() {
-				running++
-			}
-		}
-		if all := len(family.Children); running > 1 {
-			waits[i].For = fmt.Sprintf("%d 件子办件办结（共 %d 件，已结束 %d 件）", running, all, all-running)
+		if text := childCounts(family.Children); text != "" {
+			waits[i].For = text
 		}
 	}
 	return nil
+}
+
+// childCounts says how many children are still running and how many of them need attention. It is empty unless several are running.
+func childCounts(children []record.Case) string {
+	var running, unmanned, late int
+	for _, c := range children {
+		if !c.State.Open() {
+			continue
+		}
+		if running++; c.Unmanned {
+			unmanned++
+		} else if c.Card == procedure.CardRed {
+			late++
+		}
+	}
+	if running < 2 {
+		return ""
+	}
+	text := fmt.Sprintf("子办件办完（共 %d 件，还差 %d 件", len(children), running)
+	if unmanned > 0 {
+		text += fmt.Sprintf("，%d 件无人可办", unmanned)
+	}
+	if late > 0 {
+		text += fmt.Sprintf("，%d 件超期", late)
+	}
+	return text + "）"
+}
+
+// childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event concerns a child.
+func (s *Service) childTitles(ctx context.Context, m Loaded, events []procedure.Event) (map[string]string, error) {
+	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childOf(e) != "" }) {
+		return nil, nil
+	}
+	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	if family == nil {
+		return nil, err
+	}
+	titles := map[string]string{}
+	for _, c := range family.Children {
+		titles[c.Number] = c.Title
+	}
+	return titles, err
+}
+
+// childOf returns the number of the child that an event opens or ends; empty for other events.
+func childOf(e procedure.Event) string {
+	var child procedure.Child
+	if e.Type != procedure.ChildOpened && e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil {
+		return ""
+	}
+	return child.Case
 }
 
 // refusalText returns the full message of a refusal, including every error of a form.

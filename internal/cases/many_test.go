@@ -86,5 +86,7 @@ func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
 	v.Happens(procedure.WaitOpened, procedure.Waiting{Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time})
 	require.Equal(t, "现在等 XW-DZ-2026-001办结。", says())
 	open(2)
-	require.Equal(t, "现在等 2 件子办件办结（共 2 件，已结束 0 件）。", says())
+	require.Equal(t, "现在等 子办件办完（共 2 件，还差 2 件）。", says())
+	events := servertest.Read[[]cases.EventView](t, v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
+	require.Equal(t, "换届", events[len(events)-1].About)
 }

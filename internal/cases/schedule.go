@@ -99,7 +99,9 @@ func marks(plan procedure.DayPlan, done map[string]calendar.Date, today calendar
 	line := make([]DayMark, 0, len(steps))
 	for i, s := range steps {
 		_, finished := done[s.Stage]
-		finished = finished && s.Stage != ""
+		if s.Stage == "" { // a first step on the day of filing is the filing itself
+			finished = i == 0 && s.Day == done[""]
+		}
 		if s.Done != nil {
 			finished = *s.Done
 		}

@@ -164,7 +164,8 @@ type TaskDetail struct {
 type EventView struct {
 	procedure.Event
 	Text        string              `json:"text"`
-	About       string              `json:"about,omitempty"` // whose task it concerns, where the sentence does not say so
+	About       string              `json:"about,omitempty"` // whose task or which child it concerns, where the sentence does not say so
+	Post        string              `json:"post,omitempty"`  // the title of the post in which the actor acted
 	Icon        string              `json:"icon"`
 	Attachments []record.Attachment `json:"attachments"`
 }

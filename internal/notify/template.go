@@ -64,7 +64,7 @@ type FieldName struct {
 
 // The parts that the default templates share. Subject and For are sentences of their own, so that brackets never nest.
 const (
-	ofTask    = "{{.Case}}「{{.Title}}」的{{.Task}}"
+	ofTask    = "{{.Case}}「{{.Title}}」的「{{.Task}}」"
 	dueDay    = "{{with .Day}}，{{.}}到期{{end}}。"
 	aboutWhat = "{{with .Subject}}{{.}}。{{end}}"
 	onBehalf  = "{{with .For}}您是{{.}}的代理人。{{end}}"
@@ -80,7 +80,7 @@ var defaults = map[Kind][2]string{
 	Red:       {"红牌：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf},
 	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，{{.Who}}没有按期办理，现向您上报。" + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
-	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，仅供知悉。" + onBehalf},
+	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。" + onBehalf},
 	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},

@@ -51,7 +51,7 @@ var remedies = map[Remedy]remedy{
 	Escalate:  {"上报上级", "上级收到报告，能看到办件。", procedure.ActEscalate, false, "上报只是告知上级，办理以后原因才会消除。"},
 	Extend:    {"延期", "按延长后的期限重新提醒，只能延长一次。", procedure.ActExtend, false, ""},
 	SendBack:  {"退回到环节", "从选定的环节重新办理。", procedure.ActSendBack, true, ""},
-	Resume:    {"登记回复，恢复计时", "暂停的时钟从今天起接着计算。", procedure.ActResume, false, ""},
+	Resume:    {"登记回复，恢复计时", "从今天起接着计时。", procedure.ActResume, false, ""},
 	Copy:      {"召集协调", "选定的岗位收到抄送和说明。", procedure.ActCopy, false, "抄送只是请人协调，协调有了结果原因才会消除。"},
 	Terminate: {"终止办件", "办件立即结束，不能恢复。", procedure.ActTerminate, true, ""},
 	Suspend:   {"挂起", "解除前谁也不能办理，也不再提醒；法定期限照常计算。", procedure.ActSuspend, false, "挂起不消除原因，查清以后请解除挂起。"},

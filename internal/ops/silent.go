@@ -90,11 +90,11 @@ func standing(c CaseClock, from time.Time, n int) Finding {
 	what := procedure.GroundTitle(c.Ground)
 	if c.WaitFor == procedure.Applicant {
 		f.Court = c.UnitName
-		f.Sentence = say(procedure.ToneYellow, "等 ", c.UnitName, fmt.Sprintf(" %s已 %d 个工作日，「%s」的时钟一直停着。", what, n, c.Deadline.Title))
+		f.Sentence = say(procedure.ToneYellow, "等 ", c.UnitName, fmt.Sprintf(" %s已 %d 个工作日，「%s」一直暂停计时。", what, n, c.Deadline.Title))
 		return f
 	}
 	f.Court = what
-	f.Sentence = say(procedure.ToneYellow, "等 ", what, fmt.Sprintf(" 的结果已 %d 个工作日，「%s」的时钟一直停着（由 %s 暂停）。", n, c.Deadline.Title, c.WaitFor))
+	f.Sentence = say(procedure.ToneYellow, "等 ", what, fmt.Sprintf(" 的结果已 %d 个工作日，「%s」一直暂停计时（由 %s 暂停）。", n, c.Deadline.Title, c.WaitFor))
 	return f
 }
 

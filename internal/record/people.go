@@ -47,7 +47,8 @@ type User struct {
 
 	PasswordSince time.Time `json:"-"` // zero: longer than it is noted
 	PasswordGiven bool      `json:"-"` // somebody else has set the password
-	Qualifier     string    `json:"-"` // the unit or the login, if the district has a namesake; read with a single account only
+	Qualifier     string    `json:"-"` // the unit, a post or the login, if the district has a namesake; read with a single account only
+	SharesUnit    bool      `json:"-"` // with a namesake
 }
 
 // Title returns the name under which the user's actions are recorded: «张伟（区财政局）» if there is a namesake.
@@ -60,7 +61,7 @@ func (u User) Title() string {
 
 // TitleInUnit is Title for places that name the user's unit anyway.
 func (u User) TitleInUnit() string {
-	if u.Qualifier == u.ID {
+	if u.SharesUnit {
 		return u.Title()
 	}
 	return u.Name

@@ -170,7 +170,7 @@ func days(figure string) *procedure.Span { return &procedure.Span{Figure: figure
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "改造事项表决",
-		Summary:  "业主、居民（户）对改造事项的表决：清册、公告、三种渠道投票、计票、询异、公布，通过后才能启动；居民表决先协商，实施后评议。",
+		Summary:  "业主、居民（户）对加装电梯、充电桩、老旧小区改造等事项的表决：清册、公告、三种渠道投票、计票、询异、公布，通过后才能启动；居民表决先协商，实施后评议。",
 		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
 		Prepare:  []string{"业主或居民（户）清册（可下载模板）", "改造方案、预算和费用分摊", "提议书（业主联名的，附签名并备齐联名和全体的人数、面积）", "协商记录（居民表决）"},
 		Decides:  []string{"社区党组织、居委会提出意见", "业主或居民表决", "居务监督委员会监票", "居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）"},

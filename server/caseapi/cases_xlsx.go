@@ -25,6 +25,10 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	if err != nil {
 		return nil, err
 	}
+	rows, err := s.Cases.Rows(ctx, list)
+	if err != nil {
+		return nil, err
+	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -35,16 +39,14 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	}
 	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 28, 12, 16, 22, 18, 12, 17, 17, 40},
 		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果"}}
-	for _, c := range list {
-		street, segment, ended := "", c.Segment, ""
-		if u := units[c.Unit]; u.Level == procedure.Community {
-			street = units[u.Parent].Name
-		}
+	for _, row := range rows {
+		c := row.Case
+		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
 			segment, ended = "", minute(*c.ClosedAt)
 		}
-		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, kinds[c.Kind].StateName(c.State), segment, waitsFor(c), c.NextDay,
-			warning(c, f.Now), c.UnitName, street, c.InitiatorName, minute(c.StartedAt), ended, c.Result})
+		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, waitsFor(c), c.NextDay,
+			warning(c, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, minute(c.StartedAt), ended, c.Result})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
 		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", minute(f.Now), len(list), cases.MaxExported)}}}
@@ -65,7 +67,7 @@ func minute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 
 
 func waitsFor(c record.Case) string {
 	if c.OpenTasks > 1 {
-		return fmt.Sprintf("%s等 %d 项待办", c.NextWho, c.OpenTasks)
+		return fmt.Sprintf("%s（另有 %d 项待办）", c.NextWho, c.OpenTasks-1)
 	}
 	return c.NextWho
 }

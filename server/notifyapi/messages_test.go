@@ -29,7 +29,7 @@ func TestMessages(t *testing.T) {
 	require.True(t, w.Now.Equal(at))
 	require.Equal(t, notifyapi.MessageView{
 		ID: servertest.InPlatform, Kind: notify.Urged, KindTitle: "催办", Case: "XW-ZR-2026-014", Task: "XW-ZR-2026-014.7", Subject: "催办：摸底登记",
-		Text: "示例-李四，示例-钱二请您尽快办理 XW-ZR-2026-014「摸底登记」的会审。", At: at, Unread: true,
+		Text: "示例-李四，示例-钱二请您尽快办理 XW-ZR-2026-014「摸底登记」的「会审」。", At: at, Unread: true,
 	}, page.Items[0])
 	require.Empty(t, servertest.Read[record.Page[notifyapi.MessageView]](t, w.As("colleague").Do(http.MethodGet, "/me/messages", nil)).Items, "another's messages are not shown")
 

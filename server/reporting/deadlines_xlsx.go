@@ -49,7 +49,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		case !t.Due.After(f.Now):
 			state = columnTitles[record.DueOverdue]
 		}
-		sheet.Rows = append(sheet.Rows, []any{t.Case, t.CaseTitle, t.KindName, t.Title, t.Holder.Title(), above(units, t.Holder.Unit), t.Day, state,
+		sheet.Rows = append(sheet.Rows, []any{t.Case, t.CaseTitle, t.KindName, t.Title, t.Holder.Title(), cases.StreetOf(units, t.Holder.Unit), t.Day, state,
 			map[string]string{"yellow": "黄牌", "red": "红牌"}[t.Card], map[bool]string{true: "是"}[t.Unmanned]})
 	}
 	column, named := columnTitles[f.Column]

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -137,6 +138,27 @@ func TestListsExportAllPages(t *testing.T) {
 		require.Contains(t, fmt.Sprint(about), c.says)
 		require.NoError(t, book.Close())
 	}
+}
+
+func TestExportsNameTheStreetAndTheWait(t *testing.T) {
+	t.Parallel()
+	w := busyDistrict(t, 1)
+	s := storetest.File(t, w.Store, "admission", "XW", "XW-01", storetest.Now, "{}")
+	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", For: "公示期满", Court: procedure.Time})
+	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+	require.NoError(t, err)
+	cell := func(path, head string) string {
+		book, err := excelize.OpenReader(w.As("office").Do(http.MethodGet, path, nil).Body)
+		require.NoError(t, err)
+		defer func() { require.NoError(t, book.Close()) }()
+		rows, err := book.GetRows(book.GetSheetName(0))
+		require.NoError(t, err)
+		require.Len(t, rows, 2)
+		return rows[1][slices.Index(rows[0], head)]
+	}
+	require.Equal(t, "梧桐里街道办事处", cell("/cases.xlsx?unit=XW-01&kind=admission", "所属街道"))
+	require.Equal(t, "公示期满", cell("/cases.xlsx?unit=XW-01&kind=admission", "等谁"))
+	require.Contains(t, cell("/board/deadlines.xlsx", "所属街道"), "街道")
 }
 
 func TestAnExportHasALimit(t *testing.T) {

@@ -16,7 +16,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/board/deadlines.xlsx", "dueTasksXLSX", access.Sees, "下载期限看板的待办", rest.Bind(s.dueTasksXLSX)).
 			Described("整个看板，或者其中一格。至多 20000 行，更多时 422 export.many。"),
 		rest.Get("/reports/performance", "performance", access.Sees, "效能报表", rest.Bind(s.performance)).
-			Described("期内办结的待办用了几个工作日：收到当日不计，办结当日计入，时钟暂停的不计。median、p90 是实际发生过的时长。" +
+			Described("期内办结的待办用了几个工作日：收到当日不计，办结当日计入，暂停计时的不计。median、p90 是实际发生过的时长。" +
 				"转办的计在最后办理的单位，撤回又办的只计最后一次。late 的分母是 dated。"),
 		rest.Get("/reports/performance.xlsx", "performanceXLSX", access.Sees, "下载效能报表", rest.Bind(s.performanceXLSX)),
 

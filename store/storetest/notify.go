@@ -137,7 +137,7 @@ func testFanOut(t *testing.T, b Bundle) {
 	require.NoError(t, err)
 	d := page.Items[0]
 	require.Equal(t, "新待办：养老服务 统计表进社区 𠮷", d.Subject)
-	require.Contains(t, d.Text, "示例-li，您有一件新待办：XW-ZR-2026-001「养老服务\t统计表进社区 𠮷」的形式审查，2026年9月4日（周五） 10:00到期。")
+	require.Contains(t, d.Text, "示例-li，您有一件新待办：XW-ZR-2026-001「养老服务\t统计表进社区 𠮷」的「形式审查」，2026年9月4日（周五） 10:00到期。")
 	require.Equal(t, notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), d.ID)
 	require.Equal(t, Now.UTC(), *d.SentAt)
 

@@ -62,8 +62,8 @@ func testOpsSilent(t *testing.T, b Bundle) {
 	Sweep(t, b, at, detector)
 	list := Live(t, b)
 	require.Len(t, list, 2)
-	require.Equal(t, "等 专家评审 的结果已 21 个工作日，「审批时限」的时钟一直停着（由 示例-李四 暂停）。", list[0].Sentence.Text)
-	require.Equal(t, "等 示例区财政局 补正材料已 21 个工作日，「受理时限」的时钟一直停着。", list[1].Sentence.Text)
+	require.Equal(t, "等 专家评审 的结果已 21 个工作日，「审批时限」一直暂停计时（由 示例-李四 暂停）。", list[0].Sentence.Text)
+	require.Equal(t, "等 示例区财政局 补正材料已 21 个工作日，「受理时限」一直暂停计时。", list[1].Sentence.Text)
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: Now, To: &at}}
 	s.Add(procedure.ClockResumed, Officer, "", resumed)

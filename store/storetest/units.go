@@ -137,6 +137,9 @@ func testUnitNames(t *testing.T, b Bundle) {
 	require.Equal(t, "张伟（丹桂社区）", first())
 	title("zw4", "张伟", "0101")
 	require.Equal(t, "张伟（zw1）", first())
+	director := record.Post{ID: "zw1-director", User: "zw1", Unit: "0101", Role: procedure.CommunityDirector, From: "2026-01-01"}
+	require.NoError(t, b.SavePost(t.Context(), director))
+	require.Equal(t, "张伟（"+director.Title()+"）", first())
 }
 
 func testUnitMove(t *testing.T, b Bundle) {

@@ -3326,7 +3326,7 @@ export interface paths {
         };
         /**
          * 效能报表
-         * @description 期内办结的待办用了几个工作日：收到当日不计，办结当日计入，时钟暂停的不计。median、p90 是实际发生过的时长。转办的计在最后办理的单位，撤回又办的只计最后一次。late 的分母是 dated。
+         * @description 期内办结的待办用了几个工作日：收到当日不计，办结当日计入，暂停计时的不计。median、p90 是实际发生过的时长。转办的计在最后办理的单位，撤回又办的只计最后一次。late 的分母是 dated。
          */
         get: operations["performance"];
         put?: never;
@@ -6326,6 +6326,7 @@ export interface components {
             hash: string;
             icon: string;
             note?: string;
+            post?: string;
             prev: string;
             /** Format: int64 */
             seq: number;

@@ -6,8 +6,8 @@ import "./pictures.css";
 /** Up to this many bodies have their names beside their dots. */
 const named = 12;
 
-/** Shows each unit's answer as a dot, with communities grouped by street. */
-export function AnswerDots({ of: h }: { of: StageAnswers }) {
+/** Shows each unit's answer as a dot, with communities grouped by street. Paper has no nameless dots: it names the exceptions instead. */
+export function AnswerDots({ of: h, paper = false }: { of: StageAnswers; paper?: boolean }) {
   const units = new Map(useUnits().data?.map((u) => [u.code, u]));
   const streets = new Map<string, Task[]>();
   for (const t of h.tasks) {
@@ -17,6 +17,11 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
   }
   const counts = tally(h.tasks);
   const few = h.tasks.length <= named;
+  const names = (mark: Mark) => (
+    <p key={mark}>
+      {markLabel(mark, h.tasks)}：{h.tasks.flatMap((t) => (markOf(t) === mark ? t.holder.unit_name : [])).join("、")}
+    </p>
+  );
   return (
     <figure className="dots">
       <figcaption>
@@ -29,7 +34,7 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
           </span>
         ))}
       </figcaption>
-      {[...streets].map(([street, tasks]) => (
+      {(few || !paper ? [...streets] : []).map(([street, tasks]) => (
         <div key={street} className="dots-street">
           {street && <span className="muted">{street}</span>}
           <ul data-few={few}>
@@ -43,14 +48,11 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
           </ul>
         </div>
       ))}
-      {!few && (
+      {!few && paper && counts.flatMap(([mark, n]) => (mark === "agreed" || n === h.tasks.length ? [] : names(mark)))}
+      {!few && !paper && (
         <details>
           <summary>是哪几家</summary>
-          {counts.map(([mark]) => (
-            <p key={mark}>
-              {markLabel(mark, h.tasks)}：{h.tasks.flatMap((t) => (markOf(t) === mark ? t.holder.unit_name : [])).join("、")}
-            </p>
-          ))}
+          {counts.map(([mark]) => names(mark))}
         </details>
       )}
     </figure>

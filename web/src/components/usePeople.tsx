@@ -41,6 +41,7 @@ export function usePeople(only?: ActionOffer["needs"]["to"]) {
   });
   const field = {
     loading: isFetching,
+    virtual: false, // a virtual list gives screen readers the values instead of the labels
     placeholder: "输入姓名、单位或岗位",
     notFoundContent: isFetching ? "正在查找" : "没有找到，请换一个词",
     optionRender: ({ data: { name, beside } }) => (

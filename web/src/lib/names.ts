@@ -5,9 +5,17 @@ interface HolderLike {
   user_name?: string;
 }
 
+/** Adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless they have it already. */
+function withRemark(name: string, remark: string): string {
+  if (!name.endsWith("）")) {
+    return `${name}（${remark}）`;
+  }
+  return name.endsWith(`（${remark}）`) ? name : `${name.slice(0, -1)}，${remark}）`;
+}
+
 /** Formats a task's holder: the unit, or the person followed by the unit. */
 export function holderTitle(h: HolderLike): string {
-  return h.user_name ? `${h.user_name}（${h.unit_name}）` : h.unit_name;
+  return h.user_name ? withRemark(h.user_name, h.unit_name) : h.unit_name;
 }
 
 /** Formats an actor with the person represented, the custom post and the assistant: «李某 代 王某», «李某（副主任，赵某 代拟）». */
@@ -16,8 +24,8 @@ export function actorTitle(a: { name: string; for_name?: string; post?: string; 
     return "系统自动"; // the record also says which part of the system it was
   }
   const name = a.for_name ? `${a.name} 代 ${a.for_name}` : a.name;
-  const notes = [a.post, a.preparer_name && `${a.preparer_name} 代拟`].filter(Boolean);
-  return notes.length > 0 ? `${name}（${notes.join("，")}）` : name;
+  const posted = a.post ? withRemark(name, a.post) : name;
+  return a.preparer_name ? withRemark(posted, `${a.preparer_name} 代拟`) : posted;
 }
 
 export function isSystem(a: { user?: string }): boolean {
@@ -34,7 +42,16 @@ export const signs: Record<string, string> = {
 
 export const added: Record<string, string> = { before: "前加签", after: "后加签", helper: "委派" };
 
-export const clockStates: Record<string, string> = { running: "计时中", paused: "已暂停", stopped: "已停止" };
+/** The state of a deadline's count. One that has ended says whether it did so in time. */
+export function clockState(d: { state: string; stopped?: string; deadline: { due?: string } }): string {
+  if (d.state !== "stopped") {
+    return d.state === "paused" ? "已暂停" : "计时中";
+  }
+  if (!d.stopped || !d.deadline.due) {
+    return "已结束";
+  }
+  return Date.parse(d.stopped) < Date.parse(d.deadline.due) ? "按期结束" : "到期后结束";
+}
 
 export const tags: Record<string, string> = {
   T: "已核对条文",

@@ -42,7 +42,7 @@ export function SourceFields({ search, set }: Props) {
         <SearchField
           value={search.get("text") ?? ""}
           onSearch={(text) => set({ text })}
-          placeholder={incidents ? "句子、单位、指派给谁" : "编号、标题、人员、单位"}
+          placeholder={incidents ? "问题的内容、单位、指派给谁" : "编号、标题、人员、单位"}
           label="按文字缩小"
           width={212}
         />

@@ -4,7 +4,7 @@ import type { CaseDetail, Deadline } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { DueTag } from "../../components/Tags";
 import { moment, shortDay } from "../../lib/dates";
-import { clockStates, tags, units } from "../../lib/names";
+import { clockState, tags, units } from "../../lib/names";
 import { useLedger } from "./api";
 import { LedgerTable } from "./LedgerTable";
 import { TimeBars } from "./TimeBars";
@@ -45,7 +45,7 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
           <h3>
             {d.title}{" "}
             <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>
-              {clockStates[d.state] ?? d.state}
+              {clockState(d)}
             </span>
           </h3>
           <p className="muted">

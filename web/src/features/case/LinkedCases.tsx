@@ -2,6 +2,7 @@ import { Link } from "react-router";
 import type { Family as Relatives } from "../../api/types";
 import { CardTag, StateTag } from "../../components/Tags";
 import { standingsOf } from "./family";
+import { UrgeCases } from "./UrgeCases";
 
 /** More cases than this are counted by segment. */
 const listed = 6;
@@ -26,27 +27,31 @@ export function LinkedCases({ of }: { of?: Relatives }) {
       {shown.map(([title, cases]) => (
         <div key={title} className="family">
           <h3>{title}</h3>
-          {cases.length > listed ? <Counted cases={cases} /> : <List cases={cases} />}
+          {cases.length > listed ? <Counted cases={cases} urges={cases === of.children} /> : <List cases={cases} />}
         </div>
       ))}
     </section>
   );
 }
 
-function Counted({ cases }: { cases: Relatives["children"] }) {
+function Counted({ cases, urges }: { cases: Relatives["children"]; urges: boolean }) {
   return standingsOf(cases).map(({ kind, total, standings }) => (
     <div key={kind} className="family-kind">
       <strong>
         {kind} {total} 件
       </strong>
       {standings.map((s) => (
-        <details key={s.place}>
-          <summary>
-            {s.place} <span className="num">{s.cases.length}</span> 件{" "}
-            {s.late > 0 && <span className="tag tag-red">{s.late} 件超期</span>}
-          </summary>
-          <List cases={s.cases} />
-        </details>
+        <div key={s.place} className="family-standing">
+          <details>
+            <summary>
+              {s.place} <span className="num">{s.cases.length}</span> 件{" "}
+              {s.late > 0 && <span className="tag tag-red">{s.late} 件超期</span>}{" "}
+              {s.unmanned > 0 && <span className="tag tag-red">{s.unmanned} 件无人可办</span>}
+            </summary>
+            <List cases={s.cases} />
+          </details>
+          {urges && <UrgeCases cases={s.cases.filter((c) => !c.closed_at && c.open_tasks > 0)} />}
+        </div>
       ))}
     </div>
   ));
@@ -60,6 +65,7 @@ function List({ cases }: { cases: Relatives["children"] }) {
           <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
           <StateTag state={c.state} name={c.state_name} />
           <CardTag card={c.card} />
+          {c.unmanned && !c.closed_at && <span className="tag tag-red">无人可办</span>}
           <span className="muted">
             {[c.kind_name, !c.closed_at && c.segment, c.result || c.next_who || c.unit_name].filter(Boolean).join(" · ")}
           </span>

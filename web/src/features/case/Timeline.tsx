@@ -7,7 +7,7 @@ import { useEvents } from "../../components/useCase";
 import { clockTime, dayOf, longDay } from "../../lib/dates";
 import { actorTitle, isSystem } from "../../lib/names";
 import { type EventGroup, eventIcon, groups } from "./eventKinds";
-import { type Line, linesOf, numbersOf } from "./lines";
+import { type Line, linesOf, numbersOf, textOf } from "./lines";
 
 /** The record of the case as a diary: who did what and when, with opinions, pauses, reminders and reads. */
 export function Timeline({ number }: { number: string }) {
@@ -76,8 +76,11 @@ function Days({
   );
 }
 
+/** More names than this are folded away. */
+const named = 6;
+
 function LineItem({ line }: { line: Line }) {
-  const { first: e, count, about } = line;
+  const { first: e, about } = line;
   return (
     <li className={`event${isSystem(e.actor) ? " event-system" : ""}`}>
       <time className="event-time num" dateTime={e.at}>
@@ -87,15 +90,19 @@ function LineItem({ line }: { line: Line }) {
         {eventIcon(e)}
       </span>
       <div className="event-body">
-        <p>
-          {e.text}
-          {count > 1 && <span className="muted"> 共 {count} 处</span>}
-        </p>
-        {about.length > 0 && <p className="muted">{about.join("、")}</p>}
+        <p>{textOf(line)}</p>
+        {about.length > named ? (
+          <details className="muted">
+            <summary>是哪些</summary>
+            {about.join("、")}
+          </details>
+        ) : (
+          about.length > 0 && <p className="muted">{about.join("、")}</p>
+        )}
         {e.note && <blockquote className="event-note pre">{e.note}</blockquote>}
         {e.attachments && e.attachments.length > 0 && <FileList files={e.attachments} />}
         <p className="event-who">
-          {actorTitle(e.actor)} · {numbersOf(line)}
+          {actorTitle({ ...e.actor, post: e.post })} · {numbersOf(line)}
         </p>
       </div>
     </li>

@@ -47,7 +47,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
               {t.subject && <p>{t.subject}</p>}
             </div>
             <p className="muted">
-              {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "岗位空缺"}</span> : null}
+              {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "岗位空缺"}</span> : null}{" "}
               {t.read_at ? `${t.read_by || "对方"} ${moment(t.read_at)} 已查看` : "尚未查看"}
               {t.urged ? `，催办 ${t.urged} 次` : ""}
               {t.escalated ? `，已上报 ${t.escalated}` : ""}
@@ -59,7 +59,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
           <li key={w.wait}>
             <div>
               <span className="holder-name">{w.for}</span>
-              <p className="muted">{w.court === "时间" ? "到时自动办理" : `由${w.court}决定`}</p>
+              <p className="muted">{w.court !== "时间" ? `由${w.court}决定` : w.until ? "到时自动办理" : "等到以后自动往下办"}</p>
             </div>
             <p className="muted">{w.basis.text}</p>
             <DueTag day={w.until && lastDay(w.until)} left={w.left} />

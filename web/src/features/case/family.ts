@@ -7,6 +7,7 @@ export interface Standing {
   place: string;
   cases: Case[];
   late: number;
+  unmanned: number;
 }
 
 /** Counts cases by procedure and segment. Within a procedure, those that have ended come last. */
@@ -22,7 +23,12 @@ export function standingsOf(cases: Case[]): { kind: string; total: number; stand
     kind,
     total: [...places.values()].flat().length,
     standings: [...places]
-      .map(([place, all]) => ({ place, cases: all, late: all.filter((c) => c.card === "red").length }))
+      .map(([place, all]) => ({
+        place,
+        cases: all,
+        late: all.filter((c) => c.card === "red").length,
+        unmanned: all.filter((c) => c.unmanned && !c.closed_at).length,
+      }))
       .sort((a, b) => ended(a) - ended(b)),
   }));
 }

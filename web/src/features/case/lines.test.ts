@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { EventView } from "../../api/types";
-import { linesOf, numbersOf } from "./lines";
+import { linesOf, numbersOf, textOf } from "./lines";
 
 const clock = { user: "", name: "系统·超时" };
 const event = (seq: number, part: Partial<EventView> = {}): EventView =>
@@ -26,4 +26,15 @@ it("keeps apart what differs", () => {
   }
   expect(linesOf([event(1, { actor: person as never }), event(2, { actor: person as never })])).toHaveLength(2);
   expect(numbersOf(linesOf([event(4)])[0] as never)).toBe("记录 4");
+});
+
+it("gives one line to a reminder for many, and to the start of many child cases", () => {
+  const actor = { user: "li", name: "李四" };
+  const urged = (seq: number, command: string) => event(seq, { type: "task.urged", text: `催办 ${seq}`, actor, command });
+  const opened = (seq: number) => event(seq, { type: "child.opened", text: `发起 ${seq}`, actor });
+  expect(linesOf([opened(1), opened(2), urged(3, "a"), urged(4, "a"), urged(5, "b")]).map(textOf)).toEqual([
+    "李四 发起了 2 件子办件。",
+    "李四 催办了 2 家。",
+    "催办 5",
+  ]);
 });

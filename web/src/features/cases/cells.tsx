@@ -13,7 +13,7 @@ export function HolderCell({ of: c }: { of: Case }) {
   return (
     <span>
       {c.next_who}
-      {c.open_tasks > 1 ? <span className="muted who-more">等 {c.open_tasks} 项待办</span> : null}
+      {c.open_tasks > 1 ? <span className="muted who-more">另有 {c.open_tasks - 1} 项待办</span> : null}
       {c.unmanned ? <span className="tag tag-yellow">无人可办</span> : null}
     </span>
   );

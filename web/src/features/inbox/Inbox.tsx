@@ -101,6 +101,8 @@ function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void;
   const target =
     features.map((f) => f.messageTarget?.(of)).find(Boolean) ?? (of.case && `/cases/${encodeURIComponent(of.case)}`);
   const links = features.flatMap((f) => f.messageLinks?.(of) ?? []);
+  const kind = `${of.kind_title}：`; // the tag says it
+  const subject = of.subject.startsWith(kind) ? of.subject.slice(kind.length) : of.subject;
   const follow = () => {
     if (of.unread) {
       onRead();
@@ -118,10 +120,10 @@ function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void;
       </p>
       {target ? (
         <Link to={target} className="message-subject" onClick={follow}>
-          {of.subject}
+          {subject}
         </Link>
       ) : (
-        <p className="message-subject">{of.subject}</p>
+        <p className="message-subject">{subject}</p>
       )}
       <p className="pre">{of.text}</p>
       {links.map(({ to, label, primary }) => (

@@ -81,7 +81,15 @@ function Facts({ of }: { of: Incident }) {
       {of.facts?.units && (
         <>
           <dt>空缺的单位</dt>
-          <dd>{of.facts.units}。请系统管理员任命，人多的用「批量导入」；任命以后待办自动送到。</dd>
+          <dd>{of.facts.units}</dd>
+        </>
+      )}
+      {of.kind === "unmanned" && of.state !== "resolved" && (
+        <>
+          <dt>怎么解决</dt>
+          <dd>
+            岗位空缺的，请系统管理员在「账号与岗位」里任命，人多的用「批量导入」。任命以后，等这个岗位的待办全部自动送到，不用逐件改派。
+          </dd>
         </>
       )}
       <dt>最近检测到</dt>

@@ -24,7 +24,7 @@ export function KindGroup({ group: { kind, title, rows }, filter, search }: Prop
     <section aria-labelledby={`kind-${kind}`}>
       <div className="ops-kind">
         <h2 id={`kind-${kind}`}>
-          {title} <span className="count">{rows.length} 件</span>
+          {title} <span className="count">{rows.length} 个问题</span>
         </h2>
         {together && <Link to={batchLink("incidents", { ...filter, kind })}>一起处置…</Link>}
       </div>
@@ -35,7 +35,7 @@ export function KindGroup({ group: { kind, title, rows }, filter, search }: Prop
       </ul>
       {folded && (
         <Button type="link" block onClick={() => setAll(true)}>
-          展开其余 {rows.length - shown} 件
+          展开其余 {rows.length - shown} 个
         </Button>
       )}
     </section>

@@ -46,7 +46,7 @@ export function OpsFilters({ filter, set }: { filter: IncidentFilter; set: Set }
       <SearchField
         value={filter.text ?? ""}
         onSearch={(text) => set({ text })}
-        placeholder="句子、单位、指派给谁"
+        placeholder="问题的内容、单位、指派给谁"
         label="按文字查找"
         width={212}
       />

@@ -219,7 +219,7 @@ function Units({ counts, unit, onUnit }: { counts: IncidentCounts } & Omit<Aside
           ) : (
             <span>系统运行</span>
           )}
-          <span className="num">{u.count} 件</span>
+          <span className="num">{u.count} 个问题</span>
         </li>
       ))}
     </ul>

@@ -29,7 +29,7 @@ export default function TrendChart({ days }: { days: IncidentDay[] }) {
     };
   }, [days]);
   const sum = (of: (d: IncidentDay) => number) => days.reduce((n, d) => n + of(d), 0);
-  const label = `近 ${days.length} 天新出现 ${sum((d) => d.opened)} 件，解决 ${sum((d) => d.ended)} 件`;
+  const label = `近 ${days.length} 天新出现 ${sum((d) => d.opened)} 个问题，解决 ${sum((d) => d.ended)} 个`;
   return <div ref={box} role="img" aria-label={label} style={{ height }} />;
 }
 

@@ -27,6 +27,7 @@ export function Component() {
     <ListPage
       title="表决"
       hint="您的岗位可以查看的全部表决，最近发起的在最前面。"
+      actions={<Link to="/cases?kind=consent">到办件列表导出 Excel</Link>}
       pages={pages}
       empty="社区或业委会发起「改造事项表决」后，您的岗位可以查看的表决会列在这里。"
       widen="编号要写完整，小区或事项写其中几个字即可。"

@@ -8,14 +8,16 @@ import { Corrections } from "../../components/Corrections";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
 import { useUnitName } from "../../components/useUnitName";
-import { answersByStage, isMany } from "../../lib/answers";
-import { dayOf, longDay, longMoment, withYears } from "../../lib/dates";
+import { useUnits } from "../../components/useUnits";
+import { answersByStage } from "../../lib/answers";
+import { dayOf, longDay, longMoment } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
-import { clockStates, units } from "../../lib/names";
+import { clockState, units } from "../../lib/names";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
 import { pageMargins } from "./pageMargins";
 import { ReceiptSheet } from "./ReceiptSheet";
+import { byStreet, isSummed, standingText } from "./wording";
 import "../../components/print.css";
 
 /** The approval form, or the receipt of a refusal, on paper (A4): what was applied for, what everyone said, the deadlines, the signatures. */
@@ -45,7 +47,14 @@ function Sheet({ detail }: { detail: CaseDetail }) {
   const unitName = useUnitName(c.closed_at);
   const now = useNow();
   const fields = sectionsOf(filing.schema, filing.ui).flatMap((s) => s.fields);
-  const lines = linesOf(fields, filing.schema, filing.ui, filing.form, unitName).filter((l) => l.text);
+  const allUnits = useUnits().data ?? [];
+  const lines = linesOf(fields, filing.schema, filing.ui, filing.form, unitName)
+    .filter((l) => l.text)
+    .map((l) =>
+      filing.ui.widgets?.[l.field] === "units:community"
+        ? { ...l, text: byStreet(filing.form[l.field], allUnits, unitName) ?? l.text }
+        : l,
+    );
   const groups = opinionGroups(detail.tasks);
   const resident = c.initiator_role === "resident";
   const title = `${c.kind_name}${resident ? "办理单" : "审批表"}`;
@@ -71,7 +80,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
             <th scope="row">{resident ? "反映日期" : "申请日期"}</th>
             <td className="day">{longDay(dayOf(c.started_at))}</td>
             <th scope="row">{c.closed_at ? "办理结果" : "办理情况"}</th>
-            <td>{c.result || withYears(detail.sentence.text)}</td>
+            <td>{c.result || standingText(detail)}</td>
           </tr>
           {lines.map((l) => (
             <tr key={l.field}>
@@ -92,9 +101,9 @@ function Sheet({ detail }: { detail: CaseDetail }) {
 
       <h2>各方意见</h2>
       {answersByStage(detail.tasks)
-        .filter(isMany)
+        .filter(isSummed)
         .map((h) => (
-          <AnswerDots key={h.stage} of={h} />
+          <AnswerDots key={h.stage} of={h} paper />
         ))}
       <table>
         <thead>
@@ -215,7 +224,7 @@ function DeadlineRow({ of: d }: { of: Deadline }) {
         {longDay(d.deadline.day) || "待恢复后计算"}
         {d.deadline.provisional ? "（暂定）" : ""}
       </td>
-      <td>{clockStates[d.state] ?? d.state}</td>
+      <td>{clockState(d)}</td>
       <td>{d.basis.text}</td>
     </tr>
   );

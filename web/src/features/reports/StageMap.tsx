@@ -47,7 +47,7 @@ function Stage({ of: s }: { of: StageFigures }) {
             <span className="heat-of"> / {s.limit_days ? `限 ${s.limit_days}` : "无期限"}</span>
           </span>
           <span className="heat-note">
-            {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 共用时钟" : ""}
+            {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 合并计时" : ""}
           </span>
         </>
       )}

@@ -64,7 +64,7 @@ function Cards({ rows }: { rows: { key: string; title: ReactNode; sub?: string; 
 const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `此刻超期未办 ${u.overdue_now} 项` : "");
 
 const period = (s: StageFigures) =>
-  `${s.limit ? `期限 ${s.limit}${s.shared ? "（共用时钟）" : ""}` : "没有固定期限"}，${s.figures.longest === 0 ? "都在当日办完" : `最长 ${s.figures.longest} 个工作日`}`;
+  `${s.limit ? `期限 ${s.limit}${s.shared ? "（合并计时）" : ""}` : "没有固定期限"}，${s.figures.longest === 0 ? "都在当日办完" : `最长 ${s.figures.longest} 个工作日`}`;
 
 /** Each stage, and each unit in it. */
 export function StageTable({ of: k }: { of: KindFigures }) {
@@ -179,7 +179,7 @@ export function MonthTable({ rows }: { rows: MonthFigures[] }) {
         size="small"
         columns={[
           {
-            title: "月份（工作日）",
+            title: "月份",
             key: "month",
             render: (_, m) => (
               <>

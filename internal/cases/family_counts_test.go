@@ -1,0 +1,17 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+func TestChildCountsNameWhatNeedsAttention(t *testing.T) {
+	require.Equal(t, "子办件办完（共 4 件，还差 3 件，1 件无人可办，1 件超期）", childCounts([]record.Case{
+		{State: procedure.Running}, {State: procedure.Running, Unmanned: true}, {State: procedure.Running, Card: procedure.CardRed},
+		{State: procedure.Completed, Unmanned: true},
+	}))
+}

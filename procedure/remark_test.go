@@ -1,0 +1,21 @@
+package procedure
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestANameHasOnePairOfBrackets(t *testing.T) {
+	for want, by := range map[string]Actor{
+		"吴敏（新华社区）":           {Name: "吴敏"},
+		"吴敏（社区主任，新华社区）":      {Name: "吴敏（社区主任）"},
+		"吴敏（副主任，新华社区）":       {Name: "吴敏（副主任）", Post: "副主任"},
+		"吴敏（新华社区，副主任，赵某 代拟）": {Name: "吴敏（新华社区）", Post: "副主任", Preparer: "zhao", PreparerName: "赵某"},
+	} {
+		text, _ := NewEvent(TaskAnswered, time.Time{}, by, "", Answered{Holder: Holder{UnitName: "新华社区"}}).Text()
+		require.Contains(t, text, want+"办理")
+	}
+	require.Equal(t, "吴敏（社区主任，新华社区）", Holder{User: "wu", UserName: "吴敏（社区主任）", UnitName: "新华社区"}.Title())
+}

@@ -1,0 +1,38 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { App, Button } from "antd";
+import { api, dataAs, once } from "../../api/client";
+import type { CaseDetail } from "../../api/types";
+import { refresh } from "../../app/live";
+import { sendAction } from "../act/useAct";
+import { urgeAll } from "./urgeAll";
+
+/** One button that reminds everybody whom some cases are waiting for. */
+export function UrgeCases({ cases }: { cases: { number: string }[] }) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const numbers = cases.map((c) => c.number);
+  const urge = useMutation({
+    mutationFn: () =>
+      urgeAll(
+        numbers,
+        (number) => dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
+        (number, offer) => sendAction(number, offer, { all: true }, once(), () => undefined),
+      ),
+    onSuccess: ({ done, refusals }) => {
+      refresh(client, numbers);
+      if (refusals.length === 0) {
+        message.success(`已催办 ${done} 件`);
+      } else {
+        message.warning(`${done > 0 ? `已催办 ${done} 件，另有 ` : ""}${refusals.length} 件没有催办，例如：${refusals[0]}`, 8);
+      }
+    },
+  });
+  if (numbers.length === 0) {
+    return null;
+  }
+  return (
+    <Button size="small" loading={urge.isPending} onClick={() => urge.mutate()}>
+      催办这 {numbers.length} 件
+    </Button>
+  );
+}

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import type { CaseDetail, Unit } from "../../api/types";
+import { byStreet, standingText } from "./wording";
+
+it("writes many communities by street, and names those of a street that is not complete", () => {
+  const street = (parent: string, n: number) =>
+    Array.from({ length: n }, (_, i) => ({ code: `${parent}${i}`, parent, level: "community" }) as Unit);
+  const units = [...street("东", 12), ...street("西", 3)];
+  const codes = units.map((u) => u.code);
+  expect(byStreet(codes.slice(0, 14), units, String)).toBe("共 14 个社区\n东：全部 12 个社区\n西：西0、西1");
+  expect(byStreet(codes.slice(0, 12), units, String)).toBeUndefined();
+});
+
+it("says that a case is approved, and in which stages it is", () => {
+  const tasks = [
+    { title: "审定", state: "done" },
+    { title: "执行进展", state: "open" },
+    { title: "执行进展", state: "open" },
+  ];
+  const detail = { case: { state: "executing", state_name: "执行中" }, tasks } as CaseDetail;
+  expect(standingText(detail)).toBe("已批准，执行中；当前环节：执行进展");
+});

@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { actorTitle, clockState, holderTitle } from "./names";
+
+it("gives a name one pair of brackets", () => {
+  expect(holderTitle({ user_name: "吴敏（社区主任）", unit_name: "新华社区" })).toBe("吴敏（社区主任，新华社区）");
+  expect(actorTitle({ name: "吴敏（副主任）", post: "副主任", preparer_name: "赵某" })).toBe("吴敏（副主任，赵某 代拟）");
+});
+
+it("says whether a count ended in time", () => {
+  const deadline = { due: "2026-12-31T00:00:00+08:00" };
+  expect(clockState({ state: "stopped", stopped: "2026-12-30T15:59:59Z", deadline })).toBe("按期结束");
+  expect(clockState({ state: "stopped", stopped: "2026-12-30T16:00:00Z", deadline })).toBe("到期后结束");
+  expect(clockState({ state: "stopped", stopped: "2026-12-30T16:00:00Z", deadline: {} })).toBe("已结束");
+});

@@ -29,7 +29,7 @@ func TestElectionsBoard(t *testing.T) {
 	}
 	row := look()
 	require.Len(t, row.Parts, 5)
-	require.Equal(t, electionapi.ElectionPart{Title: "筹备", Day: "2026-10-16", State: "next", Next: "通知居民会议（由居民会议推选选举委员会的）"}, row.Parts[0])
+	require.Equal(t, electionapi.ElectionPart{Title: "筹备", Day: "2026-10-16", State: "next", Next: "公布离任审计结果"}, row.Parts[0])
 	require.Equal(t, "coming", row.Parts[1].State)
 	require.Equal(t, electionapi.TurnoutView{Day: "2026-11-22", Voters: 100, Stations: 1}, *row.Turnout)
 	for _, login := range []string{"street", "witness"} {

@@ -95,7 +95,8 @@ export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose 
       {preview && preview.cases.length > 0 && (
         <>
           <h3>这 {preview.cases.length} 件在办的办件不变，按发起时的规则办完</h3>
-          <ul className="changes rule-cases">
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard */}
+          <ul className="changes rule-cases" tabIndex={0}>
             {preview.cases.map((c) => (
               <li key={c.number}>
                 <span className="change-text">

@@ -91,3 +91,13 @@ func TestAnotherElectionDayIsTried(t *testing.T) {
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/trial?day=2026-13-01", nil), 422, "election.day")
 	require.Equal(t, "2026-11-22", servertest.Read[electionapi.ElectionBoard](t, w.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil)).Day)
 }
+
+func TestOnlyAnElectionHasAnElectionBoard(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	other := electionstest.Files(w, t, "convention", "GY", election.Form{}, election.Facts{})
+	street := w.As("street")
+	require.Equal(t, http.StatusOK, street.Do(http.MethodGet, "/cases/"+other, nil).Code)
+	servertest.RefusedWith(t, street.Do(http.MethodGet, "/elections/"+other, nil), http.StatusNotFound, "election.not_found")
+	require.Equal(t, http.StatusOK, street.Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil).Code)
+}

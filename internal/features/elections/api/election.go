@@ -173,6 +173,9 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+	if kind, _ := s.Cases.Procedure(kase.Kind); kind.Board != procedure.Elections {
+		return nil, procedure.Errorf(procedure.NotFound, "election.not_found", "%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
+	}
 	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
 	if err != nil {
 		return nil, err

@@ -21,6 +21,11 @@ export function DeadlineTab({ detail }: { detail: CaseDetail }) {
   return (
     <>
       <div className="tab-pad">
+        {detail.waits
+          .filter((w) => !w.closed && w.until)
+          .map((w) => (
+            <p key={w.wait}>现在等{w.for}，日期见上面的「现在等谁」。这段时间不是办理期限，不在下图里。</p>
+          ))}
         <TimeBars of={detail.deadlines} />
       </div>
       <ul className="clocks">

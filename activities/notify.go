@@ -189,6 +189,10 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 	case p.PublicURL == "":
 	case d.Kind == notify.TermEnds:
 		return p.PublicURL + "/elections"
+	case d.Kind == notify.Review:
+		return p.PublicURL + "/ops"
+	case d.Kind == notify.Prepared || d.Kind == notify.Returned:
+		return p.link("")
 	case d.Message.Contract != "":
 		return p.PublicURL + "/contracts/" + url.PathEscape(d.Message.Contract)
 	}

@@ -59,6 +59,17 @@ func (r applying) CommunitiesOf(ctx context.Context, street string) (codes []str
 	return codes, err
 }
 
+// MergedInto implements procedure.Merges.
+func (r *applying) MergedInto(ctx context.Context, unit string) (codes []string, err error) {
+	all, err := r.Units(ctx)
+	for _, u := range all {
+		if unit != "" && u.MergedInto == unit {
+			codes = append(codes, u.Code)
+		}
+	}
+	return codes, err
+}
+
 // UnitNames implements procedure.Units.
 func (r *applying) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)

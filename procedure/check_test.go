@@ -55,6 +55,20 @@ func codes(f admission.Form) []string {
 	return out
 }
 
+func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
+	t.Parallel()
+	f := sample()
+	f.Content = "只发放传单。扫码率由我局统计"
+	found := admission.Check(f, context())
+	i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == "admission.negative_list" })
+	if i < 0 || found[i].Field != "content" || found[i].Stops || !strings.Contains(found[i].Message, "里的「扫码率」") {
+		t.Errorf("findings: %v", found)
+	}
+	if f.Content = "只发放传单。不涉及扫码率"; len(codes(f)) > 0 {
+		t.Errorf("the suggested wording is blocked by %v", codes(f))
+	}
+}
+
 // Each row spoils the sample in one way; the sample itself passes.
 func TestAdmissionCheck(t *testing.T) {
 	t.Parallel()

@@ -30,7 +30,7 @@ func Quotes(pack string) []Quote {
 		return []Quote{{"display", "公示 5 个工作日"}}
 	case "purchase":
 		return []Quote{{"intent", "意向满 30 日"}, {"intent", "公开满 30 日"}, {"intent", "须提前 30 日公开"}, {"talks_window", "磋商文件发出后至少 10 日"},
-			{"opinions", "随即公示 7 日"}}
+			{"opinions", "随即公示 7 日"}, {"term", "一般不超过 12 个月"}, {"term_long", "价格变化小的，不超过 36 个月"}}
 	case "grant":
 		return []Quote{{"window", "征集至少 15 日"}, {"display", "公示 5 个工作日"}, {"project_term", "不超过 12 个月"}, {"project_term", "最长 12 个月"}}
 	}

@@ -14,6 +14,7 @@ type Reads interface {
 	Calendars
 	Seats
 	Units
+	Merges
 	Lists
 	Cases
 	Votes
@@ -51,6 +52,12 @@ type Units interface {
 	CommunitiesOf(ctx context.Context, street string) ([]string, error)
 	// UnitNames returns the names of units, in order. An unknown unit's name is its code.
 	UnitNames(ctx context.Context, codes ...string) ([]string, error)
+}
+
+// Merges reads which units were merged.
+type Merges interface {
+	// MergedInto returns the codes of the units that a unit has taken over.
+	MergedInto(ctx context.Context, unit string) ([]string, error)
 }
 
 // Lists reads a district's current list.

@@ -85,3 +85,8 @@ func (r Role) Level() Level {
 	}
 	return Department
 }
+
+// OfDistrict reports whether a role belongs to a district's departments, not to a street, a community or any unit.
+func (r Role) OfDistrict() bool {
+	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member
+}

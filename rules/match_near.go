@@ -21,6 +21,7 @@ func Lookup(items []Item, text string) []Hit {
 	}
 	terms := normalise(text)
 	given := tokenize(withoutNegated(terms))
+	terms = slices.DeleteFunc(terms, func(t string) bool { return vocabulary[t] }) // stop words are in nearly every item
 	var found, near []Hit
 	for _, item := range items {
 		if matched[item.No] {

@@ -92,6 +92,8 @@ func (f Figure) Range() (least, most int64) {
 func (d District) allows(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
+	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
+		return refuse(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定", f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
 		return refuse(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, spaced(f.Text()))
 	case !f.Editable():

@@ -124,6 +124,8 @@ func TestDistrictCheck(t *testing.T) {
 		"steps out of order":      {one("", electionPack, "final_notice", 7), CodeFigureConflict, "公布正式候选人"},
 		"limit at the threshold":  {one("", "purchase", PurchaseLimit, 2_000_000), CodeFigureConflict, "公开招标数额"},
 		"weight beyond the law":   {one("", "purchase", "price_weight", 31), CodeFigureConflict, "第二十四条"},
+		"weight below the law":    {one("", "purchase", "price_weight", 0), CodeFigureConflict, "价格分”不得少于 10%（"},
+		"none in the province":    {one("四川", electionPack, "residence_months", 12), CodeFigureFixed, "不要求住满多久。本区不能另加"},
 		"shares above the whole":  {one("", "grant", "first_share", 71), CodeFigureConflict, "101"},
 		"scores below the whole":  {one("", "grant", "score_need", 20), CodeFigureConflict, "95"},
 		"unknown province":        {District{Province: "江南"}, CodePackUnknown, "江南"},
@@ -181,4 +183,20 @@ func TestImport(t *testing.T) {
 		_, err := d.Import([]byte(text))
 		requireCode(t, err, code)
 	}
+}
+
+func TestRangeIsNarrowedByFixedFigures(t *testing.T) {
+	t.Parallel()
+	p, err := Load("purchase")
+	require.NoError(t, err)
+	least, most := p.Range("price_weight")
+	require.Equal(t, []int64{10, 30}, []int64{least, most})
+}
+
+func TestALocalTermIsNotAttributedToNationalLaw(t *testing.T) {
+	t.Parallel()
+	term := Term{From: "2027-01-01", Until: "2028-06-30"}
+	require.ErrorContains(t, PurchaseRule{Term: 12, TermLong: 36}.CheckTerm(term), "第二十四条")
+	require.NotContains(t, PurchaseRule{Term: 6, TermLong: 36}.CheckTerm(term).Error(), "第二十四条")
+	require.NotContains(t, PurchaseRule{Term: 6, TermLong: 12}.CheckTerm(term).Error(), "第二十四条")
 }

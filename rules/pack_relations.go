@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -45,6 +46,24 @@ var totals = map[string][]total{
 	"grant": {{[]string{"first_share", "second_share"}, false}, {[]string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"}, true}},
 }
 
+// Range returns the range of a figure, narrowed by its relations to the figures that the law fixes.
+func (p Pack) Range(key string) (least, most int64) {
+	least, most = p.Figures[key].Range()
+	for _, o := range orders[p.ID] {
+		gap := int64(1)
+		if o.equal {
+			gap = 0
+		}
+		switch small, large := p.Figures[o.small], p.Figures[o.large]; {
+		case o.large == key && small.Fixed:
+			least = max(least, small.Value+gap)
+		case o.small == key && large.Fixed:
+			most = min(most, large.Value-gap)
+		}
+	}
+	return least, most
+}
+
 // contradictions returns the relations that the pack's figures violate.
 func (p Pack) contradictions() (found []Objection) {
 	add := func(key, format string, args ...any) {
@@ -55,17 +74,23 @@ func (p Pack) contradictions() (found []Objection) {
 		if small.Value < large.Value || o.equal && small.Value == large.Value {
 			continue
 		}
-		relation, key, law := "须少于", o.small, ""
+		below, above, key := "须少于", "须多于", o.small
 		if o.equal {
-			relation = "不得多于"
+			below, above = "不得多于", "不得少于"
 		}
+		if small.Fixed {
+			key = o.large
+		}
+		const againstLaw = "“%s”%s%s（%s：%s），现在填的是 %d"
 		switch {
+		case !small.Fixed && !large.Fixed:
+			add(key, "“%s”（%s）%s“%s”（%s）：请调整其中一项", small.Title, small.Text(), below, large.Title, large.Text())
+		case slices.ContainsFunc(found, func(earlier Objection) bool { return earlier.Key == key }):
 		case small.Fixed:
-			key, law = o.large, "（"+small.Source.Article+"）"
-		case large.Fixed:
-			law = "（" + large.Source.Article + "）"
+			add(key, againstLaw, large.Title, above, spaced(small.Text()), small.Source.Article, small.Title, large.Value)
+		default:
+			add(key, againstLaw, small.Title, below, spaced(large.Text()), large.Source.Article, large.Title, small.Value)
 		}
-		add(key, "“%s”（%s）%s“%s”（%s）%s，否则办件无法按顺序办理：请一并调整", small.Title, small.Text(), relation, large.Title, large.Text(), law)
 	}
 	for _, t := range totals[p.ID] {
 		sum, titles := int64(0), make([]string, len(t.keys))

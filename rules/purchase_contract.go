@@ -58,13 +58,19 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 		return refuse(CodePurchaseDay, "合同期限须写明起止日期，止日不早于起日")
 	}
 	within := func(months int64) bool { return until.Before(from.AddDate(0, int(months), 0)) }
+	cite := func(months, national int64) string { // a shorter term is the district's, and the caller cites its document
+		if months != national {
+			return ""
+		}
+		return "（" + lawServices + "第二十四条）"
+	}
 	switch {
 	case within(r.Term):
 		return nil
 	case !within(r.TermLong):
-		return refuse(CodeTerm, "合同期限 %s 至 %s 超过 %d 个月（%s第二十四条）", t.From, t.Until, r.TermLong, lawServices)
+		return refuse(CodeTerm, "合同期限 %s 至 %s 超过 %d 个月%s", t.From, t.Until, r.TermLong, cite(r.TermLong, 36))
 	case t.Fixed && t.Continuous && t.Funded && t.Stable:
 		return nil
 	}
-	return refuse(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小（%s第二十四条）", r.Term, lawServices)
+	return refuse(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s", r.Term, cite(r.Term, 12))
 }

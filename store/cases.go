@@ -62,6 +62,9 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 		case what == "task":
 			var t record.Task
 			t, err = r.task(body)
+			if t.Unfinished() { // its unit may have been renamed since it was opened
+				t.Holder.UnitName = cmp.Or(unit.Name, t.Holder.UnitName)
+			}
 			desk.Tasks = append(desk.Tasks, t)
 		default:
 			var stage record.Stage
@@ -72,7 +75,8 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 	}
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.sql+`
-		UNION ALL SELECT 'task', opened_seq, id, body, '', '' FROM tasks WHERE case_number = ?
+		UNION ALL SELECT 'task', opened_seq, id, body, coalesce((SELECT name FROM units WHERE code = tasks.holder_unit AND former <> ''), ''), ''
+			FROM tasks WHERE case_number = ?
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))
 	if err == nil && !found {

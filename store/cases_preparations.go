@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
@@ -32,19 +34,21 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 		return p, err
 	}
 	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}
-	result := s.db.Write(ctx)
-	if read == 0 {
-		result = db.Once(result, "id").Create(&row)
-	} else {
-		result = result.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
-	}
-	if result.Error != nil {
-		return p, fmt.Errorf("save the preparation: %w", result.Error)
-	}
-	if result.RowsAffected == 0 {
-		return p, db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")
-	}
-	return p, nil
+	return p, s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var result *gorm.DB
+		if read == 0 {
+			result = db.Once(tx, "id").Create(&row)
+		} else {
+			result = tx.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
+		}
+		if result.Error != nil {
+			return fmt.Errorf("save the preparation: %w", result.Error)
+		}
+		if result.RowsAffected == 0 {
+			return db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")
+		}
+		return tellOfPreparation(tx, p)
+	})
 }
 
 // DeletePreparation removes a preparation. Removing one that is gone is no error.

@@ -67,6 +67,11 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 		if made.RowsAffected == 0 {
 			return nil
 		}
+		if p.Incident == "" {
+			if err := tellConfirmers(tx, p); err != nil {
+				return err
+			}
+		}
 		return audit(tx, proposalAudit("提出", p))
 	})
 }

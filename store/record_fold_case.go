@@ -201,6 +201,13 @@ func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	if e.Actor.System() && e.Note != "" { // what the recorder added to the notice of a list
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
+	if e.Actor.System() && len(e.Fields) > 0 {
+		s, err := db.Decode[signature](string(e.Fields))
+		if err != nil {
+			return err
+		}
+		p.Signed = s.Signed
+	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
 		ID: p.Notice, Case: f.number, District: f.c.District, Title: p.Title, Text: text, From: db.Clean(p.From),
 		Signed: p.Signed, Version: p.Version, Until: p.Until, Objections: p.Objections, What: p.What, Least: p.Least, Basis: p.Basis,

@@ -26,6 +26,9 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 				if err = s.detailNotice(tx, e, p.list[:i]); err == nil {
 					err = s.nameOn(tx, e, p.list[:i])
 				}
+				if err == nil {
+					err = signAnew(tx, e, p.list[:i])
+				}
 			case e.Type == procedure.BallotCounted:
 				err = detailCount(tx, e)
 			case e.Type == procedure.RegisterEntered:

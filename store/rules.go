@@ -97,21 +97,25 @@ func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 		if err != nil {
 			return err
 		}
-		p, err := row.proposal()
-		if err != nil {
-			return err
-		}
-		if p.State != ops.Pending {
-			return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
-		}
-		p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.now()))
-		body, err := db.Encode(kept{p, p.Post})
-		if err != nil {
-			return err
-		}
-		if err := tx.Model(&proposalRow{ID: id}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
-			return fmt.Errorf("withdraw the proposal: %w", err)
-		}
-		return audit(tx, proposalAudit("撤回", p))
+		return s.withdraw(tx, row, name)
 	})
+}
+
+func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
+	p, err := row.proposal()
+	if err != nil {
+		return err
+	}
+	if p.State != ops.Pending {
+		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
+	}
+	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.now()))
+	body, err := db.Encode(kept{p, p.Post})
+	if err != nil {
+		return err
+	}
+	if err := tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
+		return fmt.Errorf("withdraw the proposal: %w", err)
+	}
+	return audit(tx, proposalAudit("撤回", p))
 }

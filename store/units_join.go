@@ -52,7 +52,6 @@ func (o *reorganiser) joinDefinitions() error {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
 	o.say("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
-	o.say("以后发起的办件用区里的规则包，在办的不变。街道改过的规则不带过去：要沿用的，请先导出，划转以后再导入。")
 	return nil
 }
 
@@ -135,11 +134,6 @@ func (o *reorganiser) joinCustomPosts() error {
 	return nil
 }
 
-// districtDuty reports whether a role belongs to a district's departments, not to a street, a community or any unit.
-func districtDuty(r procedure.Role) bool {
-	return r.Level() == procedure.Department && r != procedure.Assistant && r != procedure.UnitReader && r != procedure.Member
-}
-
 // joinPosts settles the district's duties that the street held. Its administrator, operator and auditor would govern the whole
 // district, so their posts end where the district has its own. The other posts stay for the running cases: see afterJoining.
 func (o *reorganiser) joinPosts() error {
@@ -154,7 +148,7 @@ func (o *reorganiser) joinPosts() error {
 			return q.Role == p.Role && q.UserID != nil && q.FromDay <= o.day.String() && !slices.Contains(o.moved, q.Unit)
 		}
 		switch {
-		case p.UserID == nil || !slices.Contains(o.moved, p.Unit) || !districtDuty(role):
+		case p.UserID == nil || !slices.Contains(o.moved, p.Unit) || !role.OfDistrict():
 		case !slices.Contains(procedure.Separated(), role):
 			staying = append(staying, p.title())
 		case !slices.ContainsFunc(posts, replaces):
@@ -187,7 +181,7 @@ func (r *Reader) afterJoining(ctx context.Context, q record.HolderQuery, distric
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)
 	}
-	duty := districtDuty(q.Seat.Role)
+	duty := q.Seat.Role.OfDistrict()
 	if len(joined) == 0 || !duty && q.District == district.Code {
 		return rows, nil
 	}

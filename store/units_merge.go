@@ -102,3 +102,19 @@ func (o *reorganiser) mergePosts() error {
 	}
 	return inheritPosts(o.tx, o.To)
 }
+
+// nameOwnCases names the running elections and votes of the merged unit. They do not end by themselves, though its committee is gone.
+func (o *reorganiser) nameOwnCases() error {
+	var numbers []string
+	err := o.tx.Table(casesTable).Joins("JOIN filings ON filings.case_number = cases.number").
+		Where("cases.open = ? AND cases.kind IN ?", true, []string{"election", "by-election", "recall", "party", "consent", "convention"}).
+		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, `%"`+o.Unit+`"%`).Order("cases.number").Pluck("cases.number", &numbers).Error
+	if err != nil {
+		return fmt.Errorf("read the elections and votes of the unit: %w", err)
+	}
+	if len(numbers) > 0 && o.before[o.Unit].Level == procedure.Community {
+		o.say("「%s」的选举、表决和公约还有在办的：%s。它们不会自动结束，不该再办的请终止；它的换届结束以前，「%s」不能部署换届。",
+			o.before[o.Unit].Name, strings.Join(numbers, "、"), o.after[o.To].Name)
+	}
+	return nil
+}

@@ -117,9 +117,13 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 	if err != nil {
 		return nil, procedure.Filer{}, err
 	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, procedure.Filer{}, err
+	}
 	who := starters[0]
 	filer, err := s.FilerIn(ctx, who.District, who.Actor())
-	return FilingIntake{intake, p}, filer, err
+	return FilingIntake{intake, p, units}, filer, err
 }
 
 // IsBlocking reports whether a finding prevents filing.

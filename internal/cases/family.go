@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -63,9 +64,14 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 }
 
 // opener is whoever decided to open a case, in the post in which he did, as he is today. Whoever acted for somebody else starts nothing in
-// that person's name.
+// that person's name. The post of a merged unit has passed to its successor.
 func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
-	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool { return p.Unit == by.Unit && p.Role == by.Role })
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	unit := cmp.Or(units[by.Unit].MergedInto, by.Unit)
+	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool { return p.Unit == unit && p.Role == by.Role })
 	if who == nil && err == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())
 	}

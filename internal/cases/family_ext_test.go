@@ -70,3 +70,14 @@ func TestFiler_Refuses(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSuccessorOpensTheChildOfAMergedUnit(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("admin").Do("POST", "/units/XW-TJ/reorganisation", `{"action":"merge","to":"XW-CZ"}`)
+	require.Equal(t, 200, r.Code, r.Body.String())
+	child, err := w.App.Cases.OpenCase(t.Context(), opening(clerk, `{}`))
+	require.NoError(t, err)
+	require.Empty(t, child.Refused)
+	require.Equal(t, "XW-CZ", w.Commands["XW-ZR-2026-014.party"].Filing.Initiator.Unit)
+}

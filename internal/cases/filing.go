@@ -16,12 +16,14 @@ import (
 // FilingIntake adds the rules of all procedures to the check of a filing.
 type FilingIntake struct {
 	procedure.Intake
-	Of procedure.Procedure
+	Of    procedure.Procedure
+	Units map[string]record.Unit // by code; nil: the form names no units
 }
 
 // Check implements procedure.Intake.
 func (i FilingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check, err := i.Intake.Check(ctx, form, who, now)
+	check.Findings = withUnitFindings(check.Findings, form, who.Actor, i.Units)
 	return withRefused(check, err, i.Of.Screen(form))
 }
 

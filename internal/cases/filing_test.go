@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -14,4 +15,24 @@ func TestAFieldIsToldOneRange(t *testing.T) {
 	check, err := withRefused(procedure.Check{Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other}}, nil, []procedure.Finding{shared})
 	require.NoError(t, err)
 	require.Equal(t, []procedure.Finding{shared, other}, check.Findings)
+}
+
+func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
+	t.Parallel()
+	units := map[string]record.Unit{
+		"DG": {Name: "东关街道", Path: "/LH/DG/", Joined: true}, "1": {Name: "新华社区", Path: "/LH/DG/1/"},
+		"2": {Name: "和平社区", Path: "/LH/DG/1/2/", MergedInto: "1"}, "3": {Name: "胜利社区", Path: "/LH/XY/3/"},
+	}
+	says := func(unit, form string, found ...procedure.Finding) (text string) {
+		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{Unit: unit, Role: procedure.DepartmentClerk}, units) {
+			text += f.Message
+		}
+		return text
+	}
+	const merged = "「和平社区」已并入「新华社区」，请改选"
+	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{Level: procedure.Block, Field: "communities", Message: "本区没有社区 2"}))
+	require.Equal(t, merged, says("JY", `{"community":"2"}`))
+	require.Empty(t, says("JY", `{"room":"2","communities":["1","3"]}`))
+	require.Empty(t, says("DG", `{"communities":["1"]}`))
+	require.Contains(t, says("DG", `{"communities":["1","3"]}`), "「胜利社区」不属于东关街道")
 }

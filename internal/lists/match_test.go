@@ -57,7 +57,7 @@ func TestWorkInOtherWordsIsFound(t *testing.T) {
 		}
 		require.Equal(t, []string{c.why}, got, c.text)
 	}
-	for _, text := range []string{"", " ", "协助社区开展灭蚊工作", "公共场所控烟劝导", "党组织关系转接", "下载并张贴防火海报", "2026 年经济形势宣讲", "门牌核对，不涉及城管执法"} {
+	for _, text := range []string{"", " ", "的", "社区", "协助社区开展灭蚊工作", "公共场所控烟劝导", "党组织关系转接", "下载并张贴防火海报", "2026 年经济形势宣讲", "门牌核对，不涉及城管执法"} {
 		require.Empty(t, lookup(items, text), text)
 	}
 }
@@ -94,6 +94,7 @@ func TestTheStarterListDoesNotForbidItsOwnDuties(t *testing.T) {
 		require.NotEmpty(t, item.Basis)
 		hits := lookup(items, item.Title)
 		require.Equal(t, item.No, hits[0].Item.No, item.Title)
+		require.True(t, Describes(hits[0], item.Title), item.Title)
 		for _, h := range hits {
 			require.False(t, item.Kind != "negative" && h.Kind == "negative", "%s: %s", item.Title, h.Why)
 		}

@@ -33,18 +33,23 @@ const (
 	Owing     Kind = "owing"     // 合同到期提醒：该付款、退还保证金或者验收了
 	Written   Kind = "written"   // 供应商来函：询问或者质疑，等街道登记
 	Mandate   Kind = "mandate"   // 供应商上传了授权委托书，等街道核实
+	Prepared  Kind = "prepared"  // 代拟稿等着签发
+	Returned  Kind = "returned"  // 代拟稿被退回
+	Review    Kind = "review"    // 规则、三员的修改等第二个人复核
 	Digest    Kind = "digest"    // 每日汇总：提前提醒合为一条
 	Trial     Kind = "trial"     // 测试消息：本人试一试自己的机器人；没有模板，不留送达记录
 )
 
 // Kinds lists all kinds in the order of the page of templates.
 func Kinds() []Kind {
-	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Escalated, Urged, Copied, Closed, Vote, TermEnds, Owing, Written, Mandate, Digest}
+	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Escalated, Urged, Copied, Closed, Vote, TermEnds, Owing, Written, Mandate, Prepared, Returned,
+		Review, Digest}
 }
 
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
+	Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核",
 }
 
 // Title returns the display name of the kind.

@@ -17,9 +17,9 @@ func (r *reader) askNamesake(row table.Row, above placedRow, interview *table.In
 		return true
 	}
 	const same, other = "same", "other"
-	name := r.known.Units[above.unit.Parent].Name + "的" + above.unit.Name
+	name := r.known.Units[above.unit.Parent].Name + "的" + above.unit.Plain().Name
 	answer, answered := interview.Ask(table.Question{Row: row.Number, Column: r.heads[unitName], About: above.unit.Code,
-		Text:    fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。", len(namesakes), above.unit.Name, name, above.unit.Code),
+		Text:    fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。", len(namesakes), row.Cells[unitName].Text, name, above.unit.Code),
 		Choices: []table.Choice{{Value: same, Label: "都是" + name + "（建议）"}, {Value: other, Label: "不都是，我去表里写上单位代码"}}})
 	if answer == same {
 		row.Cells[unitCode] = table.Cell{Text: above.unit.Code}

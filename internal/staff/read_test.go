@@ -20,9 +20,12 @@ func known() Known {
 	for _, u := range []record.Unit{
 		{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/YT/XW/", District: "XW"},
 		{Code: "HC", Name: "海潮区", Level: procedure.District, Path: "/YT/HC/", District: "HC"},
-		{Code: "XW-01", Name: "梧桐里街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-01/", District: "XW"},
+		{Code: "XW-01", Name: "梧桐里街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-01/", District: "XW",
+			Former: []record.FormerUnit{{Name: "东关街道"}}},
 		{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0101/", District: "XW"},
 		{Code: "0109", Name: "撤并社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0109/", District: "XW", Disabled: true},
+		{Code: "0108", Name: "和平社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0101/0108/", District: "XW", Disabled: true,
+			MergedInto: "0101"},
 	} {
 		k.Units[u.Code] = u
 	}
@@ -64,6 +67,8 @@ func TestFaultsNameTheirCause(t *testing.T) {
 	for rows, want := range map[string]string{
 		"槐荫社区,101,社区,梧桐里街道,,,,,":          "代码是 0101",
 		"银杏社区,0101,社区,梧桐里街道,,,,,":         "梧桐里街道的槐荫社区",
+		"槐荫社区,,,东关街道,,,,,":                "已改名为梧桐里街道",
+		"和平社区,,,,林杏,lin,社区主任,,":           "已并入槐荫社区",
 		"银杏社区,01/4,社区,梧桐里街道,,,,,":         "字母、数字",
 		"银杏社区,0104,,梧桐里街道,,,,,":           "层级",
 		"银杏社区,0104,社区,星梧区,,,,,":           "上级应是街道",

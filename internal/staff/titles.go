@@ -81,7 +81,7 @@ func (r *reader) question(u unknownTitle) table.Question {
 	suggested := suggest(u.title, u.units[0].Level)
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
-	text := fmt.Sprintf("没有「%s」这种岗位，表里有 %d 行写了它（如%s）。它是什么岗位？建议：%s。", u.title, len(u.units), u.units[0].Name, first.Label)
+	text := fmt.Sprintf("没有「%s」这种岗位，表里至少 %d 行写了它（如%s）。它是什么岗位？建议：%s。", u.title, len(u.units), u.units[0].Name, first.Label)
 	first.Label += "（建议）"
 	return table.Question{Row: u.row, Column: r.heads[postRoles], About: identity.FoldName(u.title), Text: text,
 		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}

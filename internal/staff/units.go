@@ -1,6 +1,7 @@
 package staff
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -63,7 +64,7 @@ func (r *reader) described(row table.Row) (u record.Unit, column int, why string
 	case u.Code == "":
 		return u, unitName, "您管辖的单位里没有它，或者上级单位不对。新单位请写单位代码、单位层级和上级单位"
 	case taken:
-		return u, unitCode, "这个代码是" + r.known.Units[other.Parent].Name + "的" + other.Name
+		return u, unitCode, "这个代码是" + r.known.Units[other.Parent].Name + "的" + other.Plain().Name + "：是它的，请照此改写单位和上级单位；是新单位的，请换一个代码"
 	case !codePattern.MatchString(u.Code):
 		return u, unitCode, "只能是字母、数字和短横，至多 32 个"
 	case u.Level == "":
@@ -92,13 +93,45 @@ func (r *reader) unit(row table.Row) (record.Unit, bool) {
 	switch {
 	case len(found) == 0:
 		_, column, why := r.described(row)
+		for _, c := range []int{unitParent, unitName} {
+			if change := r.changed(row.Cells[c]); change != "" {
+				column, why = c, change
+			}
+		}
 		r.fault(row, column, "%s", why)
 	case len(found) > 1:
 		r.fault(row, unitName, "有 %d 个单位叫这个名称，请写单位代码或者上级单位", len(found))
+	case found[0].MergedInto != "":
+		r.fault(row, unitName, "%s", r.merged(found[0]))
 	case found[0].Disabled:
 		r.fault(row, unitName, "这个单位已停用")
 	default:
 		return found[0], true
 	}
 	return record.Unit{}, false
+}
+
+// changed says what has become of the unit that a cell names, if it was merged or renamed and no other unit has its name.
+func (r *reader) changed(c table.Cell) string {
+	named := r.named(c)
+	switch {
+	case slices.ContainsFunc(named, func(u record.Unit) bool { return u.MergedInto == "" }):
+		return ""
+	case len(named) > 0:
+		return r.merged(named[0])
+	}
+	for _, code := range slices.Sorted(maps.Keys(r.known.Units)) {
+		u := r.known.Units[code]
+		if strings.HasPrefix(u.Path, r.known.Area) && slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool { return identity.SameName(f.Name, c.Text) }) {
+			if u.MergedInto != "" {
+				return r.merged(u)
+			}
+			return "它已改名为" + u.Name + "，请改写这一栏"
+		}
+	}
+	return ""
+}
+
+func (r *reader) merged(u record.Unit) string {
+	return "它已并入" + r.known.Units[u.MergedInto].Name + "，请改写这一栏；写了代码的，代码也要改"
 }

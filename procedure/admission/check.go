@@ -228,6 +228,9 @@ func (k *checker) lists(f Form, c Context) {
 		case hit.Near && hit.Item.Kind == rules.Negative:
 			k.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
 		case hit.Near:
+		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0: // the text may only mention the work
+			k.Block("admission.negative_list", "content", RefusalText+"查到的是「社区做什么」里的「%s」：如果这不是要社区做的事，请删去，或者写成「不涉及%s」。",
+				hit.Item.No, hit.Item.Title, strings.Join(hit.Words, "」「"), hit.Words[0])
 		case hit.Item.Kind == rules.Negative:
 			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			k.Findings[len(k.Findings)-1].Stops = true

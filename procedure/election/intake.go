@@ -17,6 +17,7 @@ type reads interface {
 	Records
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Numbers
 }
 
@@ -168,9 +169,17 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today 
 	if err != nil {
 		return nil, err
 	}
+	merged, err := i.MergedInto(ctx, f.Community)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range running {
-		if other, err := Parse(r.Form); err == nil && other.Community == f.Community {
+		switch other, err := Parse(r.Form); {
+		case err != nil:
+		case other.Community == f.Community:
 			return block("election.running", "这个社区的换届选举 %s 还没有办结", r.Number), nil
+		case slices.Contains(merged, other.Community):
+			return block("election.running", "并入这个社区的原社区还有换届选举 %s 在办：请先终止它，再部署合并后的选举", r.Number), nil
 		}
 	}
 	return nil, nil

@@ -18,6 +18,7 @@ type reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Cases
 }
 
@@ -109,17 +110,25 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 	if err != nil {
 		return nil, err
 	}
+	merged, err := i.MergedInto(ctx, home)
+	if err != nil {
+		return nil, err
+	}
+	field := "term"
+	if f.Community != "" {
+		field = "community"
+	}
+	var found procedure.Findings
 	for _, r := range running {
-		if other, err := Parse(r.Form); err == nil && other.home(r.Unit) == home {
-			field := "term"
-			if f.Community != "" {
-				field = "community"
-			}
-			return []procedure.Finding{{Level: procedure.Block, Code: "party.running", Field: field,
-				Message: fmt.Sprintf("本社区党组织的换届 %s 还没有办结", r.Number)}}, nil
+		switch other, err := Parse(r.Form); {
+		case err != nil || len(found) > 0:
+		case other.home(r.Unit) == home:
+			found.Block("party.running", field, "本社区党组织的换届 %s 还没有办结", r.Number)
+		case slices.Contains(merged, other.home(r.Unit)):
+			found.Block("party.running", field, "并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
 		}
 	}
-	return nil, nil
+	return found, nil
 }
 
 // plan is the timetable, if everybody uses their full period.

@@ -74,7 +74,10 @@ type purchased struct {
 	form   Form
 	events []procedure.Event
 	book   *procedure.ContractBook
+	merged []string
 }
+
+func (p purchased) MergedInto(context.Context, string) ([]string, error) { return p.merged, nil }
 
 func (p purchased) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
 	return p.book, nil
@@ -130,6 +133,15 @@ func TestSignedContract(t *testing.T) {
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
 	require.Equal(t, []purchasing.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
+}
+
+func TestPurchasesOfAMergedStreetCount(t *testing.T) {
+	t.Parallel()
+	for want, merged := range map[int][]string{1: nil, 2: {"XW-02"}} {
+		bought, err := intake{purchased{form: homeCare(t), merged: merged}}.earlier(t.Context(), procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}})
+		require.NoError(t, err)
+		require.Len(t, bought, want)
+	}
 }
 
 // TestIntake: what the street buys already counts once, that of another street not at all, and no date breaks the check.

@@ -16,6 +16,7 @@ type reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Cases
 	procedure.Books
 	procedure.Offers
@@ -57,9 +58,6 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	if c.Earlier, err = i.earlier(ctx, who); err != nil {
-		return procedure.Check{}, err
-	}
-	if c.Earlier, err = i.WithContracts(ctx, who.Actor.Unit, c.Earlier); err != nil {
 		return procedure.Check{}, err
 	}
 	if who.Case != "" {
@@ -138,25 +136,37 @@ func proposals(f Form, stage string, c Context) map[string]any {
 	return nil
 }
 
-// earlier is what the unit has bought, ended purchases too unless they came to nothing.
+// earlier is what the unit and the units merged into it have bought, in cases and by contracts alone, unless it came to nothing.
 func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.Bought, err error) {
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return nil, err
 	}
-	ended, err := i.Concerning(ctx, who.Actor.Unit, Kind)
+	merged, err := i.MergedInto(ctx, who.Actor.Unit)
+	if err != nil {
+		return nil, err
+	}
 	seen := map[string]bool{who.Case: true}
-	for _, o := range append(running, ended...) {
-		old, wrong := Parse(o.Form)
-		if wrong != nil || seen[o.Number] || o.Unit != who.Actor.Unit {
-			continue
+	for _, unit := range append([]string{who.Actor.Unit}, merged...) {
+		ended, err := i.Concerning(ctx, unit, Kind)
+		if err != nil {
+			return nil, err
 		}
-		if seen[o.Number] = true; o.State.Open() || o.State == procedure.Completed {
-			all = append(all, rules.Bought{Number: o.Number, Item: old.Item, Day: old.Start.String(), Budget: old.Budget, BudgetYear: old.From.Year,
-				Channel: old.Channel, Approved: old.Approval != ""})
+		for _, o := range append(running, ended...) {
+			old, wrong := Parse(o.Form)
+			if wrong != nil || seen[o.Number] || o.Unit != unit {
+				continue
+			}
+			if seen[o.Number] = true; o.State.Open() || o.State == procedure.Completed {
+				all = append(all, rules.Bought{Number: o.Number, Item: old.Item, Day: old.Start.String(), Budget: old.Budget, BudgetYear: old.From.Year,
+					Channel: old.Channel, Approved: old.Approval != ""})
+			}
+		}
+		if all, err = i.WithContracts(ctx, unit, all); err != nil {
+			return nil, err
 		}
 	}
-	return all, err
+	return all, nil
 }
 
 // timetable lays out the reviews, if everybody uses their full period, and then the days of the purchase, which cannot begin earlier.

@@ -65,6 +65,28 @@ func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistri
 	return d, err
 }
 
+// joinedRules returns the matching streets of the session's area that had rules of their own before they joined a district.
+func (s *Service) joinedRules(ctx context.Context, match func(record.Unit) bool) (streets []ruledDistrict, err error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, u := range units {
+		if !u.Joined || !match(u) || !access.InArea(u, access.From(ctx).Area) {
+			continue
+		}
+		versions, err := s.Rules.RuleVersions(ctx, u.Code, shownVersions)
+		if err != nil {
+			return nil, err
+		}
+		if len(versions) > 0 {
+			streets = append(streets, ruledDistrict{Unit: u, versions: versions})
+		}
+	}
+	slices.SortFunc(streets, func(a, b ruledDistrict) int { return cmp.Compare(a.Code, b.Code) })
+	return streets, nil
+}
+
 func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
 	d, err := s.ruledDistrict(ctx, in.District)
 	if err != nil {
@@ -104,6 +126,13 @@ func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Repl
 		if v.Proposal.Changes, err = changesBetween(now.Rules, next); err != nil {
 			return nil, err
 		}
+	}
+	streets, err := s.joinedRules(ctx, func(u record.Unit) bool { return u.District == d.Code })
+	if err != nil {
+		return nil, err
+	}
+	for _, street := range streets {
+		v.Joined = append(v.Joined, RuleDistrict{street.Code, street.Name})
 	}
 	v.Confirmers, err = s.ruleConfirmers(ctx, d.Path, proposer)
 	return rest.Answer(v), err
@@ -242,7 +271,13 @@ func (s *Service) withdrawRules(ctx context.Context, in *rulesInput) (*rest.Done
 }
 
 func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
-	d, err := s.ruledDistrict(ctx, in.District)
+	streets, err := s.joinedRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
+	var d ruledDistrict
+	if len(streets) > 0 {
+		d = streets[0]
+	} else if err == nil {
+		d, err = s.ruledDistrict(ctx, in.District)
+	}
 	if err != nil {
 		return nil, err
 	}

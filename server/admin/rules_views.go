@@ -50,6 +50,7 @@ type DistrictRules struct {
 	Packs      []RulePack        `json:"packs"`
 	Versions   []RuleVersionView `json:"versions" doc:"the newest 50, newest first"`
 	Proposal   *RuleProposal     `json:"proposal,omitempty" doc:"for the next version"`
+	Joined     []RuleDistrict    `json:"joined,omitempty" doc:"streets that had rules of their own before they joined; these can be exported"`
 	Confirmers []string          `json:"confirmers" doc:"the names of those who can confirm it, or a change by the caller"`
 }
 
@@ -189,7 +190,7 @@ func packsOf(d rules.District) ([]RulePack, error) {
 		for _, key := range pack.Keys() {
 			f, base := pack.Figures[key], inherited.Figures[key]
 			v := RuleFigure{Key: key, Title: f.Title, Unit: f.Unit, Choices: f.Choices, Fixed: f.Fixed, Editable: f.Editable(), Inherited: valueOf(base, "national")}
-			v.Least, v.Most = f.Range()
+			v.Least, v.Most = pack.Range(key)
 			if base.Source.Tag == rules.Default {
 				v.Inherited.Layer = "default"
 			} else if _, local := inherited.Local[key]; local {
@@ -240,7 +241,8 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 			changes = append(changes, RuleChange{Pack: is.Name, Title: f.Title, Was: was.Figures[key].Text(), Is: f.Text(), Source: f.Source.Article})
 		}
 	}
-	return changes, nil
+	same := func(c RuleChange) bool { return c.Was == c.Is } // only its source changes: these come last
+	return append(slices.DeleteFunc(slices.Clone(changes), same), slices.DeleteFunc(changes, func(c RuleChange) bool { return !same(c) })...), nil
 }
 
 // String describes the change for the second person and the audit log.

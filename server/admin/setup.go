@@ -80,5 +80,6 @@ func (s *Service) setup(ctx context.Context, in *setupInput) (*rest.Reply[Setup]
 		}
 	}
 	v.Items, err = s.setupItems(ctx, district, roster)
+	v.Items = append(v.Items, leftoverItems(roster, units)...)
 	return rest.Answer(v), err
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
@@ -126,7 +127,9 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 	switch {
 	case !cal.Loaded(today.Year):
 		item.State, item.Text = setupMissing, fmt.Sprintf("还没有 %d 年的放假安排，期限都是暂定的。", today.Year)
-	case today.Month >= time.November && !cal.Loaded(today.Year+1):
+	case cal.Loaded(today.Year + 1):
+		item.Text = fmt.Sprintf("已有 %d 年和 %d 年的放假安排。", today.Year, today.Year+1)
+	case today.Month >= time.November:
 		item.State = setupAdvised
 		item.Text += fmt.Sprintf("%d 年的公布以后请载入，在那以前跨年的期限是暂定的。", today.Year+1)
 	}
@@ -198,4 +201,24 @@ func addressItem(public string) SetupItem {
 	}
 	item.State, item.Text = setupDone, "二维码和公告用 "+public+"。"
 	return item
+}
+
+// leftoverItems reminds of the district's duties that a street still holds from the time before it joined, where the district has them too.
+func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem {
+	var leftover []string
+	for _, p := range r.Posts() {
+		street, joined := access.JoinedStreet(p.Unit, units)
+		replaces := func(q record.Post) bool {
+			_, also := access.JoinedStreet(q.Unit, units)
+			return q.Role == p.Role && !also
+		}
+		if joined && p.Role.OfDistrict() && slices.ContainsFunc(r.Posts(), replaces) {
+			leftover = append(leftover, street.Name+"的"+p.Role.Title()+"（"+p.User+"）")
+		}
+	}
+	if len(leftover) == 0 {
+		return nil
+	}
+	return []SetupItem{{Key: "leftover", Title: "街道代行的区级岗位", State: setupAdvised, Link: SetupLink{"查看账号", "/admin/users"},
+		Text: "区里已有人担任，办完手上的办件后请免去：" + strings.Join(leftover, "、") + "。免去部门经办人以后，街道就不再缺部门负责人。"}}
 }

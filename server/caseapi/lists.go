@@ -65,15 +65,17 @@ func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.Li
 // askList answers whether a piece of work may be asked of a community.
 func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[ListAnswer], error) {
 	hits, err := s.searched(ctx, in)
-	a := listAnswer(hits)
+	a := listAnswer(in.Q, hits)
 	a.Hits = hits
 	return rest.Answer(a), err
 }
 
-// listAnswer is what the lists say: one negative item outweighs everything else.
-func listAnswer(hits []procedure.ListHit) ListAnswer {
+// listAnswer is what the lists say: one negative item outweighs everything else. A duty permits only the work that it describes.
+func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	on := func(kind string) bool {
-		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == kind && !h.Near })
+		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool {
+			return h.Kind == kind && !h.Near && (kind == "negative" || lists.Describes(h, question))
+		})
 	}
 	nearNegative := slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == "negative" && h.Near })
 	switch {

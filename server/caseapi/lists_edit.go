@@ -2,6 +2,7 @@ package caseapi
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"gongzhi/internal/access"
@@ -29,8 +30,8 @@ func (s *Service) starterList(context.Context, *struct{}) (*rest.Reply[[]lists.L
 
 // editList publishes an edited list as the next version.
 func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[record.ListVersion], error) {
-	if access.From(ctx).District != in.District {
-		return nil, procedure.Errorf(procedure.Forbidden, "list.district", "只能修改本区的清单。")
+	if err := s.requireListKeeper(ctx, in.District, "修改"); err != nil {
+		return nil, err
 	}
 	why := strings.TrimSpace(in.Body.Why)
 	if err := rest.OneLine("why", why); err != nil {
@@ -48,4 +49,30 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 		return nil, err
 	}
 	return s.publishList(ctx, current, why, own)
+}
+
+// requireListKeeper refuses a caller of another district, and one whose only post is left over in a street that has joined the district,
+// where the district has that post itself. verb is what the caller wants to do.
+func (s *Service) requireListKeeper(ctx context.Context, district, verb string) error {
+	who := access.From(ctx)
+	if who.District != district {
+		return procedure.Errorf(procedure.Forbidden, "list.district", "只能%s本区的清单。", verb)
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	ofDistrict := func(p record.Post) bool {
+		_, leftover := access.JoinedStreet(p.Unit, units)
+		return !leftover && units[p.Unit].District == district
+	}
+	if slices.ContainsFunc(who.Usable(), ofDistrict) {
+		return nil
+	}
+	holders, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), who.Active.Role)
+	if err == nil && slices.ContainsFunc(holders, ofDistrict) {
+		return procedure.Errorf(procedure.Forbidden, "list.district", "街道已经加入%s，全区的清单由区里的%s%s。请把要改的地方告诉他们。",
+			units[district].Name, who.Active.Role.Title(), verb)
+	}
+	return err
 }

@@ -26,6 +26,7 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	require.Len(t, w.ListRows[0].Items, len(starter))
 
 	for q, want := range map[string]string{"开具亲属关系证明": "不可以", "动员居民下载反诈APP": "与负面清单的事项相近，请核对", "调解邻里纠纷": "已在职责清单中",
+		"配合区教育局统计困境儿童并每周填表": "清单中有相近的事项，请核对", "突发事件信息每日报送系统填报": "清单中有相近的事项，请核对",
 		"独居老人": "清单中有相近的事项，请核对", "灭蚊": "按字面没有找到相同或相近的事项"} {
 		answer := servertest.Read[caseapi.ListAnswer](t, office.Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape(q), nil))
 		require.Equal(t, want, answer.Title, q)

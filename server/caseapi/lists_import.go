@@ -85,8 +85,8 @@ func (s *Service) current(ctx context.Context, district string) (record.ListVers
 // readList reads a file for the caller's own district.
 func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
 	defer file.Close()
-	if access.From(ctx).District != district {
-		return lists.Report{}, record.ListVersion{}, procedure.Errorf(procedure.Forbidden, "list.district", "只能导入本区的清单。")
+	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
+		return lists.Report{}, record.ListVersion{}, err
 	}
 	upload, err := rest.TableUpload(file, answered, lists.MaxBytes)
 	if err != nil {

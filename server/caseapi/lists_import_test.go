@@ -19,8 +19,8 @@ func TestListAnswer(t *testing.T) {
 	} {
 		var hits []procedure.ListHit
 		for _, k := range c.kinds {
-			hits = append(hits, procedure.ListHit{Kind: k})
+			hits = append(hits, procedure.ListHit{Kind: k, Words: []string{"调解"}})
 		}
-		require.Equal(t, c.want, listAnswer(hits).Is, "%v", c.kinds)
+		require.Equal(t, c.want, listAnswer("调解", hits).Is, "%v", c.kinds)
 	}
 }

@@ -98,7 +98,9 @@ func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[
 	var tops []string
 	for _, code := range inTree(units, covered) {
 		if _, below := covered[units[code].Parent]; !below {
-			tops = append(tops, units[code].Name)
+			if _, successor := covered[units[code].MergedInto]; !successor {
+				tops = append(tops, units[code].Name)
+			}
 		} else if units[code].Level == procedure.Street {
 			f.Parts = append(f.Parts, code)
 		}

@@ -70,8 +70,12 @@ func testCustomPosts(t *testing.T, b Bundle) {
 // testPreparations: of two changes to one version the second is refused, and submitted preparations drop out of the list.
 func testPreparations(t *testing.T, b Bundle) {
 	ctx := t.Context()
-	first, err := b.SavePreparation(ctx, record.Preparation{ID: "p1", Unit: "0101", State: record.PreparationWaiting, At: Now})
+	first, err := b.SavePreparation(ctx, record.Preparation{ID: "p1", Unit: "0101", Role: "signer", By: "author", State: record.PreparationWaiting, At: Now})
 	require.NoError(t, err)
+	first.State = record.PreparationReturned
+	first, err = b.SavePreparation(ctx, first)
+	require.NoError(t, err)
+	require.Equal(t, []string{"prepared 0101 signer", "returned 0101  author"}, OutboxOf(t, b))
 	count := func(unit string, since time.Time) int {
 		list, err := b.Preparations(ctx, []string{unit}, since)
 		require.NoError(t, err)

@@ -10,7 +10,24 @@ import type { DistrictRules, RuleChange, RuleChoices, RulePreview } from "./rule
 
 type OnEdit = (choices: RuleChoices) => void;
 
+/** Figures that keep their value are folded away, unless nothing else changes. */
 function Changes({ list }: { list: RuleChange[] }) {
+  const same = list.filter((c) => c.was === c.is);
+  if (same.length === 0 || same.length === list.length) {
+    return <ChangeList list={list} />;
+  }
+  return (
+    <>
+      <ChangeList list={list.filter((c) => c.was !== c.is)} />
+      <details>
+        <summary>另有 {same.length} 项数值不变，只换依据</summary>
+        <ChangeList list={same} />
+      </details>
+    </>
+  );
+}
+
+function ChangeList({ list }: { list: RuleChange[] }) {
   return (
     <ul className="changes">
       {list.map((c) => (

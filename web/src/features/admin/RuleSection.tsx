@@ -77,6 +77,11 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           <Button icon={<DownloadOutlined aria-hidden />} href={`/api/v1/rules/file?district=${rules.district}`}>
             导出
           </Button>
+          {rules.joined?.map((street) => (
+            <Button key={street.code} href={`/api/v1/rules/file?district=${street.code}`}>
+              导出{street.name}原来的规则
+            </Button>
+          ))}
         </div>
       </div>
       <input

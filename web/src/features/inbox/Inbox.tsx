@@ -97,9 +97,14 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
   );
 }
 
+/** Where messages lead that are answered outside a case. */
+const targets: Partial<Record<Message["kind"], string>> = { prepared: "/desk", returned: "/desk", review: "/ops" };
+
 function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void; onClose: () => void }) {
   const target =
-    features.map((f) => f.messageTarget?.(of)).find(Boolean) ?? (of.case && `/cases/${encodeURIComponent(of.case)}`);
+    targets[of.kind] ??
+    features.map((f) => f.messageTarget?.(of)).find(Boolean) ??
+    (of.case && `/cases/${encodeURIComponent(of.case)}`);
   const links = features.flatMap((f) => f.messageLinks?.(of) ?? []);
   const kind = `${of.kind_title}：`; // the tag says it
   const subject = of.subject.startsWith(kind) ? of.subject.slice(kind.length) : of.subject;

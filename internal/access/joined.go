@@ -1,0 +1,17 @@
+package access
+
+import (
+	"strings"
+
+	"gongzhi/internal/record"
+)
+
+// JoinedStreet returns the street in which a unit lies, if that street was its own district before it joined one.
+func JoinedStreet(code string, units map[string]record.Unit) (street record.Unit, found bool) {
+	for above := range strings.SplitSeq(units[code].Path, "/") {
+		if units[above].Joined {
+			return units[above], true
+		}
+	}
+	return street, false
+}

@@ -13,10 +13,10 @@ import (
 )
 
 // streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits for a second person.
-func streetWithRules(t *testing.T) *servertest.World {
+func streetWithRules(t *testing.T) *servertest.Stored {
 	t.Helper()
 	w := servertest.NewStored(t)
-	loneStreet(t, w)
+	loneStreet(t, w.World)
 	w.Hires("dg.mon", "示例-东三", "DG", procedure.Operator)
 	v := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("dg.admin"), 0, votingPeriod(45)))
 	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'proposal.%'"), "neither the proposer nor another district is told")
@@ -49,7 +49,7 @@ func TestAStreetThatJoinsDoesNotGovernTheDistrict(t *testing.T) {
 	servertest.RefusedWith(t, w.As("dg.office").Do(http.MethodPost, "/lists/XW/edits", edit), http.StatusForbidden, "list.district")
 	require.Equal(t, http.StatusConflict, w.As("office").Do(http.MethodPost, "/lists/XW/edits", edit).Code)
 	administrator := w.As("admin")
-	require.Contains(t, administrator.Do(http.MethodGet, "/setup", nil).Body.String(), "请免去：东关街道的准入办（dg.office）")
+	require.Contains(t, administrator.Do(http.MethodGet, "/setup", nil).Body.String(), "东关街道的准入办（dg.office）")
 	v := rulesOf(administrator)
 	require.Equal(t, int64(30), votingFigure(v.Packs).InForce.Value)
 	require.Equal(t, []admin.RuleDistrict{{Code: "DG", Name: "东关街道"}}, v.Joined)

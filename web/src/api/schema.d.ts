@@ -5947,7 +5947,7 @@ export interface components {
             held?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             kind_title: string;
             name: string;
             /**
@@ -6000,6 +6000,8 @@ export interface components {
             district: string;
             /** @description all that the session administers */
             districts: components["schemas"]["RuleDistrict"][];
+            /** @description streets that had rules of their own before they joined; these can be exported */
+            joined?: components["schemas"]["RuleDistrict"][];
             packs: components["schemas"]["RulePack"][];
             /** @description for the next version */
             proposal?: components["schemas"]["RuleProposal"];
@@ -7454,7 +7456,7 @@ export interface components {
             contract?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             /** @description 催办 */
             kind_title: string;
             /** Format: date-time */
@@ -9893,7 +9895,7 @@ export interface components {
             changed: boolean;
             default: components["schemas"]["TemplateWords"];
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             subject: string;
             text: string;
             title: string;
@@ -15266,7 +15268,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             };
             cookie?: never;
         };
@@ -15300,7 +15302,7 @@ export interface operations {
                 "Idempotency-Key": string;
             };
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             };
             cookie?: never;
         };
@@ -15335,7 +15337,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
             };
             cookie?: never;
         };

@@ -7,9 +7,13 @@ export const demoPassword = process.env.DEMO_PASSWORD || "gongzhi-demo-2026";
 
 const cookies = new Map();
 
+/** The passwords of accounts that are not the demonstration's, by login. */
+export const passwords = new Map();
+
 /** Another demonstration knows none of them. */
 export function forgetSessions() {
   cookies.clear();
+  passwords.clear();
 }
 
 /** The cookie of somebody's session at an address, begun when it is first needed. */
@@ -19,7 +23,7 @@ export async function cookieOf(url, login) {
     const answer = await fetch(`${url}/api/v1/session`, {
       method: "POST",
       headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ login, password: demoPassword }),
+      body: JSON.stringify({ login, password: passwords.get(login) ?? demoPassword }),
     });
     assert.equal(answer.status, 200, `${login} cannot enter`);
     cookies.set(key, answer.headers.get("set-cookie").split(";")[0]);

@@ -75,7 +75,7 @@ func TestExecution_EndsByItself(t *testing.T) {
 	o := c.run(two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
-	require.Equal(t, "第 1 期（2026年10月26日（周一） 至 11月25日（周三））", c.openedAt("progress", "0101")[0].Subject, "printed: with its year")
+	require.Equal(t, "第 1 期：2026年10月26日（周一）至11月25日（周三）", c.openedAt("progress", "0101")[0].Subject, "printed: with its year")
 	require.Equal(t, "2026-12-21 00:00", when(c.events[len(c.events)-1]))
 	require.Zero(t, c.items())
 	require.Equal(t, 0, len(c.of(procedure.CaseComplained)))

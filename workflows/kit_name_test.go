@@ -45,7 +45,7 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 
 	require.Equal(t, "accept 0102", o.Result)
 	text, _ := c.of(procedure.TaskAnswered)[0].Text()
-	require.Equal(t, "示例-钱二（区委社会工作部）dispatch：受理，派给 石榴巷社区。", text)
+	require.Equal(t, "示例-钱二（区委社会工作部）办理「dispatch」：受理，派给 石榴巷社区。", text)
 	require.Len(t, c.openedAt("sign", ""), 1)
 }
 

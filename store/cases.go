@@ -153,6 +153,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if f.Unit != "" {
 		q = q.Where("unit IN (?)", below(q, f.Unit))
 	}
+	if f.Phrase != "" {
+		q = q.Where(containing(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
+	}
 	return searchCases(q, f.Text)
 }
 

@@ -40,6 +40,7 @@ type CaseFilter struct {
 	Now     time.Time // case time, which Focus needs
 	Mine    bool      // started by one of the scope's people
 	Text    string    // words, each in the number, the title, the unit, the applicant or the form
+	Phrase  string    // as typed, in the number, the title, the unit or the applicant
 	Sort    string    // due (default), started, changed
 	After   string    // cursor
 	Limit   int       // 1..200; 0 means 50

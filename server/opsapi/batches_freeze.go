@@ -64,7 +64,8 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 		return err
 	}
 	open, n := true, 0
-	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: &open, Card: in.Card, Unit: in.Unit, Text: in.Text, Sort: "started", Limit: batchPage}
+	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
+	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: &open, Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
 	for {
 		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 		if err != nil {

@@ -45,7 +45,7 @@ func forecastSamples() map[string]sample {
 		"rules":         {path: "/rules", by: "admin"},
 		"checkRules":    {path: "/rules/check", by: "admin", body: `{"choices":{"province":"甘肃","settings":[]}}`},
 		"proposeRules":  {path: "/rules/proposal", by: "admin", body: ruleProposal},
-		"withdrawRules": {path: "/rules/proposal", by: "admin", prepare: func(w *servertest.World) { w.As("admin").Do("POST", "/rules/proposal", ruleProposal) }},
+		"withdrawRules": {path: "/rules/proposal", by: "admin", status: http.StatusNoContent, prepare: func(w *servertest.World) { w.As("admin").Do("POST", "/rules/proposal", ruleProposal) }},
 		"exportRules":   {path: "/rules/file", by: "admin"},
 		"importRules":   {path: "/rules/import", by: "admin", body: `{"choices":{"settings":[]},"text":"{\"format\":\"gongzhi.rules/1\"}"}`},
 	}

@@ -142,9 +142,10 @@ func TestElection_VoidingTakesNoSignerAfterIt(t *testing.T) {
 		e.untilPoll("一站")
 		e.vote(850, scriptedWinners)
 		e.do(e.street, "review", "object", nil)
+		signer := e.W.Appoint(government, procedure.GovernmentOffice)
 		add := func(action string) *Response {
 			return e.street.Post("/tasks/"+e.open("bar").ID+"/actions",
-				Object{"action": action, "target": Object{"unit": scriptedCommunity, "user": e.witness.User}})
+				Object{"action": action, "target": Object{"unit": government, "user": signer.User}})
 		}
 		e.refused(add("add_after"), "amend.add_after", "前加签")
 		add("add_before").Must()

@@ -26,7 +26,7 @@ func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 		require.Equal(t, procedure.AdmissionOffice, task.Holder.Role)
 		require.Nil(t, task.Recused)
 		require.Equal(t, outsider.User, handedOn.OpenTasks()[0].Holder.User)
-		require.True(t, say(clerk, task.ID, procedure.Accept).Says("task.not_holder"))
+		require.True(t, say(clerk, task.ID, procedure.Accept).Says("task.recused"))
 		require.False(t, say(above, task.ID, procedure.Accept).OK())
 
 		w.Dismiss(successor)

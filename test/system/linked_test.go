@@ -2,6 +2,7 @@ package system
 
 import (
 	"encoding/json"
+	"errors"
 	"net/http"
 	"net/url"
 	"path/filepath"
@@ -45,7 +46,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 	d := w.look(t, first)
 	require.Equal(t, "拒绝：督促商户扫码率达到 95%", d.Case.Title, "taken from the parent's form")
 	require.Equal(t, "示例-陶槐", d.Case.InitiatorName)
-	require.Contains(t, w.look(t, parent).Sentence.Text, "拒绝未准入的工作（"+first+"）办结")
+	require.Contains(t, w.look(t, parent).Sentence.Text, "子办件办完（共 2 件，还差 2 件）")
 
 	w.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
 	w.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
@@ -88,5 +89,9 @@ func TestLinked_KilledBetween(t *testing.T) {
 	require.Equal(t, procedure.Completed, w.look(t, second).Case.State, "its parent has ended before it")
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
+	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their forms for search.
+	db = openFile(t, filepath.Join(dir, "gongzhi.db"))
+	_, err := db.ExecContext(t.Context(), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")
+	require.NoError(t, errors.Join(err, db.Close()))
 	wholeAndRebuilt(t, dir, []string{parent, first, second})
 }

@@ -95,7 +95,7 @@ describe("事项设计", () => {
 
       await choose("走哪条路", "领导审批退回「街道审核」");
       const diary = side(page).getByRole("list", { name: "预演的经过" });
-      await diary.getByText(/领导审批：退回/).waitFor();
+      await diary.getByText(/「领导审批」：退回/).waitFor();
       await type(blank(page, "假如在哪天发起"), "2026-09-28");
       await page.keyboard.press("Enter");
       hands.keys++;

@@ -71,7 +71,7 @@ func testTerms(t *testing.T, b bundle) {
 	}
 	all := look()
 	require.Equal(t, electing.Term{Community: "0101", Name: "桂花社区", Street: "XW-01", Path: "/T/XW/XW-01/0101/", Kind: election.Kind,
-		Rules: electing.TermRules{Years: 5, Remind: 6, Listed: 12},
+		Rules:   electing.TermRules{Years: 5, Remind: 6, Listed: 12},
 		Elected: day(2026, 10, 20), Ends: day(2031, 10, 20)}, all["0101"])
 	require.Zero(t, all["0102"].Ends, "an election that was broken off began no term")
 	require.Equal(t, running, all["0201"].Case)

@@ -154,7 +154,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("unit IN (?)", below(q, f.Unit))
 	}
 	if f.Phrase != "" {
-		q = q.Where(containing(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
+		q = q.Where(containingPhrase(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
 	}
 	return searchCases(q, f.Text)
 }

@@ -176,13 +176,18 @@ func heldBy(q *gorm.DB, s record.Scope, table, flag string) *gorm.DB {
 	return q.Where(c.sql, c.args...)
 }
 
-// containing limits a query to rows whose search column contains every word of a text. A word is looked for as it was typed, too:
-// names, and rows from before an upgrade, are kept in the width in which they were written.
+// containing limits a query to rows whose search column contains every word of a text.
 func containing(q *gorm.DB, column, text string) *gorm.DB {
 	for _, word := range searchWords(text) {
-		q = db.Containing(q, column, record.Searched(word), word)
+		q = containingPhrase(q, column, word)
 	}
 	return q
+}
+
+// containingPhrase limits a query to rows whose search column contains a text. It is looked for as it was typed, too: names, and rows from
+// before an upgrade, are kept in the width in which they were written.
+func containingPhrase(q *gorm.DB, column, text string) *gorm.DB {
+	return db.Containing(q, column, record.Searched(text), text)
 }
 
 // Visible returns which of the cases a scope may see, for the change feed.

@@ -58,6 +58,9 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if f.Case != "" {
 		q = q.Where("id IN (?)", fresh(q).Table(affectedTable).Select("incident").Where("case_number = ?", f.Case))
 	}
+	if f.Phrase != "" {
+		q = containingPhrase(q, "search", f.Phrase)
+	}
 	if f.Text != "" {
 		q = containing(q, "search", f.Text)
 	}

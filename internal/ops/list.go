@@ -15,6 +15,7 @@ type Filter struct {
 	Assignee string // user
 	Case     string // number of a blocked case
 	Text     string // part of the sentence, of the cause, or of the one it is assigned to
+	Phrase   string // like Text, but not split into words
 	After    string // cursor
 	Limit    int    // 1..200; 0 means 50
 }

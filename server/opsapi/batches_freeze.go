@@ -127,7 +127,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 		}
 		return s.freezeIncident(ctx, i, f)
 	}
-	filter := ops.Filter{Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Text: in.Text, Limit: batchPage}
+	filter := ops.Filter{Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Phrase: in.Text, Limit: batchPage}
 	if filter.Assignee == "me" {
 		filter.Assignee = access.From(ctx).User.ID
 	}

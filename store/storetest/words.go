@@ -57,7 +57,7 @@ func testSearchWords(t *testing.T, b Bundle) {
 	}
 	require.Empty(t, listed(t, b, record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.CaseFilter{Text: "住址"}), "another street")
 
-	for phrase, want := range map[string]int{s.Number: 1, s.Number + " 结对": 0, "住址": 0} {
+	for phrase, want := range map[string]int{s.Number: 1, s.Number + " " + s.Number: 0, "住址": 0} {
 		require.Len(t, listed(t, b, Everything, record.CaseFilter{Phrase: phrase}), want, phrase)
 	}
 

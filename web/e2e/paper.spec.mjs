@@ -94,7 +94,8 @@ describe("a draft", () => {
 });
 
 /** Without spaces, and with one code for characters that look alike: a font may name 工 as the radical ⼯. */
-const plain = (text) => text.normalize("NFKC").replaceAll(/\s/g, "");
+// The font gives 页 the code of its radical, which NFKC leaves alone.
+const plain = (text) => text.normalize("NFKC").replaceAll("\u2eda", "页").replaceAll(/\s/g, "");
 
 describe("the approval form", () => {
   it("is printed whole, on A4", async () => {

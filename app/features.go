@@ -21,6 +21,7 @@ func (c *services) addFeatures(list []feature) error {
 		if err != nil {
 			return err
 		}
+		m.Topic.Kinds = catalog.Topic(f.name)
 		c.features = append(c.features, m)
 		if m.Reads.Votes != nil {
 			reads.Votes = m.Reads.Votes

@@ -23,8 +23,8 @@ type Module struct {
 	Cases *cases.Extension
 	// Menu returns the console's menu entries that a role gets.
 	Menu func(procedure.Role) []string
-	// Topics are the groups of procedures that the overview (总览) shows stage by stage.
-	Topics []record.Topic
+	// Topic is the heading under which the overview (总览) shows a feature's procedures. The program adds their kinds from the catalogue.
+	Topic record.Topic
 	// Checks are the module's health checks.
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
@@ -97,7 +97,9 @@ func Checks(modules []Module) (all []Check) {
 // Topics returns the overview's topics of all modules.
 func Topics(modules []Module) (all []record.Topic) {
 	for _, m := range modules {
-		all = append(all, m.Topics...)
+		if m.Topic.Title != "" {
+			all = append(all, m.Topic)
+		}
 	}
 	return all
 }

@@ -95,3 +95,13 @@ func Features() map[procedure.Kind]string {
 	}
 	return all
 }
+
+// Topic returns the kinds that the overview shows under a feature: those that need it, and Party elections among the elections.
+func Topic(feature string) (kinds []procedure.Kind) {
+	for _, e := range entries {
+		if kind := e.procedure().Kind; e.feature == feature || feature == Elections && kind == party.Kind {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}

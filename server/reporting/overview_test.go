@@ -26,7 +26,7 @@ import (
 type votesTopic struct{}
 
 func (votesTopic) Module() module.Module {
-	return module.Module{Name: "votes", Topics: []record.Topic{{Title: "表决", Kinds: []procedure.Kind{consent.Kind}}}}
+	return module.Module{Name: "votes", Topic: record.Topic{Title: "表决", Kinds: []procedure.Kind{consent.Kind}}}
 }
 
 // busyDistrict has a vote in 梧桐里街道 whose program has crashed, and n overdue applications at 望潮街道.

@@ -14,12 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/election/programme"
-	"gongzhi/procedure/election/recall"
-	"gongzhi/procedure/party"
 	"gongzhi/server/rest"
 )
 
@@ -59,7 +54,7 @@ func (s *Service) Module() module.Module {
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
 			Blockers: s.electionBlockers, LastCount: s.lastCount,
 		},
-		Topics: []record.Topic{{Title: "换届", Kinds: []procedure.Kind{programme.Kind, party.Kind, election.Kind, recall.Kind, byelection.Kind}}},
+		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {
 			return module.Entry("elections", s.Access.Follows(role, procedure.Elections))
 		},

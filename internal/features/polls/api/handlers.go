@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
 )
@@ -39,7 +38,7 @@ func (h *Handlers) Module() module.Module {
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
 			Blockers: h.blockers, MayReadBallotFiles: h.MaySeePapers,
 		},
-		Topics: []record.Topic{{Title: "表决", Kinds: []procedure.Kind{consent.Kind}}},
+		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
 			return module.Entry("votes", h.Access.Follows(role, procedure.Polls))
 		},

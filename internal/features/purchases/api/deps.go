@@ -16,8 +16,6 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -58,7 +56,7 @@ func (s *Service) Module() module.Module {
 		Pages:   []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract"}},
 		Cases:   &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Detail: s.purchaseDetail, Archive: s.purchaseArchive},
-		Topics:  []record.Topic{{Title: "购买服务", Kinds: []procedure.Kind{purchase.Kind, grant.Kind, grant.Project}}},
+		Topic:   record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
 			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))
 		},

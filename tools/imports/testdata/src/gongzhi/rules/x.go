@@ -1,9 +1,10 @@
 package rules
 
 import (
-	_ "gongzhi/calendar" // want `rules may import only internal/identity`
+	_ "gongzhi/calendar"
 	_ "gongzhi/rules/cn"
-	_ "net/http" // want `rules must not import net/http`
-	_ "os"       // want `rules must not import os: os is forbidden in rules`
+	_ "gongzhi/store" // want `rules may import only calendar`
+	_ "net/http"      // want `rules must not import net/http`
+	_ "os"            // want `rules must not import os: os is forbidden in rules`
 	_ "strings"
 )

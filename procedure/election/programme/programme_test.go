@@ -30,6 +30,8 @@ func (office) CommunitiesOf(context.Context, string) ([]string, error) {
 
 func (office) UnitNames(_ context.Context, codes ...string) ([]string, error) { return codes, nil }
 
+func (office) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
+
 func (office) Running(_ context.Context, _ string, kind procedure.Kind) ([]procedure.Filed, error) {
 	if kind != Party {
 		return nil, nil

@@ -363,7 +363,7 @@ func TestTheHandbookNamesWhatIsOnTheScreen(t *testing.T) {
 	}
 	for page, text := range p.files {
 		if strings.HasPrefix(page, "docs/handbook/") {
-			require.Empty(t, missing(text), page)
+			assert.Empty(t, missing(text), page)
 		}
 	}
 	require.Equal(t, []string{"一键办结"}, missing("点「载入 … 年」，不点「一键办结」"))

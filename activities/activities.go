@@ -30,6 +30,7 @@ type Calendars interface {
 
 // Lists allocates list version numbers, once per key, and reads list versions.
 type Lists interface {
+	ListOwner(ctx context.Context, district string) (string, error)
 	AllocateListVersion(ctx context.Context, district string, year int, key string) (version, base string, err error)
 	List(ctx context.Context, district, version string) (record.ListVersion, error)
 }

@@ -20,12 +20,20 @@ type ListNumber struct {
 	Version string   `json:"version"`
 	Base    string   `json:"base"`
 	Gone    []string `json:"gone,omitempty"` // those of the changed items that have left the list
+	// District is set if the list is not that of the case's district: a street that was alone has joined this one.
+	District string `json:"district,omitempty"`
 }
 
-// NumberList allocates the number of a new list version.
-func (a *Activities) NumberList(ctx context.Context, r ListRequest) (ListNumber, error) {
-	v, base, err := a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
-	n := ListNumber{Version: v, Base: base}
+// NumberList allocates the number of a new version of the list in force.
+func (a *Activities) NumberList(ctx context.Context, r ListRequest) (n ListNumber, err error) {
+	owner, err := a.Lists.ListOwner(ctx, r.District)
+	if err != nil {
+		return n, err
+	}
+	if owner != r.District { // an attempt before the join may have got a number of the street's list
+		n.District, r.District, r.Key = owner, owner, r.Key+"@"+owner
+	}
+	n.Version, n.Base, err = a.Lists.AllocateListVersion(ctx, r.District, r.Year, r.Key)
 	if err != nil || len(r.Changed) == 0 {
 		return n, err
 	}
@@ -47,7 +55,11 @@ type ItemRequest struct {
 // FindItems returns the items that a case put on the current list, so that it can remove them again. Free text is cleared to keep
 // it out of the workflow history.
 func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.ListItem, error) {
-	list, err := a.Lists.List(ctx, r.District, "")
+	owner, err := a.Lists.ListOwner(ctx, r.District)
+	if err != nil {
+		return nil, err
+	}
+	list, err := a.Lists.List(ctx, owner, "")
 	if err != nil {
 		return nil, err
 	}

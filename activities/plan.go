@@ -20,6 +20,8 @@ type PlanRequest struct {
 	Communities []string // unit codes concerned
 	Seat        procedure.Seat
 	Target      string // the one unit, for seats at AtTarget
+	// OfEach: every one of Communities is asked in a round of its own, and Target is one of them.
+	OfEach bool
 	// Person is the one who was asked by name, instead of the post.
 	Person     *procedure.Holder
 	EscalateTo procedure.Seat
@@ -64,6 +66,8 @@ type Plan struct {
 	Superior *procedure.Holder   `json:"superior,omitempty"`
 	Deadline *calendar.Deadline  `json:"deadline,omitempty"` // without its ledger
 	Alarms   []procedure.Alarm   `json:"alarms,omitempty"`
+	// Merged: nobody is asked, because the target has merged with another community of the case, whose round serves for both.
+	Merged bool `json:"merged,omitempty"`
 }
 
 // Plan resolves a seat to its holders and computes the deadline and its alarms.
@@ -105,6 +109,15 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 	holders, err := a.Directory.Holders(ctx, query)
 	if err != nil {
 		return fmt.Errorf("holders of %s: %w", r.Seat.Role, err)
+	}
+	if r.OfEach {
+		each := query
+		each.Seat.Where = procedure.AtCommunities
+		asked, err := a.Directory.Holders(ctx, each)
+		if err != nil {
+			return fmt.Errorf("communities of %s: %w", r.Case, err)
+		}
+		p.Merged = !slices.ContainsFunc(asked, func(h procedure.Holder) bool { return h.Unit == r.Target })
 	}
 	if r.Person != nil {
 		holders = []procedure.Holder{*r.Person}

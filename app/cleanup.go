@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -54,11 +55,12 @@ func (c *closing) PublishList(why string, changes []procedure.ListChange) {
 		return
 	}
 	day := calendar.DateOf(c.at)
-	p := procedure.Published{District: c.kase.District, Why: why, Changes: changes}
-	p.Version, p.Base, c.err = c.store.AllocateListVersion(c.ctx, p.District, day.Year, c.kase.Number+"#closed")
+	var v activities.ListNumber
+	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{District: c.kase.District, Year: day.Year, Key: c.kase.Number + "#closed"})
+	p := procedure.Published{District: cmp.Or(v.District, c.kase.District), Version: v.Version, Base: v.Base, Why: why, Changes: changes}
 	c.add(procedure.ListPublished, procedure.SystemEngine, p)
 	n := p.Notice(day)
-	n.Notice, n.From = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq()), c.at
+	n.Notice, n.From, n.District = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq()), c.at, v.District
 	c.add(procedure.NoticePosted, procedure.SystemEngine, n)
 }
 

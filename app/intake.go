@@ -84,7 +84,11 @@ func (r *applying) UnitNames(ctx context.Context, codes ...string) ([]string, er
 
 // CurrentList implements procedure.Lists.
 func (r *applying) CurrentList(ctx context.Context, district string) (procedure.List, error) {
-	v, err := r.List(ctx, district, "")
+	owner, err := r.ListOwner(ctx, district)
+	if err != nil {
+		return procedure.List{}, err
+	}
+	v, err := r.List(ctx, owner, "")
 	if none(err) {
 		err = nil
 	}

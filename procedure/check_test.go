@@ -64,8 +64,17 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 	if i < 0 || found[i].Field != "content" || found[i].Stops || !strings.Contains(found[i].Message, "里的「扫码率」") {
 		t.Errorf("findings: %v", found)
 	}
-	if f.Content = "只发放传单。不涉及扫码率"; len(codes(f)) > 0 {
-		t.Errorf("the suggested wording is blocked by %v", codes(f))
+	f.NotNegative = "扫码率由本局统计，不向社区下指标"
+	found = admission.Check(f, context())
+	if len(codes(f)) > 0 || !slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Code == "admission.negative_mentioned" }) {
+		t.Errorf("with a reason: %v", found)
+	}
+	urgent, plain := f, f
+	urgent.Urgent, urgent.Declaration, plain.Title = true, "示政〔2026〕1号", "商户扫码率 95%"
+	for _, f := range []admission.Form{urgent, plain} {
+		if !slices.Contains(codes(f), "admission.negative_list") {
+			t.Errorf("a reason lets %q pass, urgent %t", f.Title, f.Urgent)
+		}
 	}
 }
 

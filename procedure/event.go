@@ -314,6 +314,7 @@ type Posted struct {
 	From       time.Time `json:"from"`
 	Signed     string    `json:"signed,omitempty"`     // who publishes it; empty: the district
 	Version    string    `json:"version,omitempty"`    // of the district's list that it announces
+	District   string    `json:"district,omitempty"`   // whose list that is; empty: the district in which the case was filed
 	Until      string    `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
 	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
 	What       string    `json:"what,omitempty"`       // code of the kind of notice within its procedure

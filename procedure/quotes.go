@@ -17,9 +17,10 @@ func Quotes(pack string) []Quote {
 	switch pack {
 	case "local.xw.admission":
 		return []Quote{{"decision", "自受理起 15 个工作日内"}, {"filing_lead", "开始前 30 个工作日"}, {"filing_lead", "晚于今天 30 个工作日"},
-			{"urgent_regularisation", "10 个工作日内补办"}}
+			{"urgent_regularisation", "10 个工作日内补办"}, {"reapplications", "再申请 1 次"}, {"decision", "审定 15 个工作日内"}}
 	case "local.xw.consent":
-		return []Quote{{"roll_publication", "清册公示不少于 15 日"}, {"agenda_notice", "会议通知不少于 15 日"}, {"voting_period", "表决期 30 日"}}
+		return []Quote{{"roll_publication", "清册公示不少于 15 日"}, {"agenda_notice", "会议通知不少于 15 日"}, {"voting_period", "表决期 30 日"},
+			{"petition_either", petitionBoth}}
 	case "cn.rcl2025.convention":
 		return []Quote{{"opinions", "草案公示 7 日"}}
 	case "local.xw.election":
@@ -32,17 +33,28 @@ func Quotes(pack string) []Quote {
 		return []Quote{{"intent", "意向满 30 日"}, {"intent", "公开满 30 日"}, {"intent", "须提前 30 日公开"}, {"talks_window", "磋商文件发出后至少 10 日"},
 			{"opinions", "随即公示 7 日"}, {"term", "一般不超过 12 个月"}, {"term_long", "价格变化小的，不超过 36 个月"}}
 	case "grant":
-		return []Quote{{"window", "征集至少 15 日"}, {"display", "公示 5 个工作日"}, {"project_term", "不超过 12 个月"}, {"project_term", "最长 12 个月"}}
+		return []Quote{{"window", "征集至少 15 日"}, {"display", "公示 5 个工作日"}, {"project_term", "不超过 12 个月"}, {"project_term", "最长 12 个月"},
+			{"judges", "3 人以上单数"}}
 	}
 	return nil
 }
+
+// The phrases for the two values of the flag petition_either.
+const (
+	petitionBoth   = "人数和面积都须达到"
+	petitionEither = "人数或者面积须有一项达到"
+)
 
 // requoter replaces the defaults in a pack's Quotes by the pack's values.
 func requoter(pack rules.Pack) (*strings.Replacer, error) {
 	defaults, err := rules.Load(pack.ID)
 	var pairs []string
 	for _, q := range Quotes(pack.ID) {
-		pairs = append(pairs, q.Phrase, strings.Replace(q.Phrase, defaults.Figures[q.Figure].Text(), pack.Figures[q.Figure].Text(), 1))
+		phrase := strings.Replace(q.Phrase, defaults.Figures[q.Figure].Text(), pack.Figures[q.Figure].Text(), 1)
+		if q.Phrase == petitionBoth && pack.Figures[q.Figure].Value != 0 {
+			phrase = petitionEither
+		}
+		pairs = append(pairs, q.Phrase, phrase)
 	}
 	return strings.NewReplacer(pairs...), err
 }

@@ -51,18 +51,47 @@ var negations = []string{"不含", "不包含", "不包括", "不涉及", "不�
 // person decides.
 func Match(items []Item, text string) []Hit {
 	parts := normalise(text)
-	groups := map[string]bool{}
-	for _, g := range groupsOf(parts) {
-		groups[g] = true
-	}
+	groups := groupSet(parts)
+	negated := slices.ContainsFunc(negations, func(n string) bool { return strings.Contains(strings.Join(parts, " "), n) })
 	var hits []Hit
 	for _, item := range items {
+		parts, groups := parts, groups
+		if negated {
+			parts = withoutDenied(parts, item)
+			groups = groupSet(parts)
+		}
 		if h, ok := match(item, parts, groups); ok {
 			hits = append(hits, h)
 		}
 	}
 	slices.SortStableFunc(hits, func(a, b Hit) int { return b.Score - a.Score })
 	return hits
+}
+
+func groupSet(parts []string) map[string]bool {
+	groups := map[string]bool{}
+	for _, g := range groupsOf(parts) {
+		groups[g] = true
+	}
+	return groups
+}
+
+// withoutDenied removes an item's title and keywords where a negation stands directly before them. Otherwise 不涉及招商引资 would still
+// resemble the title 招商引资, and contain the shorter keyword 引资.
+func withoutDenied(parts []string, item Item) []string {
+	words := append([]string{item.Title}, forbidden(item)...)
+	slices.SortStableFunc(words, func(a, b string) int { return len(b) - len(a) })
+	text := strings.Join(parts, " ")
+	for _, word := range words {
+		key := strings.Join(normalise(word), "")
+		if key == "" {
+			continue
+		}
+		for _, n := range negations {
+			text = strings.ReplaceAll(text, n+key, " "+n+" ")
+		}
+	}
+	return strings.Fields(text)
 }
 
 // Of returns the hits on items of one kind.

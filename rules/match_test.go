@@ -239,3 +239,13 @@ func FuzzMatch(f *testing.F) {
 		require.Contains(t, numbers(with), "20", "nothing before it hides a keyword of its own sentence")
 	})
 }
+
+func TestADeniedTitleIsNoHit(t *testing.T) {
+	t.Parallel()
+	items := []Item{{No: "1", Kind: Negative, Title: "招商引资", Keywords: []string{"招商引资", "引资"}}}
+	for text, hits := range map[string]int{"发放传单。本事项不涉及招商引资": 0, "不涉及经费，协助招商引资": 1, "不涉及招商引资。另请完成引资任务": 1} {
+		if got := Match(items, text); len(got) != hits {
+			t.Errorf("%s: %v", text, got)
+		}
+	}
+}

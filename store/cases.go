@@ -63,7 +63,8 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 			var t record.Task
 			t, err = r.task(body)
 			if t.Unfinished() { // its unit may have been renamed since it was opened
-				t.Holder.UnitName = cmp.Or(unit.Name, t.Holder.UnitName)
+				renameNext(&desk.Case, t.Holder, unit.Name)
+				t.Holder = renamed(t.Holder, unit.Name)
 			}
 			desk.Tasks = append(desk.Tasks, t)
 		default:
@@ -184,7 +185,11 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row caseRow) (record.Case, error) { return r.named(row.Body, names[row.Unit]) })
+	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) { return r.named(row.Body, names[row.Unit]) })
+	if err != nil {
+		return nil, err
+	}
+	return list, r.renameAwaited(ctx, list)
 }
 
 // named decodes a case and names its procedure and its unit.

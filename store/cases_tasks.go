@@ -96,7 +96,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) }); err != nil {
 		return page, err
 	}
-	return page, r.nameApplicants(ctx, page.Items)
+	return page, errors.Join(r.nameApplicants(ctx, page.Items), r.renameHolders(ctx, page.Items))
 }
 
 // nameApplicants says of each task of a list who filed its case.

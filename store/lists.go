@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -93,11 +94,13 @@ func numbered(version string, changes []procedure.ListChange) []procedure.ListCh
 	for i := range changes {
 		if changes[i].Op == "add" && changes[i].Item.No == "" {
 			n++
-			changes[i].Item.No = fmt.Sprintf("%s-%d", version, n)
+			changes[i].Item.No = itemNumber(version, n)
 		}
 	}
 	return changes
 }
+
+func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
 
 // listCounter numbers the versions of a district's list among the counters of cases.
 const listCounter = "list"
@@ -157,6 +160,15 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 		}
 	}
 	return newest.Version, nil
+}
+
+// ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a street has joined.
+func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
+	var u unitRow
+	if err := r.db.Read(ctx).Where("code = ? AND joined = ?", district, true).Limit(1).Find(&u).Error; err != nil {
+		return "", fmt.Errorf("read the district of the list: %w", err)
+	}
+	return cmp.Or(u.District, district), nil
 }
 
 // Lists returns the versions of a district's list without their items, newest first; of all districts for the empty one.

@@ -19,6 +19,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if err != nil || len(units) == 0 {
 		return nil, err
 	}
+	units = oncePerSuccessor(units)
 	var named postRow
 	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
 	if err != nil {
@@ -32,6 +33,22 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
 	}
 	return holders, nil
+}
+
+// oncePerSuccessor leaves out a merged unit whose successor is asked already, for itself or for another unit that was merged into it.
+func oncePerSuccessor(units []unitRow) []unitRow {
+	asked := map[string]bool{}
+	for _, u := range units {
+		asked[u.Code] = true
+	}
+	return slices.DeleteFunc(units, func(u unitRow) bool {
+		if u.MergedInto == "" {
+			return false
+		}
+		again := asked[u.MergedInto]
+		asked[u.MergedInto] = true
+		return again
+	})
 }
 
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]unitRow, error) {

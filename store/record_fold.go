@@ -173,7 +173,7 @@ func (f *fold) summarize() error {
 	c.NextWho = next.Holder.Title()
 	if o := next.Overdue; o != nil { // the case is late, whoever has it now
 		if c.NextDue, c.NextDay = ptr(db.Clean(o.Due)), o.Day; next.Card != red || o.By == nil || *o.By != next.Holder {
-			c.NextWho += "（接手时已超期）"
+			c.NextWho += lateOnArrival
 		}
 	}
 	if c.Paused || c.NextDue != nil {
@@ -234,3 +234,6 @@ func gather[V, R any](to *[]R, s *shelf[V], number string, row func(string, stri
 	*to = append(*to, rows...)
 	return err
 }
+
+// lateOnArrival follows the name of a holder who got a task after its period had run out.
+const lateOnArrival = "（接手时已超期）"

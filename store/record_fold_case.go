@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -197,19 +198,13 @@ func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 }
 
 func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
+	p = p.Renamed(e)
 	text := p.Text
 	if e.Actor.System() && e.Note != "" { // what the recorder added to the notice of a list
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
-	if e.Actor.System() && len(e.Fields) > 0 {
-		s, err := db.Decode[signature](string(e.Fields))
-		if err != nil {
-			return err
-		}
-		p.Signed = s.Signed
-	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
-		ID: p.Notice, Case: f.number, District: f.c.District, Title: p.Title, Text: text, From: db.Clean(p.From),
+		ID: p.Notice, Case: f.number, District: cmp.Or(p.District, f.c.District), Title: p.Title, Text: text, From: db.Clean(p.From),
 		Signed: p.Signed, Version: p.Version, Until: p.Until, Objections: p.Objections, What: p.What, Least: p.Least, Basis: p.Basis,
 		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local,
 	})

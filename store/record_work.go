@@ -27,7 +27,7 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 					err = s.nameOn(tx, e, p.list[:i])
 				}
 				if err == nil {
-					err = signAnew(tx, e, p.list[:i])
+					err = renameUnits(tx, e, p.list[:i])
 				}
 			case e.Type == procedure.BallotCounted:
 				err = detailCount(tx, e)
@@ -152,19 +152,24 @@ func earlierOf(tx *gorm.DB, number string, about []procedure.Event, kinds ...pro
 	return list, err
 }
 
-// unitNames names units in the order of their codes as given.
+// unitNames names units in the order of their codes as given. A merged unit is named as its successor, and each name occurs once.
 func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 	var rows []struct{ Code, Name string }
-	if err := tx.Table("units").Select("code, name").Where("code IN ?", codes).Scan(&rows).Error; err != nil {
+	err := tx.Table("units").Select("units.code, coalesce(successor.name, units.name) AS name").
+		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").Where("units.code IN ?", codes).Scan(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the units: %w", err)
 	}
-	names := make([]string, len(codes))
-	for i, code := range codes {
-		names[i] = code
+	var names []string
+	for _, code := range codes {
+		name := code
 		for _, r := range rows {
 			if r.Code == code {
-				names[i] = r.Name
+				name = r.Name
 			}
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
 	return names, nil

@@ -88,8 +88,10 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 		return page, fmt.Errorf("read what falls due: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
-	page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) })
-	return page, err
+	if page.Items, err = db.Convert(rows, func(row taskRow) (record.Task, error) { return r.task(row.Body) }); err != nil {
+		return page, err
+	}
+	return page, r.renameHolders(ctx, page.Items)
 }
 
 // inColumn are the tasks that DueBoard counts in a column.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -53,40 +52,6 @@ func (o *reorganiser) joinDefinitions() error {
 	}
 	o.say("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
 	return nil
-}
-
-// joinList makes the street's list the first list of a district that has none.
-func (o *reorganiser) joinList() error {
-	var own, theirs []listRow
-	err := o.tx.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error
-	if err == nil {
-		err = o.tx.Where("district = ?", o.To).Limit(1).Find(&theirs).Error
-	}
-	if err != nil {
-		return fmt.Errorf("read the lists: %w", err)
-	}
-	if len(own) == 0 {
-		return nil
-	}
-	const later = "街道的各版清单仍可查阅；街道在办的准入和清单修订只记入街道的清单，办结后请准入办补入区里的清单。"
-	if len(theirs) > 0 {
-		o.say("以后用区里的清单。%s", later)
-		return nil
-	}
-	items, err := listItems(o.tx, own)
-	if err != nil {
-		return err
-	}
-	now := o.store.caseTime(o.tx)
-	year := calendar.DateOf(now).Year
-	n, err := next(o.tx, o.To, listCounter, year)
-	if err != nil {
-		return err
-	}
-	by, _ := record.AuditActorOf(o.tx.Statement.Context)
-	o.say("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。%s", len(items), later)
-	return importList(o.tx, record.ListVersion{District: o.To, Version: listVersion(year, int(n)), Why: "沿用" + o.before[o.Unit].Name + "的清单",
-		By: by.By.Name, Published: now, Items: items})
 }
 
 // joinIndicators gives the street's indicators to a district that has set none.

@@ -53,7 +53,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	case procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "申请单位放弃补正")
 	case procedure.Object:
-		return c.Close(procedure.Rejected, "联席会议不予准入；有新的事实可以再申请一次")
+		return c.Close(procedure.Rejected, admission.Rejection(c.filing.Figures))
 	}
 
 	c.Approve()
@@ -151,7 +151,7 @@ func (c admissionCase) publish(decision procedure.Answer) {
 
 // handOver gives the matter to one community, which takes it only when the money has arrived.
 func (c admissionCase) handOver(unit string) {
-	for r := c.ask(admission.Handover, For(unit)); r != nil && r.answer == procedure.Missing; r = c.ask(admission.Handover, For(unit)) {
+	for r := c.ask(admission.Handover, ForCommunity(unit)); r != nil && r.answer == procedure.Missing; r = c.ask(admission.Handover, ForCommunity(unit)) {
 		c.Decide(admission.Funding, DueOn(c.matter.Start), About("补拨："+r.tasks[0].seat.UnitName))
 	}
 	if !c.over() {
@@ -207,7 +207,7 @@ func (c admissionCase) carryOutPeriod(n int, revoked func() bool) (last bool) {
 	}
 	subject := fmt.Sprintf("第 %d 期：%s至%s", n, first.Long(), end.Seen(first.Start()))
 	c.Each(c.executing, func(k Case, unit string) {
-		k.Decide(admission.Progress, For(unit), DueOn(end), About(subject), Until(revoked))
+		k.Decide(admission.Progress, ForCommunity(unit), DueOn(end), About(subject), Until(revoked))
 	})
 	c.park(ptr(end.End()), "等待下一期", revoked)
 	return last

@@ -18,6 +18,7 @@ type Option func(*asking)
 
 type asking struct {
 	target       string            // the unit of a seat at AtTarget
+	ofEach       bool              // each community of the case is the target of such a round
 	person       *procedure.Holder // the one there who is asked by name
 	names        *procedure.Holder // takes whom the answer names
 	by           *procedure.Actor  // takes who gave the answer
@@ -36,6 +37,10 @@ type precondition func(k Case, stage string, a procedure.Answer) error
 
 // For assigns the stage to one unit.
 func For(unit string) Option { return func(a *asking) { a.target = unit } }
+
+// ForCommunity is For where each community of the case is asked. Of communities that have merged since the filing, one is asked; the rounds
+// of the others do not open.
+func ForCommunity(unit string) Option { return func(a *asking) { a.target, a.ofEach = unit, true } }
 
 // To assigns the stage to whom an earlier answer named (派单). who is read when the stage opens.
 func To(who *procedure.Holder) Option {
@@ -91,7 +96,8 @@ type round struct {
 	off    bool  // an operator has sent back what runs beside it
 }
 
-// ask opens a stage's tasks, waits for the answers while reminder timers fire, and closes the stage. It returns nil when the case is over.
+// ask opens a stage's tasks, waits for the answers while reminder timers fire, and closes the stage. It returns nil when the case is over,
+// or when nobody is to be asked (ForCommunity).
 func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if c.over() {
 		return nil
@@ -148,7 +154,7 @@ func (c Case) mark(step string) {
 func (c Case) enter(r *round, a asking) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
-	req.Stage, req.Round = r.stage.Name, r.n
+	req.Stage, req.Round, req.OfEach = r.stage.Name, r.n, a.ofEach
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage)}
 	running := c.running(r.stage.Clock)
@@ -166,7 +172,7 @@ func (c Case) enter(r *round, a asking) bool {
 		req.Reckon = &activities.DeadlineInput{Anchor: c.now(c.ctx), Rule: calendar.Within(period)}
 	}
 	p, ok := c.plan(req, r.step+"：开启")
-	if !ok || c.over() {
+	if !ok || c.over() || p.Merged {
 		return false
 	}
 	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{

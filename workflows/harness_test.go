@@ -1,11 +1,13 @@
 package workflows
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sort"
 	"strings"
 	"sync"
@@ -50,6 +52,8 @@ type harness struct {
 	poll   fakePoll  // what is counted elsewhere
 	paper  fakeCount // what is counted on paper
 	street string    // the only one concerned; empty: both
+	joined string    // the district that the case's district has joined
+	merged string    // a community that is merged into another of the case
 	kin    kinship   // other cases
 
 	commands []procedure.Command // all that were sent
@@ -140,7 +144,7 @@ func (c *harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.
 			units = []string{c.street}
 		}
 	case procedure.AtCommunities:
-		units = q.Communities
+		units = slices.DeleteFunc(slices.Clone(q.Communities), func(u string) bool { return u == c.merged })
 	case procedure.AtTarget:
 		units = []string{q.Target}
 	}
@@ -163,6 +167,10 @@ func (c *harness) Calendar(context.Context, string) (*calendar.Calendar, error) 
 		return nil, errors.New("database is down")
 	}
 	return c.cal, nil
+}
+
+func (c *harness) ListOwner(_ context.Context, district string) (string, error) {
+	return cmp.Or(c.joined, district), nil
 }
 
 func (c *harness) AllocateListVersion(_ context.Context, _ string, year int, _ string) (string, string, error) {

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,7 +32,9 @@ func (c Case) PublishList(why string, changes []procedure.ListChange) {
 		changes = slices.DeleteFunc(slices.Clone(changes), func(change procedure.ListChange) bool { return slices.Contains(n.Gone, change.Item.No) })
 		why += "（第 " + strings.Join(n.Gone, "、") + " 项已经退出清单，不再修改）"
 	}
-	p := procedure.Published{District: c.filing.District, Version: n.Version, Base: n.Base, Why: why, Changes: changes}
+	p := procedure.Published{District: cmp.Or(n.District, c.filing.District), Version: n.Version, Base: n.Base, Why: why, Changes: changes}
 	c.emit(c.ctx, procedure.ListPublished, procedure.SystemEngine, "", p)
-	c.Post(p.Notice(c.day()))
+	notice := p.Notice(c.day())
+	notice.District = n.District
+	c.Post(notice)
 }

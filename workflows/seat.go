@@ -103,7 +103,7 @@ func (c Case) mayReseat(cmd procedure.Command) error {
 	case t == nil || !c.asking(t.round):
 	case t.awaitsPosts() && len(t.round.unseated(cmd.Seats)) > 0:
 		return nil
-	case t.live() && !t.holder.Missing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder == t.holder:
+	case t.live() && !t.holder.Missing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder.Same(t.holder): // its unit may have been renamed
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")

@@ -2,6 +2,8 @@ package forecast
 
 import (
 	"encoding/json"
+	"slices"
+	"strings"
 
 	"gongzhi/activities"
 	"gongzhi/procedure"
@@ -17,6 +19,14 @@ func (p *simulation) asSeated(r activities.PlanRequest, plan activities.Plan) ac
 		var o procedure.Opened
 		if e.Type != procedure.TaskOpened || e.Command != "" || json.Unmarshal(e.Data, &o) != nil || o.Stage != r.Stage || o.Round != r.Round {
 			continue
+		}
+		if o.Holder.Unit == r.Target || o.Recused != nil && o.Recused.From.Unit == r.Target { // it was asked before its merge
+			plan.Merged = false
+		}
+		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" && !slices.ContainsFunc(plan.Holders, o.Holder.Same) {
+			plan.Holders = append(plan.Holders, o.Holder)
+			slices.SortFunc(plan.Holders, func(a, b procedure.Holder) int { return strings.Compare(a.Unit, b.Unit) })
+			plan.Unmanned = nil
 		}
 		switch {
 		case o.Holder.Missing():

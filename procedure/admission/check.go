@@ -59,6 +59,7 @@ func (k *checker) texts(f Form) {
 		{"title", "事项", f.Title, maxTitle, true}, {"legal", "依据", f.Legal, maxText, true}, {"need", "必要性", f.Need, maxText, true},
 		{"content", "社区做什么", f.Content, maxText, true}, {"payer", "经费承担", f.Payer, maxTitle, true},
 		{"training", "培训与物资", f.Training, maxText, false}, {"systems", "台账与系统", f.Systems, maxText, false},
+		{"not_negative", "不属于负面清单的理由", f.NotNegative, maxText, false},
 		{"impact", "居民影响", f.Impact, maxText, false}, {"exit", "退出条件", f.Exit, maxText, true}, {"contact", "联系人", f.Contact, maxTitle, true},
 	} {
 		switch n := utf8.RuneCountInString(t.text); {
@@ -229,8 +230,7 @@ func (k *checker) lists(f Form, c Context) {
 			k.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
 		case hit.Near:
 		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0: // the text may only mention the work
-			k.Block("admission.negative_list", "content", RefusalText+"查到的是「社区做什么」里的「%s」：如果这不是要社区做的事，请删去，或者写成「不涉及%s」。",
-				hit.Item.No, hit.Item.Title, strings.Join(hit.Words, "」「"), hit.Words[0])
+			k.mentioned(f, hit)
 		case hit.Item.Kind == rules.Negative:
 			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			k.Findings[len(k.Findings)-1].Stops = true
@@ -243,6 +243,24 @@ func (k *checker) lists(f Form, c Context) {
 	}
 	k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Fine, Neutral: true, Code: "admission.lists", Field: "title",
 		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
+}
+
+// mentioned handles an item of the negative list that only the content matches. With a stated reason the reviewers decide. The urgent path
+// takes no reason, because it reaches the communities before any review.
+func (k *checker) mentioned(f Form, hit rules.Hit) {
+	words := strings.Join(hit.Words, "」「")
+	const found = RefusalText + "查到的是「社区做什么」里的「%s」："
+	switch {
+	case f.Urgent:
+		k.Block("admission.negative_list", "content", found+"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+			hit.Item.No, hit.Item.Title, words)
+	case strings.TrimSpace(f.NotNegative) == "":
+		k.Block("admission.negative_list", "content", found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
+			hit.Item.No, hit.Item.Title, words)
+	default:
+		k.Warn("admission.negative_mentioned", "not_negative", "「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
+			words, hit.Item.No, hit.Item.Title)
+	}
 }
 
 // running warns of the same work under way: communities are not to do it twice.

@@ -9,13 +9,14 @@ import (
 
 // Form is the 准入申请表 as filed. Money is in fen (分).
 type Form struct {
-	Title       string        `json:"title"`        // 事项
-	Legal       string        `json:"legal"`        // 依据
-	Need        string        `json:"need"`         // 为什么需要社区
-	Content     string        `json:"content"`      // 社区做什么
-	Term        Term          `json:"term"`         // 临时 or 长期
-	Start       calendar.Date `json:"start"`        // 期望开始
-	End         calendar.Date `json:"end,omitzero"` // 期望结束; none for 长期
+	Title       string        `json:"title"`                  // 事项
+	Legal       string        `json:"legal"`                  // 依据
+	Need        string        `json:"need"`                   // 为什么需要社区
+	Content     string        `json:"content"`                // 社区做什么
+	NotNegative string        `json:"not_negative,omitempty"` // why the content names an item of the negative list without asking for it
+	Term        Term          `json:"term"`                   // 临时 or 长期
+	Start       calendar.Date `json:"start"`                  // 期望开始
+	End         calendar.Date `json:"end,omitzero"`           // 期望结束; none for 长期
 	Communities []string      `json:"communities"`
 	PersonDays  int64         `json:"person_days"` // 每社区工作量, 人·天
 	Fen         int64         `json:"fen"`         // 每社区经费, 分

@@ -144,6 +144,25 @@ func TestPurchasesOfAMergedStreetCount(t *testing.T) {
 	}
 }
 
+// ledger adds one contract without a case for each unit.
+type ledger struct{ purchased }
+
+func (ledger) WithContracts(_ context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
+	return append(cases, rules.Bought{Number: "HT-" + unit}), nil
+}
+
+// The ledger adds its own contracts to Purchases, so they must not be among them.
+func TestPurchasesLeaveContractsToTheLedger(t *testing.T) {
+	t.Parallel()
+	i, who := intake{ledger{purchased{form: homeCare(t), merged: []string{"XW-02"}}}}, procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}}
+	inCases, err := i.Purchases(t.Context(), who)
+	require.NoError(t, err)
+	require.Len(t, inCases, 2)
+	all, err := i.earlier(t.Context(), who)
+	require.NoError(t, err)
+	require.Len(t, all, 4)
+}
+
 // TestIntake: what the street buys already counts once, that of another street not at all, and no date breaks the check.
 func TestIntake(t *testing.T) {
 	t.Parallel()

@@ -136,21 +136,36 @@ func proposals(f Form, stage string, c Context) map[string]any {
 	return nil
 }
 
-// earlier is what the unit and the units merged into it have bought, in cases and by contracts alone, unless it came to nothing.
-func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.Bought, err error) {
-	running, err := i.Running(ctx, who.District, Kind)
+// earlier is what the unit and the units merged into it have bought, in cases and by contracts alone.
+func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
+	all, units, err := i.inCases(ctx, who)
 	if err != nil {
 		return nil, err
+	}
+	for _, unit := range units {
+		if all, err = i.WithContracts(ctx, unit, all); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// inCases returns the filer's unit with the units merged into it, and their purchase cases except those that came to nothing.
+func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
+	running, err := i.Running(ctx, who.District, Kind)
+	if err != nil {
+		return nil, nil, err
 	}
 	merged, err := i.MergedInto(ctx, who.Actor.Unit)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
+	units = append([]string{who.Actor.Unit}, merged...)
 	seen := map[string]bool{who.Case: true}
-	for _, unit := range append([]string{who.Actor.Unit}, merged...) {
+	for _, unit := range units {
 		ended, err := i.Concerning(ctx, unit, Kind)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		for _, o := range append(running, ended...) {
 			old, wrong := Parse(o.Form)
@@ -162,11 +177,8 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) (all []rules.B
 					Channel: old.Channel, Approved: old.Approval != ""})
 			}
 		}
-		if all, err = i.WithContracts(ctx, unit, all); err != nil {
-			return nil, err
-		}
 	}
-	return all, nil
+	return all, units, nil
 }
 
 // timetable lays out the reviews, if everybody uses their full period, and then the days of the purchase, which cannot begin earlier.

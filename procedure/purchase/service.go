@@ -14,7 +14,8 @@ import (
 
 // Purchases implements purchasing.Purchaser.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
-	return i.earlier(ctx, who)
+	all, _, err := i.inCases(ctx, who)
+	return all, err
 }
 
 // signableFrom is the day on which the signing with the present winner was first asked for; zero: it was not, or a remedy has cancelled it.

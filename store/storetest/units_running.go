@@ -25,7 +25,13 @@ func testRenameWhileRunning(t *testing.T, b Bundle) {
 	post("居民委员会")
 	desk, err := b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
-	require.Equal(t, "东城社区", desk.Tasks[0].Holder.UnitName)
+	cases, err := b.Cases(t.Context(), record.Scope{{Everything: true}}, record.CaseFilter{})
+	require.NoError(t, err)
+	tasks, err := b.Tasks(t.Context(), record.Scope{{Everything: true}}, record.TaskFilter{})
+	require.NoError(t, err)
+	for i, name := range []string{desk.Tasks[0].Holder.UnitName, desk.Case.NextWho, cases.Items[0].NextWho, tasks.Items[0].Holder.UnitName} {
+		require.Equal(t, "东城社区", name, i)
+	}
 
 	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "0101", To: "0201", Merge: true}), "还有在办的："+kase.Number)
 	post("居民委员会")
@@ -37,4 +43,90 @@ func testRenameWhileRunning(t *testing.T, b Bundle) {
 		signed = append(signed, n.Signed)
 	}
 	require.Equal(t, []string{old + "居民委员会", "东城社区居民委员会", "石榴社区居民委员会", "东城社区居民选举委员会"}, signed)
+}
+
+// testRenameInNotices: a notice has the names of its day. Typed texts and the names of other units stay, and so does a missing post.
+func testRenameInNotices(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	addBelow(t, b, "XW-02", "0202", "小桂花社区", procedure.Community)
+	kase := File(t, b.Store, "convention", "XW", "0101", Now, `{"place":"桂花社区服务站"}`)
+	kase.Task(procedure.NoPost("0101", procedure.Witness), 30)
+	const text = "梧桐里街道桂花社区在桂花社区服务站投票，小桂花社区另定。"
+	post := func() {
+		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: "n" + strconv.Itoa(len(kase.Events)), From: kase.On(),
+			Title: "桂花社区公告", Series: "桂花社区选举", Subject: "桂花社区名单", Text: text})
+		AppendAll(t, b, kase)
+	}
+	post()
+	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
+	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "XW-01", record.UnitChange{Name: new("西苑街道办事处")}))
+	post()
+	_, err := b.Rebuild(t.Context())
+	require.NoError(t, err)
+	n, err := b.CaseNotices(t.Context(), kase.Number)
+	require.NoError(t, err)
+	require.Equal(t, []string{"桂花社区公告", text}, []string{n[0].Title, n[0].Text})
+	require.Equal(t, []string{"东城社区公告", "东城社区选举", "东城社区名单", "西苑街道东城社区在桂花社区服务站投票，小桂花社区另定。"},
+		[]string{n[1].Title, n[1].Series, n[1].Subject, n[1].Text})
+	desk, err := b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
+	require.NoError(t, err)
+	require.True(t, desk.Tasks[0].Holder.Missing())
+}
+
+// testMergedAskedOnce: of the units that a case names and that have become one, one is asked.
+func testMergedAskedOnce(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	merge := func(unit string) {
+		_, err := b.Reorganise(t.Context(), record.Reorganisation{Unit: unit, To: "0201", Merge: true})
+		require.NoError(t, err)
+	}
+	asked := func(codes ...string) []string {
+		return holderUnits(t, b, "XW", procedure.CommunityDirector, procedure.AtCommunities, codes...)
+	}
+	require.Equal(t, []string{"0101", "0102", "0201"}, asked("0101", "0102", "0201"))
+	merge("0101")
+	require.Equal(t, []string{"0102", "0201"}, asked("0101", "0102", "0201"))
+	merge("0102")
+	require.Equal(t, []string{"0101"}, asked("0101", "0102"))
+}
+
+// testJoinList: what a street has admitted, and admits later, is on the list of the district that it joins, under a number of its own.
+func testJoinList(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	admit := func(kase *Script, street, title string) {
+		owner, err := b.ListOwner(t.Context(), street)
+		require.NoError(t, err)
+		p := procedure.Published{District: owner, Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: title, Case: kase.Number}}}}
+		p.Version, p.Base, err = b.AllocateListVersion(t.Context(), owner, 2026, title)
+		require.NoError(t, err)
+		kase.Add(procedure.ListPublished, procedure.SystemEngine, "", p)
+		AppendAll(t, b, kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: title, Version: p.Version, District: owner}))
+	}
+	// The first street brings its list to a district without one, the second finds that list there.
+	for _, street := range []string{"DG", "XG"} {
+		addBelow(t, b, "", street, street+"街道", procedure.Street)
+		require.NoError(t, b.ImportList(t.Context(), record.ListVersion{District: street, Version: "2026.1", Published: Now,
+			Items: []procedure.ListItem{{No: "1", Title: street + "职责"}}}))
+		kase := File(t, b.Store, "convention", street, street, Now, `{}`)
+		admit(kase, street, street+"以前")
+		revision := File(t, b.Store, "revision", street, street, Now, `{}`)
+		AppendAll(t, b, revision)
+		if street == "XG" {
+			_, err := b.Reorganise(t.Context(), record.Reorganisation{Unit: street, To: "XW"})
+			Refused(t, err, "unit.revising")
+			closeCase(t, b, revision)
+		}
+		reorganise(t, b, record.Reorganisation{Unit: street, To: "XW"})
+		admit(kase, street, street+"以后")
+	}
+	list, err := b.List(t.Context(), "XW", "")
+	require.NoError(t, err)
+	var items []string
+	for _, it := range list.Items {
+		items = append(items, it.No+" "+it.Title)
+	}
+	require.Equal(t, []string{"1 DG职责", "2026.2-1 DG以前", "2026.4-1 DG以后", "2026.5-1 XG以前", "2026.6-1 XG以后"}, items)
+	notice, err := b.Notice(t.Context(), "DG以后")
+	require.NoError(t, err)
+	require.Equal(t, []string{"XW", "2026.5"}, []string{notice.District, notice.ReplacedBy})
 }

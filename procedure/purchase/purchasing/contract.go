@@ -52,7 +52,7 @@ type SettlementGuard interface {
 
 // Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
 type Purchaser interface {
-	// Purchases returns the purchases that the filer's unit has made in cases.
+	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller adds those of the ledger.
 	Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error)
 }
 

@@ -32,6 +32,8 @@ export interface FormHints {
   settled?: string[] | null;
   /** The fields that tell the matter in five lines. */
   brief?: string[];
+  /** Fields that the summary adds, in full, when they are filled in. */
+  stressed?: string[];
   /** What is attached to this form. */
   files?: string;
   /** The words of the button that files the form, and what follows, where they are not the usual ones. */

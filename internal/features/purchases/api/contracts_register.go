@@ -2,6 +2,8 @@ package api
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -42,21 +44,30 @@ func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.T
 	return terms.MatchCase(*signed)
 }
 
-// withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer has bought.
+// withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units
+// merged into it have bought.
 func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) error {
-	var cases []rules.Bought
+	var earlier []rules.Bought
 	for _, in := range s.Cases.Intakes {
 		if purchaser, ok := in.(purchasing.Purchaser); ok {
 			bought, err := purchaser.Purchases(ctx, who)
 			if err != nil {
 				return err
 			}
-			cases = append(cases, bought...)
+			earlier = append(earlier, bought...)
 		}
 	}
-	earlier, err := contracts.Purchases(ctx, s.Contracts, terms.Unit, id, cases)
+	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
+	}
+	for _, code := range slices.Sorted(maps.Keys(units)) {
+		if code != terms.Unit && units[code].MergedInto != terms.Unit {
+			continue
+		}
+		if earlier, err = contracts.Purchases(ctx, s.Contracts, code, id, earlier); err != nil {
+			return err
+		}
 	}
 	return terms.CheckWithoutCase(l, earlier)
 }

@@ -155,6 +155,33 @@ func TestContractWithoutCase(t *testing.T) {
 	require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00)).ID)
 }
 
+// After a merge of two streets, the contracts of both count towards the purchase limit.
+func TestContractsOfAMergedStreetCount(t *testing.T) {
+	t.Parallel()
+	for _, merge := range []bool{false, true} {
+		w := purchasestest.New(t)
+		w.Stock()
+		register := func(login, number, community string) *httptest.ResponseRecorder {
+			return w.As(login).Do(http.MethodPost, "/contracts",
+				purchasestest.ContractBody(t, map[string]any{"number": number, "budget": 290_000_00, "communities": []string{community}}))
+		}
+		for _, u := range []record.Unit{{Code: "XW-09", Name: "东城街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"},
+			{Code: "0901", Name: "和平社区", Level: procedure.Community, Parent: "XW-09", Path: "/YT/XW/XW-09/0901/", District: "XW"}} {
+			require.NoError(t, w.Store.AddUnit(t.Context(), u))
+		}
+		w.Hires("east", "示例-东一", "XW-09", procedure.StreetOffice)
+		require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("east", "HT-1", "0901")).ID)
+		if !merge {
+			require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101")).ID)
+			continue
+		}
+		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
+		require.NoError(t, err)
+		w.App.Access.Forget()
+		require.Contains(t, servertest.RefusedWith(t, register("street", "HT-2", "0101"), 422, rules.CodePurchaseSplit).Detail, "HT-1")
+	}
+}
+
 // A credit code that another supplier has proven is refused, until an official finds that account false.
 func TestContractUnderAnothersCode(t *testing.T) {
 	t.Parallel()

@@ -10,7 +10,9 @@ export function CaseSummary({ detail }: { detail: CaseDetail }) {
   const lines = useMemo(() => {
     const schema = filing.schema as FieldSchema;
     const fields = briefFields(schema, filing.ui);
-    return linesOf(fields, schema, filing.ui, filing.form, unitName);
+    const read = (names: string[]) => linesOf(names, schema, filing.ui, filing.form, unitName);
+    const stressed = read(filing.ui.stressed ?? []).filter((line) => line.text);
+    return [...read(fields), ...stressed.map((line) => ({ ...line, long: false }))];
   }, [filing, unitName]);
   return (
     <section className="brief" aria-label="事项概要">

@@ -1,0 +1,76 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// A task records the name that its unit had when it was opened. While it is open, readers are shown the present name.
+
+// renamed returns a holder with its unit's present name, which is empty if the unit was never renamed. The holder of a post that no unit
+// has is recognised by its name, and keeps it.
+func renamed(h procedure.Holder, name string) procedure.Holder {
+	if name != "" && !h.Missing() {
+		h.UnitName = name
+	}
+	return h
+}
+
+// renameNext updates whom a case is waiting for, if that is the holder.
+func renameNext(c *record.Case, h procedure.Holder, name string) {
+	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
+		c.NextWho = renamed(h, name).Title() + rest
+	}
+}
+
+// renameHolders gives the unfinished tasks of a list their units' present names.
+func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
+	codes := make([]string, len(tasks))
+	for i, t := range tasks {
+		codes[i] = t.Holder.Unit
+	}
+	units, err := unitsByCode(r.db.Read(ctx), codes)
+	for i, t := range tasks {
+		if u := units[t.Holder.Unit]; t.Unfinished() && u.Former != "" {
+			tasks[i].Holder = renamed(t.Holder, u.Name)
+		}
+	}
+	return err
+}
+
+// renameAwaited gives the units that the cases of a list are waiting for their present names.
+func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
+	var numbers []string
+	waiting := map[string]*record.Case{}
+	for i, c := range cases {
+		if c.NextWho != "" {
+			numbers, waiting[c.Number] = append(numbers, c.Number), &cases[i]
+		}
+	}
+	if len(numbers) == 0 {
+		return nil
+	}
+	var changed []string
+	if err := r.db.Read(ctx).Model(&unitRow{}).Where("former <> ''").Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
+		return err
+	}
+	var rows []struct{ CaseNumber, Holder, Name string }
+	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, units.name", r.member("holder")).
+		Joins("JOIN units ON units.code = tasks.holder_unit").Where("case_number IN ? AND open = ? AND units.former <> ''", numbers, true).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("read the renamed holders: %w", err)
+	}
+	for _, row := range rows {
+		h, err := db.Decode[procedure.Holder](row.Holder)
+		if err != nil {
+			return err
+		}
+		renameNext(waiting[row.CaseNumber], h, row.Name)
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package store
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// joinList makes the street's list the first list of a district that has none, and otherwise adds the work that the street has admitted to
+// the district's list. From then on the street's running cases publish there: see ListOwner.
+func (o *reorganiser) joinList() error {
+	var own, theirs []listRow
+	err := o.tx.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error
+	if err == nil {
+		err = o.tx.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error
+	}
+	if err == nil && len(theirs) > 0 {
+		err = o.requireNoRevision()
+	}
+	if err != nil || len(own) == 0 {
+		return err
+	}
+	items, err := listItems(o.tx, own)
+	if err != nil {
+		return err
+	}
+	if len(theirs) == 0 {
+		err = o.adoptList(own[len(own)-1], items)
+	} else {
+		err = o.addAdmitted(theirs, items)
+	}
+	o.say("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
+	return err
+}
+
+// requireNoRevision refuses the join while the street revises its list. A revision names items by their numbers, which mean other items
+// in the district's list.
+func (o *reorganiser) requireNoRevision() error {
+	var numbers []string
+	err := o.tx.Table(casesTable).Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.moved).Order("number").Pluck("number", &numbers).Error
+	if err != nil {
+		return fmt.Errorf("read the revisions of the list: %w", err)
+	}
+	if len(numbers) > 0 {
+		return db.Conflict("unit.revising", "街道的清单调整 %s 还在办理，加入以后要改用区里的清单。请先办完或者撤销它，再划转", strings.Join(numbers, "、"))
+	}
+	return nil
+}
+
+// adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the street's newest, so
+// that no later item gets one of those numbers.
+func (o *reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
+	v, err := o.nextList(newest, "沿用"+o.before[o.Unit].Name+"的清单")
+	if err != nil {
+		return err
+	}
+	v.Items = items
+	o.say("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
+	return importList(o.tx, v)
+}
+
+// addAdmitted publishes a version of the district's list that has the street's admitted work too, under new numbers.
+func (o *reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) error {
+	o.say("以后用区里的清单。")
+	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
+		return it.Case == "" || it.ValidUntil != "" && it.ValidUntil < o.day.String()
+	})
+	if len(items) == 0 {
+		return nil
+	}
+	newest := theirs[len(theirs)-1]
+	v, err := o.nextList(newest, "列入"+o.before[o.Unit].Name+"已经准入的事项")
+	if err != nil {
+		return err
+	}
+	if v.Items, err = listItems(o.tx, theirs); err != nil {
+		return err
+	}
+	var titles []string
+	for i, it := range items {
+		it.No = itemNumber(v.Version, i+1)
+		v.Items, titles = append(v.Items, it), append(titles, it.Title)
+	}
+	v.Base = newest.Version
+	o.say("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
+	return importList(o.tx, v)
+}
+
+// nextList returns a new version of the district's list, without items, whose number is higher than that of after.
+func (o *reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
+	now := o.store.caseTime(o.tx)
+	year := max(calendar.DateOf(now).Year, after.Year)
+	n, err := next(o.tx, o.To, listCounter, year)
+	if year == after.Year {
+		n = max(n, int64(after.N)+1) // importList advances the counter
+	}
+	by, _ := record.AuditActorOf(o.tx.Statement.Context)
+	return record.ListVersion{District: o.To, Version: listVersion(year, int(n)), Why: why, By: by.By.Name, Published: now}, err
+}

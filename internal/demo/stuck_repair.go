@@ -126,9 +126,39 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 	}
 	for _, one := range r.Results {
 		fmt.Fprintf(s.out, "                  %s %s\n", one.Case, one.Text)
+		if !one.Done {
+			return &Problem{Status: http.StatusConflict, Detail: one.Text}
+		}
 		s.expect("办成", one.Done, true)
 	}
 	fmt.Fprintf(s.out, "                  %s\n", r.Text)
+	return nil
+}
+
+// repair has the engine repeat a failing step whose fault has been removed. The engine also repeats it unasked, and may be first: the
+// refusal of the remedy is then correct, provided that nothing of the case is failing.
+func (s *stuck) repair(t *trouble, order map[string]any) error {
+	refusal := s.remedy(t, order)
+	var problem *Problem
+	if !errors.As(refusal, &problem) || problem.Status != http.StatusConflict {
+		return refusal
+	}
+	c, err := s.as("ops.bai")
+	if err != nil {
+		return err
+	}
+	type step struct{ Attempt int32 }
+	var in struct {
+		Attempt int32
+		Pending []step
+	}
+	if err := c.Get(s.ctx, "/cases/"+t.number+"/inside", &in); err != nil {
+		return err
+	}
+	if in.Attempt > 0 || slices.ContainsFunc(in.Pending, func(a step) bool { return a.Attempt > 1 }) {
+		return refusal
+	}
+	s.note("%s 在处置以前已经由引擎重试成功", t.number)
 	return nil
 }
 

@@ -191,13 +191,13 @@ func (s *stuck) makeMachine() error {
 		if err := s.fault("record", writes, false); err != nil {
 			return err
 		}
-		return s.remedy(t, map[string]any{"remedy": "retry", "reason": "磁盘已恢复"})
+		return s.repair(t, map[string]any{"remedy": "retry", "reason": "磁盘已恢复"})
 	})
 	s.add("code", code, func(t *trouble) error {
 		if err := s.fault("code", code, false); err != nil {
 			return err
 		}
-		return s.remedy(t, map[string]any{"remedy": "rewind", "reason": "程序已修复"})
+		return s.repair(t, map[string]any{"remedy": "rewind", "reason": "程序已修复"})
 	})
 	s.add("disagree", ended, func(t *trouble) error {
 		return s.remedy(t, map[string]any{"remedy": "reconcile", "reason": "核对后补记结束"})

@@ -53,3 +53,31 @@ func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	require.NoError(t, one.empty())
 	require.Len(t, one.wrong, 1)
 }
+
+// The engine may repeat a failing step before the remedy arrives. A refused remedy is accepted only if nothing is failing any more.
+func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
+	t.Parallel()
+	const refused, notDone = `{"status":409,"code":"machine.sound"}`, `{"results":[{"done":false}]}`
+	for _, c := range []struct {
+		answer, inside string
+		accepted       bool
+	}{
+		{refused, `{}`, true}, {notDone, `{"pending":[{"attempt":1}]}`, true},
+		{refused, `{"attempt":3}`, false}, {notDone, `{"pending":[{"attempt":4}]}`, false},
+	} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			body := c.inside
+			if r.Method == http.MethodPost {
+				body = c.answer
+			}
+			if body == refused {
+				w.WriteHeader(http.StatusConflict)
+			}
+			_, _ = io.WriteString(w, body)
+		}))
+		t.Cleanup(server.Close)
+		s := &stuck{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*Client{"ops.bai": Anonymous(server.URL)}}}
+		err := s.repair(&trouble{number: "1"}, map[string]any{"remedy": "rewind"})
+		require.Equal(t, c.accepted, err == nil, "%+v: %v", c, err)
+	}
+}

@@ -2,15 +2,11 @@ package cases_test
 
 import (
 	"context"
-	"errors"
 	"net/http"
-	"slices"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -273,120 +269,6 @@ func TestCaseActions(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestFiling(t *testing.T) {
-	t.Parallel()
-	w := servertest.New(t)
-	c := w.As("clerk")
-	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`), 422, "case.blocked")
-	require.Equal(t, []rest.ProblemError{{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"}}, p.Errors)
-	require.Empty(t, w.Commands)
-	require.Equal(t, 1, w.Rows("drafts"))
-
-	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
-	require.False(t, check.OK)
-	check = servertest.Read[procedure.Check](t, c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
-	require.True(t, check.OK)
-	require.Equal(t, int64(4_800_000), check.Money.TotalFen)
-
-	key := servertest.NewKey()
-	body := `{"kind":"admission","form":{"title":"摸底"},"draft":"` + d.ID + `"}`
-	r := c.Keyed(key, http.MethodPost, "/cases", body)
-	require.Equal(t, 201, r.Code, r.Body.String())
-	first := servertest.Read[cases.FilingResult](t, r)
-	require.Equal(t, "XW-ZR-2026-002", first.Number)
-	require.Zero(t, w.Rows("drafts"), "the draft is used up")
-	f := w.Sent[0].Filing
-	require.Equal(t, "XW", f.District)
-	require.Equal(t, key, f.Command)
-	require.Equal(t, "clerk", f.Initiator.User)
-	require.Equal(t, first.Number, servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
-	require.Len(t, w.CaseRows, 2)
-	require.Len(t, w.Sent, 1)
-
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no engine") }
-	r = c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
-	require.Equal(t, 202, r.Code, r.Body.String())
-	late := servertest.Read[cases.FilingResult](t, r)
-	require.NotEmpty(t, late.Where)
-	require.NotEmpty(t, late.Number)
-	require.NotContains(t, r.Body.String(), "no engine")
-}
-
-// TestCasePage reads the page of a case: the sentence, every action with its reason, and lists that are never null.
-func TestCasePage(t *testing.T) {
-	t.Parallel()
-	w := servertest.New(t)
-	w.Stock()
-	r := w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)
-	require.Equal(t, 200, r.Code, r.Body.String())
-	require.NotContains(t, r.Body.String(), `":null`)
-	d := servertest.Read[cases.CaseDetail](t, r)
-	require.Equal(t, "现在等 区财政局 填报会审意见，9月23日（周三） 前，还剩 2 个工作日。", d.Sentence.Text)
-	require.False(t, d.Tasks[1].My)
-	require.Empty(t, d.Deadlines[0].Deadline.Deadline.Ledger)
-	for _, a := range d.Actions {
-		require.Equal(t, a.Allowed, a.WhyNot == "", "%+v", a)
-	}
-	i := slices.IndexFunc(d.Actions, func(a cases.ActionView) bool { return a.Answer == procedure.Agree })
-	require.Equal(t, "这件待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
-
-	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
-	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
-	require.NotEmpty(t, ledger.Deadline.Ledger)
-	w.Deadlines["XW-ZR-2026-014"][0].Deadline.Rule = calendar.Rule{} // its day was named, not counted
-	ledger = servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
-	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
-	require.Empty(t, ledger.Deadline.Ledger)
-	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404, "deadline.not_found")
-
-	rows := servertest.Read[record.Page[cases.TaskRow]](t, w.As("member").Do(http.MethodGet, "/tasks", nil))
-	require.Len(t, rows.Items, 1)
-	require.True(t, rows.Items[0].Task.My)
-	require.Equal(t, "同意", rows.Items[0].Actions[0].Label)
-	require.True(t, rows.Items[0].Actions[0].Main)
-}
-
-func TestVerifyAndEvents(t *testing.T) {
-	t.Parallel()
-	w := servertest.New(t)
-	chain := func() []procedure.Event {
-		var events []procedure.Event
-		prev := ""
-		for i := range 3 {
-			e := procedure.NewEvent(procedure.TaskRead, time.Unix(int64(i), 0), procedure.SystemEngine, "", procedure.Tasked{Task: "x"})
-			e.Case, e.Seq, e.Prev = "XW-ZR-2026-014", int64(i+1), prev
-			e.Hash = e.Sum()
-			prev = e.Hash
-			events = append(events, e)
-		}
-		return events
-	}
-	verify := func(change func([]procedure.Event)) cases.Verification {
-		events := chain()
-		change(events)
-		w.EventRows["XW-ZR-2026-014"] = events
-		return servertest.Read[cases.Verification](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
-	}
-	good := verify(func([]procedure.Event) {})
-	require.True(t, good.OK)
-	require.Equal(t, int64(3), good.Events)
-	bad := verify(func(e []procedure.Event) { e[1].Note = "改过" })
-	require.False(t, bad.OK)
-	require.Equal(t, []cases.Broken{{Seq: 2, Why: "内容与校验值不符"}}, bad.Broken)
-	bad = verify(func(e []procedure.Event) { e[1].Note = "改过"; e[1].Hash = e[1].Sum() })
-	require.Equal(t, []cases.Broken{{Seq: 3, Why: "内容与校验值不符"}}, bad.Broken)
-
-	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events?after_seq=1", nil))
-	require.Len(t, lines, 2)
-	require.Equal(t, "系统已阅。", lines[0].Text)
-	require.Empty(t, lines[0].About, "no such task")
-	w.EventRows["XW-ZR-2026-014"] = []procedure.Event{procedure.NewEvent(procedure.TaskReminded, w.Now, procedure.SystemClock, "",
-		procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})}
-	lines = servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events", nil))
-	require.Equal(t, "区财政局「会审」", lines[0].About)
 }
 
 // An answer may name to whom the case goes (派单). The page learns who may be named, and what it sends is checked and

@@ -1,0 +1,90 @@
+package cases_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+// TestCasePage reads the page of a case: the sentence, every action with its reason, and lists that are never null.
+func TestCasePage(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Stock()
+	r := w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)
+	require.Equal(t, 200, r.Code, r.Body.String())
+	require.NotContains(t, r.Body.String(), `":null`)
+	d := servertest.Read[cases.CaseDetail](t, r)
+	require.Equal(t, "现在等 区财政局 填报会审意见，9月23日（周三） 前，还剩 2 个工作日。", d.Sentence.Text)
+	require.False(t, d.Tasks[1].My)
+	require.Empty(t, d.Deadlines[0].Deadline.Deadline.Ledger)
+	for _, a := range d.Actions {
+		require.Equal(t, a.Allowed, a.WhyNot == "", "%+v", a)
+	}
+	i := slices.IndexFunc(d.Actions, func(a cases.ActionView) bool { return a.Answer == procedure.Agree })
+	require.Equal(t, "这件待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
+
+	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
+	require.NotEmpty(t, ledger.Deadline.Ledger)
+	w.Deadlines["XW-ZR-2026-014"][0].Deadline.Rule = calendar.Rule{} // its day was named, not counted
+	ledger = servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
+	require.Empty(t, ledger.Deadline.Ledger)
+	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404, "deadline.not_found")
+
+	rows := servertest.Read[record.Page[cases.TaskRow]](t, w.As("member").Do(http.MethodGet, "/tasks", nil))
+	require.Len(t, rows.Items, 1)
+	require.True(t, rows.Items[0].Task.My)
+	require.Equal(t, "同意", rows.Items[0].Actions[0].Label)
+	require.True(t, rows.Items[0].Actions[0].Main)
+}
+
+func TestVerifyAndEvents(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	chain := func() []procedure.Event {
+		var events []procedure.Event
+		prev := ""
+		for i := range 3 {
+			e := procedure.NewEvent(procedure.TaskRead, time.Unix(int64(i), 0), procedure.SystemEngine, "", procedure.Tasked{Task: "x"})
+			e.Case, e.Seq, e.Prev = "XW-ZR-2026-014", int64(i+1), prev
+			e.Hash = e.Sum()
+			prev = e.Hash
+			events = append(events, e)
+		}
+		return events
+	}
+	verify := func(change func([]procedure.Event)) cases.Verification {
+		events := chain()
+		change(events)
+		w.EventRows["XW-ZR-2026-014"] = events
+		return servertest.Read[cases.Verification](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
+	}
+	good := verify(func([]procedure.Event) {})
+	require.True(t, good.OK)
+	require.Equal(t, int64(3), good.Events)
+	bad := verify(func(e []procedure.Event) { e[1].Note = "改过" })
+	require.False(t, bad.OK)
+	require.Equal(t, []cases.Broken{{Seq: 2, Why: "内容与校验值不符"}}, bad.Broken)
+	bad = verify(func(e []procedure.Event) { e[1].Note = "改过"; e[1].Hash = e[1].Sum() })
+	require.Equal(t, []cases.Broken{{Seq: 3, Why: "内容与校验值不符"}}, bad.Broken)
+
+	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events?after_seq=1", nil))
+	require.Len(t, lines, 2)
+	require.Equal(t, "系统已阅。", lines[0].Text)
+	require.Empty(t, lines[0].About, "no such task")
+	w.EventRows["XW-ZR-2026-014"] = []procedure.Event{procedure.NewEvent(procedure.TaskReminded, w.Now, procedure.SystemClock, "",
+		procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})}
+	lines = servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events", nil))
+	require.Equal(t, "区财政局「会审」", lines[0].About)
+}

@@ -1,0 +1,55 @@
+package cases_test
+
+import (
+	"errors"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+	"gongzhi/server/servertest"
+)
+
+func TestFiling(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("clerk")
+	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`), 422, "case.blocked")
+	require.Equal(t, []rest.ProblemError{{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"}}, p.Errors)
+	require.Empty(t, w.Commands)
+	require.Equal(t, 1, w.Rows("drafts"))
+
+	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
+	require.False(t, check.OK)
+	check = servertest.Read[procedure.Check](t, c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
+	require.True(t, check.OK)
+	require.Equal(t, int64(4_800_000), check.Money.TotalFen)
+
+	key := servertest.NewKey()
+	body := `{"kind":"admission","form":{"title":"摸底"},"draft":"` + d.ID + `"}`
+	r := c.Keyed(key, http.MethodPost, "/cases", body)
+	require.Equal(t, 201, r.Code, r.Body.String())
+	first := servertest.Read[cases.FilingResult](t, r)
+	require.Equal(t, "XW-ZR-2026-002", first.Number)
+	require.Zero(t, w.Rows("drafts"), "the draft is used up")
+	f := w.Sent[0].Filing
+	require.Equal(t, "XW", f.District)
+	require.Equal(t, key, f.Command)
+	require.Equal(t, "clerk", f.Initiator.User)
+	require.Equal(t, first.Number, servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
+	require.Len(t, w.CaseRows, 2)
+	require.Len(t, w.Sent, 1)
+
+	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no engine") }
+	r = c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
+	require.Equal(t, 202, r.Code, r.Body.String())
+	late := servertest.Read[cases.FilingResult](t, r)
+	require.NotEmpty(t, late.Where)
+	require.NotEmpty(t, late.Number)
+	require.NotContains(t, r.Body.String(), "no engine")
+}

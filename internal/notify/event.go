@@ -36,7 +36,7 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	case procedure.CaseCopied:
 		var p procedure.Copied
 		err := json.Unmarshal(e.Data, &p)
-		m.Kind, m.To, m.From = Copied, p.To, from
+		m.Kind, m.To, m.From, m.Remark = Copied, p.To, from, copyRemark(e, p)
 		return m, err
 	case procedure.CaseClosed:
 		m.Kind, m.State = Closed, c.State
@@ -92,4 +92,15 @@ func lastOf(t record.Task) string {
 		return t.Day
 	}
 	return t.Day + t.Due.In(calendar.Zone).Format(" 15:04")
+}
+
+// copyRemark returns why the procedure sends a copy. What a person wrote is only pointed to: messages leave the platform.
+func copyRemark(e procedure.Event, p procedure.Copied) string {
+	switch {
+	case e.Actor.User == "":
+		return strings.TrimSuffix(p.Why, "。")
+	case e.Note != "":
+		return "附有留言，见办件的经过"
+	}
+	return ""
 }

@@ -109,6 +109,7 @@ type Message struct {
 	Day       string              `json:"day,omitempty"`     // the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
 	Who       string              `json:"who,omitempty"`     // the holder of the task, when somebody else is told
 	From      string              `json:"from,omitempty"`    // who urged, moved or copied
+	Remark    string              `json:"remark,omitempty"`  // why a copy is sent
 	State     procedure.CaseState `json:"state,omitempty"`   // of a case that has ended
 	Silent    int64               `json:"silent,omitempty"`  // voters without a ballot
 	Building  string              `json:"building,omitempty"`

@@ -41,6 +41,7 @@ type Fields struct {
 	Day      string // the last day of the period
 	Who      string // the holder who is late
 	From     string // who urged, moved or copied
+	Remark   string // why a copy is sent
 	State    string // 已办结
 	Silent   int64  // voters without a ballot
 	Building string
@@ -51,7 +52,7 @@ type Fields struct {
 func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"}, {"For", "代谁办理（没有则空）"}, {"Case", "办件编号"}, {"Title", "办件标题"}, {"Task", "环节"}, {"Subject", "待办的期间"},
-		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
+		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "抄送的说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
 		{"Items", "各条（每日汇总、届满提醒）"},
 	}
 }
@@ -81,7 +82,7 @@ var defaults = map[Kind][2]string{
 	Red:       {"红牌：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf},
 	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，{{.Who}}没有按期办理，现向您上报。" + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
-	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。" + onBehalf},
+	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
 	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
@@ -309,7 +310,7 @@ func FieldsOf(m Message, p Person) Fields {
 	}
 	return Fields{
 		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: written(m.Day), Who: m.Who, From: m.From,
-		State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
+		Remark: m.Remark, State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
 	}
 }
 
@@ -318,7 +319,7 @@ func FieldsOf(m Message, p Person) Fields {
 func Samples(k Kind) []Fields {
 	full := Fields{
 		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: written("2026-09-28"),
-		Who: "区财政局", From: "示例-赵六（区政府办）", State: procedure.Completed.Ending(), Silent: 14, Building: "3",
+		Who: "区财政局", From: "示例-赵六（区政府办）", Remark: "请按选举日做好准备", State: procedure.Completed.Ending(), Silent: 14, Building: "3",
 	}
 	least := Fields{Name: "示例-李四", Case: full.Case, Title: full.Title, Task: full.Task, Day: full.Day}
 	marked := full

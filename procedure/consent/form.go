@@ -71,8 +71,18 @@ type Earlier struct {
 	Again  calendar.Date // the first day on which the same scheme may be voted on again
 }
 
-// Scheme returns the name of what is voted on: the same estate and the same matter are the same scheme.
-func (f Form) Scheme() string { return f.Estate + "：" + f.Title }
+// Scheme returns the name of what is voted on: the matter, after its estate unless it begins with it.
+func (f Form) Scheme() string {
+	if strings.HasPrefix(f.Title, f.Estate) {
+		return f.Title
+	}
+	return f.Estate + "：" + f.Title
+}
+
+// repeats reports whether an earlier vote had the same estate and matter. A stored title may have the estate twice.
+func (f Form) repeats(e Earlier) bool {
+	return e.Scheme == f.Scheme() || e.Scheme == f.Estate+"："+f.Title
+}
 
 // Judged returns the consent rule that the form selects.
 func (f Form) Judged() (rules.ConsentRule, error) {
@@ -136,7 +146,7 @@ func Check(f Form, c Context) []procedure.Finding {
 		say(procedure.Warn, "consent.silent", "silent", w)
 	}
 	for _, e := range c.Failed {
-		if e.Scheme == f.Scheme() && c.Today.Before(e.Again) {
+		if f.repeats(e) && c.Today.Before(e.Again) {
 			say(procedure.Block, "consent.cool_off", "title", fmt.Sprintf("同一方案在 %s 中未通过，%s起才可以再次表决；修改方案后请用新的事项名称。", e.Number, e.Again.Long()))
 		}
 	}

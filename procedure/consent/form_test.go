@@ -68,6 +68,12 @@ func TestCheck_CoolOff(t *testing.T) {
 	f := good()
 	require.Equal(t, []string{"consent.cool_off"}, blocks(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-23")}))
 	require.Empty(t, blocks(f, Earlier{"XW-BJ-2026-001", f.Scheme(), day("2026-11-22")}))
+	named := f
+	named.Title = f.Estate + "增设充电桩"
+	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
+	for _, stored := range []string{named.Title, f.Estate + "：" + named.Title} {
+		require.Equal(t, []string{"consent.cool_off"}, blocks(named, Earlier{"XW-BJ-2026-001", stored, day("2026-11-23")}), stored)
+	}
 	require.Empty(t, blocks(f, Earlier{"XW-BJ-2026-001", "听雨花园：车库照明", day("2026-11-23")}))
 }
 

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { applySuggestions, currentFindings, stillRefused } from "./findings";
+import type { Finding } from "../api/types";
+import { applySuggestions, currentFindings, stillRefused, withEmptyFields } from "./findings";
 
 it("fills what is empty, and follows its own proposal", () => {
   expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
@@ -37,4 +38,12 @@ it("forgets what the server refused at a field once the field is changed", () =>
   expect(stillRefused(refused, sent, sent)).toEqual(refused);
   expect(stillRefused(refused, sent, { ...sent, day: "2026-12-06" })).toEqual(refused.slice(1));
   expect(stillRefused(refused, sent, { ...sent, people: [] })).toEqual([refused[0], refused[2]]);
+});
+
+it("counts every required field that is empty, once", () => {
+  const schema = { required: ["communities", "term", "day"], properties: { term: { title: "第几届" } } };
+  const first: Finding = { level: "block", code: "form.required", field: "communities", message: "请选择社区" };
+  const messages = (findings: Finding[]) => withEmptyFields(findings, { day: "2027-03-01" }, schema, {}).map((f) => f.message);
+  expect(messages([first])).toEqual(["请选择社区", "请填写「第几届」"]);
+  expect(messages([])).toEqual([]);
 });

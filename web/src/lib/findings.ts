@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "react";
 import type { Finding, FormData } from "../api/types";
+import { type FieldSchema, type FormHints, isAsked } from "./form";
 
 type Node = Record<string, unknown> | unknown[];
 
@@ -26,6 +27,26 @@ const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 export function currentFindings(findings: Finding[], judged: FormData | undefined, form: FormData): Finding[] {
   const changed = (path: string[]) => !same(valueAt(judged, path), valueAt(form, path));
   return findings.filter((f) => !(f.level === "block" && !f.stops && f.field && changed(f.field.split("."))));
+}
+
+/**
+ * Adds a finding for each required field that is empty and has none. A check may stop at its first problem, and the count of what is
+ * missing must agree with the fields marked 必填. A form that passes is left alone.
+ */
+export function withEmptyFields(findings: Finding[], form: FormData, schema: FieldSchema, hints: FormHints): Finding[] {
+  const blocks = findings.filter((f) => f.level === "block");
+  if (blocks.length === 0 || blocks.some((f) => f.stops)) {
+    return findings;
+  }
+  const named = (field: string) => blocks.some((f) => f.field?.split(".")[0] === field);
+  const empty = (schema.required ?? []).filter((f) => form[f] === undefined && isAsked(f, form, hints) && !named(f));
+  const missing = (field: string): Finding => ({
+    level: "block",
+    code: "form.required",
+    field,
+    message: `请填写「${schema.properties?.[field]?.title ?? field}」`,
+  });
+  return [...findings, ...empty.map(missing)];
 }
 
 /** Drops the server's errors on fields that have changed since they were sent. */

@@ -10,7 +10,7 @@ import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
-import { currentFindings, stillRefused, useSuggestions } from "../../lib/findings";
+import { currentFindings, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
 import { FormForecast } from "../forecast/FormForecast";
@@ -66,7 +66,11 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   if (copied && check.judged) {
     setCopied(false);
   }
-  const judgement = copied ? undefined : check.data;
+  const answer = copied ? undefined : check.data;
+  const judgement = useMemo(
+    () => answer && { ...answer, findings: withEmptyFields(answer.findings, answer.of, schema, ui) },
+    [answer, schema, ui],
+  );
   const findings = judgement?.findings ?? [];
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;

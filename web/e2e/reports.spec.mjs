@@ -46,7 +46,7 @@ describe("期限看板和效能报表", () => {
     await enter(page, "ops.bai", "/reports");
     await page.locator(".sentence-large", { hasText: /办理 [1-9]\d* 次，涉及 [1-9]\d* 件办件：.*九成(当日|在 [1-9]\d* 个工作日内)办完/ }).waitFor();
     const stage = page.locator(".heat-stage", { hasText: "形式审查" });
-    assert.match((await stage.textContent()) ?? "", /限 3.*[1-9]\d* 次.*用到期限的一半以内/);
+    assert.match((await stage.textContent()) ?? "", /期限 3 个工作日.*[1-9]\d* 次.*用到期限的一半以内/);
     await page.locator(".ant-table-row", { hasText: "形式审查" }).first().getByRole("button").click();
     await page.locator(".ant-table-expanded-row").getByText("社会工作部").first().waitFor();
     assert.equal(await page.getByText(/示例-/).filter({ visible: true }).count(), 1, "nobody but oneself is named");

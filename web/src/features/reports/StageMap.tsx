@@ -44,8 +44,9 @@ function Stage({ of: s }: { of: StageFigures }) {
         <>
           <span className="heat-median">
             {took(s.figures.median)}
-            <span className="heat-of"> / {s.limit_days ? `限 ${s.limit_days}` : "无期限"}</span>
+            {s.figures.median > 0 && <span className="heat-of"> 个工作日</span>}
           </span>
+          <span className="heat-note">{s.limit ? `期限 ${s.limit}` : "没有固定期限"}</span>
           <span className="heat-note">
             {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 合并计时" : ""}
           </span>

@@ -85,6 +85,8 @@ type Amended struct {
 	Facts json.RawMessage `json:"facts"` // the kind's own, as in Filing
 	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a change made since.
 	Base int64 `json:"base,omitempty"`
+	// Filled: the answer has only filled in what its stage asks for, which is no correction.
+	Filled bool `json:"filled,omitempty"`
 }
 
 // Receipt acknowledges a command to its sender.

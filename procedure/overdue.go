@@ -52,8 +52,12 @@ func (p Pending) unmanned(w words) words {
 		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
 	case p.Holder.Missing():
 		return w.plain("还没有任何单位设有").strong(role).plain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+	case p.Holder.User != "" && p.Disabled:
+		return w.strong(p.Holder.Title()).plain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
-		return w.strong(p.Holder.Title()).plain(" 的账号已停用或已没有岗位，请系统管理员办理交接，或由运行监控改派")
+		return w.strong(p.Holder.Title()).plain(" 已没有岗位，请系统管理员办理交接，或由运行监控改派")
+	case p.Disabled:
+		return w.strong(p.Holder.Title()).plain(" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派")
 	}
 	return w.strong(p.Holder.Title()).plain(" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派")
 }

@@ -82,6 +82,7 @@ type Pending struct {
 	EscalatedAt *time.Time // nil: not known
 	Unmanned    bool
 	Recused     bool   // it is unmanned because all holders of its post are recused
+	Disabled    bool   // it is unmanned because the accounts of its holders are disabled
 	Delay       *Delay // of its stage, before the task came to the holder
 	Blocked     bool   // waits for a signer added before it, or for a helper
 	Pause       *Standing

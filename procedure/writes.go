@@ -13,6 +13,7 @@ import (
 type Written struct {
 	Form    json.RawMessage
 	Changed bool
+	Filled  bool      // the stage asks for fields, and nothing that the form said before has changed
 	Refused []Finding // values out of bounds, and changes that the stage may not make: these Form does not have
 }
 
@@ -52,8 +53,14 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	for _, field := range a.writable {
 		w.Refused = append(w.Refused, p.outOfBounds(schema, field, was[field], form[field])...)
 	}
+	at, _ := p.Stage(stage)
+	w.Filled = len(at.Asks) > 0 && at.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
-		w.Changed = w.Changed || !reflect.DeepEqual(content(was[field]), content(form[field]))
+		if reflect.DeepEqual(content(was[field]), content(form[field])) {
+			continue
+		}
+		fresh := content(was[field]) == nil || at.Anew && slices.Contains(at.Asks, field)
+		w.Changed, w.Filled = true, w.Filled && fresh
 	}
 	var err error
 	w.Form, err = json.Marshal(form)

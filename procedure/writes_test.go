@@ -45,6 +45,24 @@ func TestWrite(t *testing.T) {
 	}
 }
 
+func TestWrite_AFirstFillingIsNoCorrection(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		stage, old, sent string
+		filled           bool
+	}{
+		"the first time":        {"list", `{"text":"甲"}`, `{"who":["乙"]}`, true},
+		"other names":           {"list", `{"who":["乙"]}`, `{"who":["丙"]}`, false},
+		"another meeting":       {"assembly", `{"held":"2026-10-01"}`, `{"held":"2026-10-08"}`, true},
+		"a supplement (补正)":     {"correction", `{}`, `{"text":"乙"}`, false},
+		"an amendment's ground": {"move", `{}`, `{"ground":"台风"}`, false},
+	} {
+		w, err := meetingProcedure().Write(c.stage, []byte(c.old), []byte(c.sent))
+		require.NoError(t, err, name)
+		require.Equal(t, c.filled, w.Filled, name)
+	}
+}
+
 func TestScreen(t *testing.T) {
 	t.Parallel()
 	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)

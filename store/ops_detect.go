@@ -64,16 +64,16 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		return t, err
 	}
 	// Holders are few and tasks are many: whether a post is held is asked once for each holder.
-	return gatherRows(ctx, r, "unmanned tasks", scan, `WITH held AS (
+	tasks, err := gatherRows(ctx, r, "unmanned tasks", scan, `WITH held AS (
 			SELECT DISTINCT holder_unit AS u, holder_role AS r, holder_user AS p FROM tasks WHERE open = TRUE AND state = 'open'
 		), valid AS (
-			SELECT posts.unit AS u, posts.role AS r, users.id AS p, users.name AS name, users.disabled AS disabled FROM posts
+			SELECT posts.unit AS u, posts.role AS r, users.id AS p, users.disabled AS disabled FROM posts
 			JOIN users ON users.id = posts.user_id WHERE posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
 		), vacant AS (
-			SELECT u, r, p, coalesce((SELECT min(valid.name) FROM valid
+			SELECT u, r, p, coalesce((SELECT min(valid.p) FROM valid
 				WHERE valid.u = held.u AND valid.r = held.r AND valid.disabled), '') AS disabled
 			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.u = held.u AND valid.r = held.r AND NOT valid.disabled)
-			UNION ALL SELECT u, r, p, coalesce((SELECT users.name FROM users WHERE users.id = held.p AND users.disabled), '')
+			UNION ALL SELECT u, r, p, coalesce((SELECT users.id FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.p = held.p AND NOT valid.disabled)
 		)
 		SELECT tasks.body, coalesce(vacant.disabled, ''), coalesce(units.district, ''), coalesce(units.path, '') FROM tasks
@@ -81,6 +81,21 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		LEFT JOIN vacant ON tasks.holder_unit = vacant.u AND tasks.holder_role = vacant.r AND tasks.holder_user = vacant.p
 		WHERE tasks.open = TRUE AND tasks.state = 'open' AND (vacant.u IS NOT NULL OR tasks.body LIKE '%"all_recused":true%')
 		ORDER BY tasks.case_number, tasks.id`, day, day)
+	if err != nil {
+		return nil, err
+	}
+	titles := map[string]string{"": ""} // by login, which the query has put into Disabled
+	for i, t := range tasks {
+		if _, known := titles[t.Disabled]; !known {
+			u, _, err := r.UserByLogin(ctx, t.Disabled)
+			if err != nil {
+				return nil, err
+			}
+			titles[t.Disabled] = u.Title()
+		}
+		tasks[i].Disabled = titles[t.Disabled]
+	}
+	return tasks, nil
 }
 
 // HeldWaits implements ops.HeldWaits.

@@ -111,25 +111,34 @@ func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
 func (r *Reader) DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error) {
 	q := r.delegationQuery(ctx).Where("to_user = ? AND revoked = ?", user, db.Never).
 		Where("begin_day <= ? AND end_day >= ?", day, day)
-	return delegations(q)
+	return r.delegations(ctx, q)
 }
 
 // DelegationsOf returns all delegations a user ever received, newest first: also one that is still to begin.
 func (r *Reader) DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error) {
-	return delegations(r.delegationQuery(ctx).Where("to_user = ?", user))
+	return r.delegations(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))
 }
 
 // DelegationsFrom returns all delegations a user ever gave, newest first.
 func (r *Reader) DelegationsFrom(ctx context.Context, user string) ([]record.Delegation, error) {
-	return delegations(r.delegationQuery(ctx).Where("from_user = ?", user))
+	return r.delegations(ctx, r.delegationQuery(ctx).Where("from_user = ?", user))
 }
 
-func delegations(q *gorm.DB) ([]record.Delegation, error) {
+func (r *Reader) delegations(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
 	var rows []delegationRow
 	if err := q.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read delegations: %w", err)
 	}
-	return db.Convert(rows, delegationRow.delegation)
+	return db.Convert(rows, func(row delegationRow) (record.Delegation, error) {
+		d, err := row.delegation()
+		if err == nil {
+			d.FromTitle, err = r.namesakeTitle(ctx, d.From)
+		}
+		if err == nil {
+			d.ToTitle, err = r.namesakeTitle(ctx, d.To)
+		}
+		return d, err
+	})
 }
 
 const delegationColumns = `delegations.id, delegations.from_user, delegations.to_user, delegations.kinds, delegations.begin_day,

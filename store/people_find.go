@@ -28,8 +28,8 @@ func worded(q *gorm.DB, text string) *gorm.DB {
 	return q
 }
 
-// FindPeople searches the active users who hold a post. It returns the first matches with their posts, colleagues of the own unit first, and
-// how many more there are.
+// FindPeople searches the active users who hold a post. It returns the first matches with their posts, and how many more there are.
+// Those of the unit f.Near come first, then those of the units directly above and below it.
 func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error) {
 	posts := func() *gorm.DB {
 		q := valid(held(r.db.Read(ctx)), f.Day).Where("users.disabled = ?", false)
@@ -46,7 +46,9 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 		return nil, 0, fmt.Errorf("count people: %w", err)
 	}
 	var ids []string
-	nearest := clause.Expr{SQL: "MIN(CASE WHEN posts.unit = ? THEN 0 ELSE 1 END), MIN(units.path), MIN(users.name), posts.user_id", Vars: []any{f.Near}}
+	nearest := clause.Expr{SQL: `MIN(CASE WHEN posts.unit = ? THEN 0
+			WHEN units.parent = ? OR units.code = (SELECT own.parent FROM units AS own WHERE own.code = ?) THEN 1 ELSE 2 END),
+		MIN(units.path), MIN(users.name), posts.user_id`, Vars: []any{f.Near, f.Near, f.Near}}
 	err = worded(posts(), f.Text).Select("posts.user_id").Group("posts.user_id").Order(clause.OrderBy{Expression: nearest}).
 		Limit(f.Limit).Scan(&ids).Error
 	if err != nil {

@@ -42,3 +42,12 @@ func distinctPost(own, others []record.Post) string {
 	}
 	return title
 }
+
+// namesakeTitle returns the qualified name of a user who has a namesake, and nothing for any other.
+func (r *Reader) namesakeTitle(ctx context.Context, login string) (string, error) {
+	u, _, err := r.UserByLogin(ctx, login)
+	if u.Qualifier == "" {
+		return "", err
+	}
+	return u.Title(), err
+}

@@ -230,7 +230,7 @@ func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.
 	f.facts, f.filing.Facts = facts, a.Facts
 	f.amends++
 	f.asOf, f.amended = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}, f.seq+1
-	filled := at.Anew && f.filing.Definition != "" // only of a definition it is known that all other fields are settled
+	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
 	return &procedure.Amends{Version: f.amends + 1, Title: a.Title, Filled: filled}
 }
 

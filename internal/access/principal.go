@@ -47,7 +47,7 @@ func (p *Principal) Actor() procedure.Actor {
 
 // as is the person in a post of somebody whom the person represents.
 func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.FromName}
+	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.Delegator()}
 }
 
 // ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. Own posts take

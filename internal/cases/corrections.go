@@ -119,7 +119,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 		return correction{}, err
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
-	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq}
+	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
 	return c, err
 }
 

@@ -79,6 +79,7 @@ type Reader interface {
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
+	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)

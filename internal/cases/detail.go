@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -27,13 +28,15 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	m.Case.StateName = m.proc.StateName(m.Case.State)
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(m),
-		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{},
+		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
 	}
+	alsoFor := m.alsoFor()
 	for _, t := range m.Tasks {
 		v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
 		if err != nil {
 			return nil, err
 		}
+		v.AlsoFor = alsoFor[t.ID]
 		d.Tasks = append(d.Tasks, v)
 	}
 	for _, deadline := range m.deadlines {
@@ -146,13 +149,19 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	lines := []EventView{}
+	lines, alsoFor := []EventView{}, m.alsoFor()
 	for _, e := range events {
 		if e, err = eventWithout(e, hidden); err != nil {
 			return nil, err
 		}
 		line := EventView{Event: e}
 		line.Text, line.Icon = e.Text()
+		if line.Text, err = s.withCause(ctx, m, e, line.Text); err != nil {
+			return nil, err
+		}
+		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
+			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
+		}
 		line.About = cmp.Or(m.about(e), children[childOf(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
@@ -227,6 +236,9 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 		}
 		p := s.pending(t, cal)
 		p.Pause = s.standing(t, m.deadlines, cal)
+		if p.Disabled, err = s.disabled(ctx, t); err != nil {
+			return procedure.Sentence{}, err
+		}
 		if t.Escalated != "" {
 			if p.EscalatedAt, err = s.escalatedAt(ctx, t); err != nil {
 				return procedure.Sentence{}, err

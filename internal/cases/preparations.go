@@ -175,7 +175,7 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case reason == "":
 		return rest.Invalid("opinion.required", "请写明要改什么。")
 	}
-	p.State, p.Signer, p.Reason, p.At = record.PreparationReturned, who.User.Name, reason, s.Clock.Now()
+	p.State, p.Signer, p.Reason, p.At = record.PreparationReturned, who.User.Title(), reason, s.Clock.Now()
 	_, err = s.Drafts.SavePreparation(ctx, p)
 	return err
 }
@@ -214,7 +214,7 @@ func credit(a *procedure.Actor, p record.Preparation) {
 // markSubmitted tells the author that a preparation is submitted, and erases its content, which the case has now. A failure does not
 // undo the submission, and a second one is refused all the same.
 func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
-	p.State, p.Case, p.Signer, p.At, p.Content = record.PreparationSubmitted, number, access.From(ctx).User.Name, s.Clock.Now(), record.PreparedContent{}
+	p.State, p.Case, p.Signer, p.At, p.Content = record.PreparationSubmitted, number, access.From(ctx).User.Title(), s.Clock.Now(), record.PreparedContent{}
 	if _, err := s.Drafts.SavePreparation(context.WithoutCancel(ctx), p); err != nil {
 		s.Logger.WarnContext(ctx, "preparation could not be marked as submitted", "case", number, "error", err)
 	}

@@ -100,7 +100,7 @@ func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure
 	}
 	for _, d := range m.who.Represents {
 		if why := r.Reason(personIn(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
-			return procedure.MustRecuse("您代理的"+d.FromName, why, s.Title)
+			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)
 		}
 	}
 	return nil

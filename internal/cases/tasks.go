@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -55,7 +56,11 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				return nil, err
 			}
 		}
-		row := TaskRow{Sentence: s.sayTask(t, clocks[t.Case], cal)}
+		disabled, err := s.disabled(ctx, t)
+		if err != nil {
+			return nil, err
+		}
+		row := TaskRow{Sentence: s.sayTask(t, disabled, clocks[t.Case], cal)}
 		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
 			return nil, err
 		}
@@ -79,7 +84,9 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 	v.Does = t.Asks()
 	var by procedure.Actor
 	if by, v.My = m.who.ActorFor(t.Holder, m.Case.Kind); by.For != "" {
-		v.For = by.ForName + "（" + t.Holder.UnitName + "）"
+		if v.For = by.ForName; !strings.HasSuffix(v.For, "）") { // a namesake is qualified already
+			v.For += "（" + t.Holder.UnitName + "）"
+		}
 	}
 	if t.Unfinished() {
 		v.Left, v.Asked = SayLeft(s.TaskLeft(t, cal), t.Card), m.asked(t)
@@ -137,14 +144,18 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
-	return &TaskDetail{Task: v, Sentence: s.sayTask(t, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who))}, err
+	if err != nil {
+		return nil, err
+	}
+	disabled, err := s.disabled(ctx, t)
+	return &TaskDetail{Task: v, Sentence: s.sayTask(t, disabled, m.deadlines, cal), Actions: views(shown(m.TaskActions(t), m.who))}, err
 }
 
 // sayTask says who is responsible for a task, or how it ended.
-func (s *Service) sayTask(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
+func (s *Service) sayTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
 	if t.Unfinished() {
 		p := s.pending(t, cal)
-		p.Pause = s.standing(t, deadlines, cal)
+		p.Pause, p.Disabled = s.standing(t, deadlines, cal), disabled
 		return p.Say(s.Clock.Now())
 	}
 	text := t.WhyClosed

@@ -32,6 +32,7 @@ type TaskView struct {
 	My          bool                `json:"my"`
 	For         string              `json:"for,omitempty" doc:"whom the session represents on it (代理): 示例-魏街（望潮街道办事处）"`
 	Left        *procedure.TimeLeft `json:"left,omitempty" doc:"what is left of its deadline, in the unit of the deadline"`
+	AlsoFor     []string            `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
 	Asked       *Asked              `json:"asked,omitempty"`
 	UI          json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
 	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"what the session typed into that form when its answer was refused"`
@@ -79,6 +80,7 @@ type CaseDetail struct {
 	Actions   []ActionView       `json:"actions"`
 	Head      Head               `json:"head"`
 	Family    *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
+	ReadsOnly bool               `json:"reads_only,omitempty" doc:"the session sees the case only through posts that read and do not act"`
 	Contract  *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
 }
 

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"time"
 
 	"gongzhi/procedure"
@@ -117,16 +118,21 @@ type UnitChange struct {
 
 // Delegation is a 委托授权: for a period and for named procedures, both see the task; the record says «B 代 A».
 type Delegation struct {
-	ID       string           `json:"id"`
-	From     string           `json:"from"` // user A
-	FromName string           `json:"from_name"`
-	To       string           `json:"to"` // user B
-	ToName   string           `json:"to_name"`
-	Kinds    []procedure.Kind `json:"kinds"` // empty: all
-	Begin    string           `json:"begin"` // civil days, inclusive
-	End      string           `json:"end"`
-	Revoked  *time.Time       `json:"revoked,omitempty"`
+	ID        string           `json:"id"`
+	From      string           `json:"from"` // user A
+	FromName  string           `json:"from_name"`
+	To        string           `json:"to"` // user B
+	ToName    string           `json:"to_name"`
+	FromTitle string           `json:"from_title,omitempty" doc:"the name to show, if there is a namesake"`
+	ToTitle   string           `json:"to_title,omitempty" doc:"the name to show, if there is a namesake"`
+	Kinds     []procedure.Kind `json:"kinds"` // empty: all
+	Begin     string           `json:"begin"` // civil days, inclusive
+	End       string           `json:"end"`
+	Revoked   *time.Time       `json:"revoked,omitempty"`
 }
+
+// Delegator returns the name under which the delegator is shown and recorded, as User.Title does.
+func (d Delegation) Delegator() string { return cmp.Or(d.FromTitle, d.FromName) }
 
 // HolderQuery asks which units hold a seat of a case.
 type HolderQuery = procedure.HolderQuery

@@ -90,7 +90,7 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	case to.ID == in.ID || to.ID == access.From(ctx).User.ID:
 		return nil, rest.Invalid("target.self", "不能交给本人，也不能交给您自己。")
 	case to.Disabled || len(seats) == 0:
-		return nil, rest.Invalid("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Name)
+		return nil, rest.Invalid("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
@@ -132,5 +132,5 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 		}
 	}
 	return rest.Answer(w), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: in.ID,
-		Changes: []record.AuditChange{{Name: "接手人", After: to.Name}, {Name: "原因", After: reason}}})
+		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
 }

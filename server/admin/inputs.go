@@ -22,6 +22,7 @@ type peopleInput struct {
 	Text   string            `query:"text" maxLength:"100" doc:"words that all stand in the name, the login, or the unit and the post of a person"`
 	Role   procedure.Role    `query:"role" maxLength:"64" doc:"with this post"`
 	Levels []procedure.Level `query:"levels,explode" enum:"city,district,department,street,community" doc:"with the post in a unit of one of these levels"`
+	Near   string            `query:"near" maxLength:"32" doc:"the unit whose people come first; default: that of the active post"`
 	Limit  int               `query:"limit" minimum:"1" maximum:"50" default:"20"`
 }
 

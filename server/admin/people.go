@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -33,7 +34,7 @@ func (s *Service) unitPeople(ctx context.Context, in *UnitPath) (*rest.Reply[[]P
 // findPeople searches for users who can be given a task.
 func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[FoundPeople], error) {
 	users, more, err := s.Reader.FindPeople(ctx, record.PeopleFilter{
-		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: access.From(ctx).Active.Unit, Limit: in.Limit,
+		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: cmp.Or(in.Near, access.From(ctx).Active.Unit), Limit: in.Limit,
 	})
 	if err != nil {
 		return nil, err

@@ -29,7 +29,7 @@ func (s *Service) meOf(ctx context.Context, who *access.Principal) (*rest.Reply[
 			Audit: who.Has(access.Audits.Roles...)},
 	}
 	for _, r := range who.Represents {
-		me.Represents = append(me.Represents, Represented{User: r.From, Name: r.FromName, Until: r.End, Kinds: r.Kinds})
+		me.Represents = append(me.Represents, Represented{User: r.From, Name: r.Delegator(), Until: r.End, Kinds: r.Kinds})
 	}
 	return rest.Answer(me), nil
 }

@@ -59,7 +59,7 @@ func (s *Service) holdRoll(ctx context.Context, in *holdInput) (*rest.Reply[Rete
 	if why == "" {
 		return nil, rest.Invalid("hold.why", "请写明原因。")
 	}
-	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Name, Why: why, At: s.Clock.Now()}); err != nil {
+	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()}); err != nil {
 		return nil, err
 	}
 	return s.retention(ctx, &in.CasePath)

@@ -36,7 +36,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	}
 	who := access.From(ctx)
 	b := ops.Batch{ID: rest.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
-		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Name,
+		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Title(),
 		At: s.Clock.Now(), Area: area, Order: raw}
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
 	items, err := s.rehearseAll(ctx, order, set.cases)
@@ -214,7 +214,7 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	}
 	who := access.From(ctx)
 	a.By = who.User.ID
-	a.ByName = who.User.Name
+	a.ByName = who.User.Title()
 	a.Post = who.Active.ID
 	a.At = s.Clock.Now()
 	b, err := s.Batches.ActOnBatch(ctx, area, id, a)

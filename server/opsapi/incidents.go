@@ -199,10 +199,10 @@ func (s *Service) assignIncident(ctx context.Context, in *incidentAssignInput) (
 		return slices.Contains(access.Watchers, p.Role) && access.InArea(units[p.Unit], area)
 	}
 	if to.Disabled || !slices.ContainsFunc(posts, watches) {
-		return nil, procedure.Errorf(procedure.Conflict, "incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Name)
+		return nil, procedure.Errorf(procedure.Conflict, "incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
 	}
 	return s.actOnIncident(ctx, in.ID, ops.Act{
-		What: ops.Assign, Version: in.Body.Version, To: to.ID, ToName: to.Name, Text: in.Body.Text,
+		What: ops.Assign, Version: in.Body.Version, To: to.ID, ToName: to.Title(), Text: in.Body.Text,
 	})
 }
 
@@ -212,7 +212,7 @@ func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*res
 		return nil, err
 	}
 	who := access.From(ctx)
-	a.By, a.ByName, a.At = who.User.ID, who.User.Name, s.Clock.Now()
+	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
 	i, err := s.Incidents.ActOnIncident(ctx, area, id, a)
 	if err != nil {
 		return nil, err

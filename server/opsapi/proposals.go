@@ -64,7 +64,7 @@ func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposa
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Name, s.Clock.Now()); err != nil {
+	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), s.Clock.Now()); err != nil {
 		return nil, err
 	}
 	if w.Factor {
@@ -158,7 +158,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Name + "复核）"
+	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Title() + "复核）"
 	r, err := s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases)
 	return rest.Answer(r), err
 }
@@ -198,7 +198,7 @@ func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest
 // decideProposal notes what the second person says, in the proposal and in the history of its incident.
 func (s *Service) decideProposal(ctx context.Context, area string, in *proposalInput, state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
 	who := access.From(ctx)
-	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Name, s.Clock.Now())
+	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), s.Clock.Now())
 	if err != nil || p.Incident == "" {
 		return ops.Incident{}, p, err
 	}

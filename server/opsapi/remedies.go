@@ -125,7 +125,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 		}
 	}
 	who := access.From(ctx)
-	act := ops.Act{What: ops.ActRemedy, Version: order.Version, By: who.User.ID, ByName: who.User.Name, At: s.Clock.Now(),
+	act := ops.Act{What: ops.ActRemedy, Version: order.Version, By: who.User.ID, ByName: who.User.Title(), At: s.Clock.Now(),
 		Text: fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason)}
 	if order.Remedy.Second() {
 		act.Text = "提出" + act.Text + "，等另一位同事复核"
@@ -146,7 +146,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
 	p := ops.Proposal{ID: rest.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details(order, offers), Sentence: i.Sentence.Text,
-		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Name, Post: who.Active.ID, At: act.At, State: ops.Pending}
+		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Title(), Post: who.Active.ID, At: act.At, State: ops.Pending}
 	if err := s.Proposals.Propose(ctx, p); err != nil {
 		return nil, err
 	}

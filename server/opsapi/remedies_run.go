@@ -113,7 +113,7 @@ func (s *Service) holds(ctx context.Context, incident string, a ops.Affected) (b
 // recordOutcome writes into the history of an incident, whoever else writes there.
 func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
-	a.By, a.ByName, a.At = who.User.ID, who.User.Name, s.Clock.Now()
+	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
 	var refusal *procedure.Error
 	for range 5 {
 		now, err := s.Incidents.Incident(ctx, area, id)

@@ -205,6 +205,7 @@ func pollSamples() map[string]sample {
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	return map[string]sample{
 		"rollTemplate":    {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
+		"pollsXLSX":       {vote: open, path: "/polls.xlsx?state=open&unit=XW-01&text=听雨", by: "operator"},
 		"polls":           {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},
 		"poll":            {vote: open, path: n, by: "operator"},
 		"roll":            {vote: open, path: n + "/roll", by: "operator"},

@@ -2502,6 +2502,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/polls.xlsx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 下载表决列表
+         * @description 条件同表决列表，导出全部；超过 20000 件时是 422 export.many。
+         */
+        get: operations["pollsXLSX"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/polls/roll-template": {
         parameters: {
             query?: never;
@@ -4668,6 +4688,8 @@ export interface components {
             head: components["schemas"]["Head"];
             notices: components["schemas"]["NoticeView"][];
             procedure: components["schemas"]["ProcedureHead"];
+            /** @description the session sees the case only through posts that read and do not act */
+            reads_only?: boolean;
             sentence: components["schemas"]["Sentence"];
             stages: components["schemas"]["Stage"][];
             tasks: components["schemas"]["TaskView"][];
@@ -5919,12 +5941,16 @@ export interface components {
             end: string;
             from: string;
             from_name: string;
+            /** @description the name to show, if there is a namesake */
+            from_title?: string;
             id: string;
             kinds: string[];
             /** Format: date-time */
             revoked?: string;
             to: string;
             to_name: string;
+            /** @description the name to show, if there is a namesake */
+            to_title?: string;
         };
         Delegations: {
             given: components["schemas"]["Delegation"][];
@@ -9782,6 +9808,8 @@ export interface components {
             actor_user?: string;
             added?: string;
             all_recused?: boolean;
+            /** @description the other units for which the same person answered in this segment; on the page of a case only */
+            also_for?: string[];
             answer?: string;
             applicant?: string;
             asked?: components["schemas"]["Asked"];
@@ -15496,6 +15524,8 @@ export interface operations {
                 role?: string;
                 /** @description with the post in a unit of one of these levels */
                 levels?: ("city" | "district" | "department" | "street" | "community")[] | null;
+                /** @description the unit whose people come first; default: that of the active post */
+                near?: string;
                 limit?: number;
             };
             header?: never;
@@ -15550,6 +15580,39 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["PagePollRow"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    pollsXLSX: {
+        parameters: {
+            query?: {
+                state?: "preparing" | "open" | "closed" | "counted" | "final" | "void";
+                /** @description subtree of this unit */
+                unit?: string;
+                /** @description number, estate, title, unit or person */
+                text?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {

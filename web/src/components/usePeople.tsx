@@ -30,12 +30,16 @@ function toldApart(people: Person[]): Person[] {
   return people.map((p) => (people.some((o) => twins(p, o)) ? { ...p, name: `${p.name}（${p.user}）` } : p));
 }
 
-/** Searches people by name, unit or post and returns the props for a select. `only` restricts them by post and unit level. */
-export function usePeople(only?: ActionOffer["needs"]["to"]) {
+/**
+ * Searches people by name, unit or post and returns the props for a select. `only` restricts them by post and unit level. The people of
+ * the unit `near` come first.
+ */
+export function usePeople(only?: ActionOffer["needs"]["to"], near?: string) {
   const [text, setText] = useState("");
   const { data: found, isFetching } = useQuery({
-    queryKey: keys.people({ text, ...only }),
-    queryFn: () => data(api.GET("/api/v1/people", { params: { query: { ...(text && { text }), ...only } } })),
+    queryKey: keys.people({ text, near, ...only }),
+    queryFn: () =>
+      data(api.GET("/api/v1/people", { params: { query: { ...(text && { text }), ...(near && { near }), ...only } } })),
     placeholderData: (old) => old,
     staleTime: 60_000,
   });

@@ -99,3 +99,9 @@ export const units: Record<string, string> = {
   month: "个月",
   year: "年",
 };
+
+/** Says for which other units the person who answered a task has answered too. Empty if there is none. */
+export function samePerson(task: { also_for?: string[] }): string {
+  const [first, ...more] = task.also_for ?? [];
+  return first ? `同一人还代表${first}${more.length > 0 ? `等 ${more.length + 1} 家` : ""}办理` : "";
+}

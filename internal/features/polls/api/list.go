@@ -14,6 +14,11 @@ import (
 
 type pollsInput struct {
 	rest.Paging
+	PollQuery
+}
+
+// PollQuery is the filter of the list of votes and of its export.
+type PollQuery struct {
 	State ballot.PollState `query:"state"`
 	Unit  string           `query:"unit" maxLength:"32" doc:"subtree of this unit"`
 	Text  string           `query:"text" maxLength:"100" doc:"number, estate, title, unit or person"`
@@ -52,26 +57,32 @@ type PollNext struct {
 
 // List lists the votes of the cases that the session sees.
 func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[record.Page[PollRow]], error) {
-	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{
-		State: in.State, Unit: in.Unit, Text: in.Text, After: in.After, Limit: in.Limit,
-	})
+	page, err := h.pollPage(ctx, in.PollQuery, in.After, in.Limit)
 	if err != nil {
 		return nil, err
+	}
+	return rest.Answer(page), nil
+}
+
+func (h *Handlers) pollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {
+	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{State: q.State, Unit: q.Unit, Text: q.Text, After: after, Limit: limit})
+	if err != nil {
+		return out, err
 	}
 	units, err := h.Access.Units(ctx)
 	if err != nil {
-		return nil, err
+		return out, err
 	}
-	out := record.Page[PollRow]{Next: polls.Next}
+	out.Next = polls.Next
 	for _, l := range polls.Items {
 		row, err := h.pollRow(ctx, l)
 		if err != nil {
-			return nil, err
+			return out, err
 		}
 		row.UnitName = units[l.Unit].Name
 		out.Items = append(out.Items, row)
 	}
-	return rest.Answer(out), nil
+	return out, nil
 }
 
 func (h *Handlers) pollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {

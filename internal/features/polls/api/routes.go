@@ -9,6 +9,8 @@ func (h *Handlers) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/polls", "polls", access.Sees, "表决列表", rest.Bind(h.List)).
 			Described("范围同办件列表，最近发起的在前；每行有参与、还能不能通过、下一步。"),
+		rest.Get("/polls.xlsx", "pollsXLSX", access.Sees, "下载表决列表", rest.Bind(h.ListXLSX)).
+			Described("条件同表决列表，导出全部；超过 20000 件时是 422 export.many。"),
 		rest.Get("/polls/roll-template", "rollTemplate", access.SignedIn, "清册模板", rest.Bind(h.RollTemplate)).
 			Described("counting 是 owner（业主）、household（户）或 resident18（年满十八周岁的居民）。"),
 		rest.Get("/polls/{number}", "poll", access.Sees, "表决", rest.Bind(h.Board)).

@@ -162,7 +162,15 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       </div>
       <div className="act-column">
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
-        {needs && <ActionFields needs={needs} value={input} onChange={setInput} />}
+        {needs && (
+          <ActionFields
+            needs={needs}
+            value={input}
+            onChange={setInput}
+            near={task?.holder.unit}
+            without={isAnswer ? undefined : me.user.id} // an answer (派单) may name any post, one's own too
+          />
+        )}
         {needs?.disputed && (
           <DisputedSelect
             filing={detail.filing}

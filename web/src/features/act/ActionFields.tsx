@@ -2,24 +2,24 @@ import { InputNumber, Radio, Select } from "antd";
 import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import { addDays, shortDay } from "../../lib/dates";
-import { TargetSelect } from "./TargetSelect";
+import { type TargetHints, TargetSelect } from "./TargetSelect";
 import type { ActInput } from "./useAct";
 
 /** What of an order is asked for here. */
 type Chosen = Pick<ActInput, "target" | "return_to" | "mode" | "ground" | "removed" | "notice" | "days">;
 
-interface Props<T extends Chosen> {
+interface Props<T extends Chosen> extends TargetHints {
   needs: ActionOffer["needs"];
   value: T;
   onChange: (value: T) => void;
 }
 
 /** What an action asks for besides an opinion: to whom, back to where, on what ground, whom to remove. */
-export function ActionFields<T extends Chosen>({ needs, value, onChange }: Props<T>) {
+export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hints }: Props<T>) {
   return (
     <>
       {needs.target && (
-        <TargetSelect value={value.target} onChange={(target) => onChange({ ...value, target })} only={needs.to} />
+        <TargetSelect value={value.target} onChange={(target) => onChange({ ...value, target })} only={needs.to} {...hints} />
       )}
       {needs.return_to && needs.return_to.length > 0 && (
         <>

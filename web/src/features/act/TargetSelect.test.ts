@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Person, Post } from "../../api/types";
-import { targetOptions } from "./TargetSelect";
+import { type TargetHints, targetOptions } from "./TargetSelect";
 
 const post = (unit: string, unit_name: string, role: string, role_name: string) =>
   ({ id: unit + role, unit, unit_name, role, role_name, from: "2026-01-01" }) as Post;
@@ -15,8 +15,8 @@ const people: Person[] = [
     ],
   },
 ];
-const labels = (text: string) =>
-  targetOptions(people, text).map((g) => [g.label, ...(g.options ?? []).map((o) => o.label)]);
+const labels = (text: string, hints?: TargetHints) =>
+  targetOptions(people, text, hints).map((g) => [g.label, ...(g.options ?? []).map((o) => o.label)]);
 
 it("offers the posts before the people, and a person in each of his units", () => {
   expect(labels("")).toEqual([
@@ -28,4 +28,15 @@ it("offers the posts before the people, and a person in each of his units", () =
 it("offers a post only to those who type its name", () => {
   expect(labels("梧桐里　经办")[0]).toEqual(["岗位", "街道经办（梧桐里街道）"]);
   expect(labels("示例-金街")[0]?.[0]).toBe("人员");
+});
+
+it("begins with the unit of the task", () => {
+  expect(labels("", { near: "0101" }).map((group) => group[1])).toEqual(["社区书记（桂花社区）", "示例-李（桂花社区 社区书记）"]);
+});
+
+it("leaves out whoever hands the task on, and the posts that only he holds", () => {
+  expect(labels("", { without: "li" })).toEqual([
+    ["岗位", "街道经办（梧桐里街道）"],
+    ["人员", "示例-金街（梧桐里街道 街道经办）"],
+  ]);
 });

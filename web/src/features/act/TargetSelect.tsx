@@ -5,7 +5,15 @@ import type { ActInput } from "./useAct";
 
 type Target = NonNullable<ActInput["target"]>;
 
-interface Props {
+/** Whom the list begins with, and whom it leaves out. */
+export interface TargetHints {
+  /** The unit that holds the task. */
+  near?: string;
+  /** The login of whoever hands the task on. */
+  without?: string;
+}
+
+interface Props extends TargetHints {
   value: ActInput["target"];
   onChange: (target: ActInput["target"]) => void;
   /** The post that alone may be chosen, and the levels at which it is: an answer gives the matter to it (派单). */
@@ -13,8 +21,8 @@ interface Props {
 }
 
 /** A post in a unit, or one person by name. A post is the better choice: it is filled also when the person is away. */
-export function TargetSelect({ value, onChange, only }: Props) {
-  const { people, text, search, field } = usePeople(only);
+export function TargetSelect({ value, onChange, only, near, without }: Props) {
+  const { people, text, search, field } = usePeople(only, near);
   return (
     <div className="field">
       <label className="field-label" htmlFor="target">
@@ -25,7 +33,7 @@ export function TargetSelect({ value, onChange, only }: Props) {
         id="target"
         showSearch={{ filterOption: false, onSearch: search }}
         value={value && keyOf(value)}
-        options={targetOptions(people, text)}
+        options={targetOptions(people, text, { near, without })}
         onChange={(key: string) => onChange(targetOf(key))}
         style={{ width: "100%" }}
       />
@@ -41,20 +49,20 @@ function targetOf(key: string): Target {
 }
 
 /** The posts that a text names, and then the people whom it finds, each in every unit where he has a post. */
-export function targetOptions(people: Person[], text: string): Choice[] {
+export function targetOptions(people: Person[], text: string, { near, without }: TargetHints = {}): Choice[] {
   const words = text.normalize("NFKC").toLowerCase().split(/\s+/);
   const posts = new Map<string, Choice>();
   const persons = new Map<string, Choice>();
-  for (const person of people) {
-    for (const post of person.posts) {
-      const { unit, role, unit_name, role_name } = post;
-      const asPost = keyOf({ unit, role });
-      if (words.every((word) => `${unit_name} ${role_name}`.toLowerCase().includes(word))) {
-        posts.set(asPost, choice(asPost, role_name, unit_name));
-      }
-      const asPerson = keyOf({ unit, user: person.user });
-      persons.set(asPerson, personChoice({ ...person, posts: person.posts.filter((p) => p.unit === unit) }, asPerson));
+  const held = people.filter((p) => p.user !== without).flatMap((person) => person.posts.map((post) => ({ person, post })));
+  held.sort((a, b) => Number(b.post.unit === near) - Number(a.post.unit === near));
+  for (const { person, post } of held) {
+    const { unit, role, unit_name, role_name } = post;
+    const asPost = keyOf({ unit, role });
+    if (words.every((word) => `${unit_name} ${role_name}`.toLowerCase().includes(word))) {
+      posts.set(asPost, choice(asPost, role_name, unit_name));
     }
+    const asPerson = keyOf({ unit, user: person.user });
+    persons.set(asPerson, personChoice({ ...person, posts: person.posts.filter((p) => p.unit === unit) }, asPerson));
   }
   return [
     { label: "岗位", options: [...posts.values()] },

@@ -1,5 +1,6 @@
 import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
+import { samePerson } from "../../lib/names";
 import { useMe } from "../../app/session";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
 import { FileList } from "../../components/Uploads";
@@ -72,6 +73,7 @@ function Voices({ of }: { of: Task[] }) {
           <p className="pre">
             <span className="muted">
               {t.holder.unit_name} · {t.title}：{t.label}
+              {t.also_for && `（${samePerson(t)}）`}
             </span>
             {t.opinion && `\n${t.opinion}`}
           </p>

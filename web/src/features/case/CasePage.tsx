@@ -123,7 +123,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
           <SimilarCases detail={detail} />
           <Waiting detail={detail} />
           <Slot name="casePanels" props={{ detail }} />
-          <LinkedCases of={detail.family} />
+          <LinkedCases of={detail.family} readsOnly={detail.reads_only} />
           <div className="panel case-tabs">
             <Tabs
               activeKey={tab}

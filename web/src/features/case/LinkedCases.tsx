@@ -8,7 +8,7 @@ import { UrgeCases } from "./UrgeCases";
 const listed = 6;
 
 /** The cases linked with this one: the one that opened it, those it has opened, and the others of the same parent. */
-export function LinkedCases({ of }: { of?: Relatives }) {
+export function LinkedCases({ of, readsOnly }: { of?: Relatives; readsOnly?: boolean }) {
   if (!of) {
     return null;
   }
@@ -27,7 +27,7 @@ export function LinkedCases({ of }: { of?: Relatives }) {
       {shown.map(([title, cases]) => (
         <div key={title} className="family">
           <h3>{title}</h3>
-          {cases.length > listed ? <Counted cases={cases} urges={cases === of.children} /> : <List cases={cases} />}
+          {cases.length > listed ? <Counted cases={cases} urges={cases === of.children && !readsOnly} /> : <List cases={cases} />}
         </div>
       ))}
     </section>

@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import type { CaseDetail, Task } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
+import { samePerson } from "../../lib/names";
 
 /** What everyone said, by stage and round. */
 export function OpinionTab({ detail }: { detail: CaseDetail }) {
@@ -21,7 +22,8 @@ export function OpinionTab({ detail }: { detail: CaseDetail }) {
             {g.tasks.map((t) => (
               <li key={t.id} className="opinion">
                 <p>
-                  <strong>{t.holder.unit_name}</strong> <span className="muted">{t.actor_name}</span>
+                  <strong>{t.holder.unit_name}</strong> <span className="muted">{t.actor_name}</span>{" "}
+                  {t.also_for && <span className="tag tag-yellow">{samePerson(t)}</span>}
                 </p>
                 <p>
                   <strong>{t.label || t.why_closed || (t.state === "open" ? "尚未办理" : "已结束")}</strong>

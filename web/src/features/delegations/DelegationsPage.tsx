@@ -76,7 +76,7 @@ function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
     <li className="delegation">
       <div>
         <p>
-          <strong>{mine ? d.to_name : d.from_name}</strong>{" "}
+          <strong>{mine ? (d.to_title ?? d.to_name) : (d.from_title ?? d.from_name)}</strong>{" "}
           <span className={`tag ${state === "生效中" ? "tag-accent" : "tag-grey"}`}>{state}</span>
         </p>
         <p className="muted">

@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { Affected, Attachment, Incident, Remedy, RemedyResult } from "../../api/types";
 import { ReasonForm } from "../../components/ReasonForm";
 import { Uploads } from "../../components/Uploads";
+import { useMe } from "../../app/session";
 import { ActionFields } from "../act/ActionFields";
 import { defaultInput } from "../act/actions";
 import { useRemedy } from "./api";
@@ -19,6 +20,7 @@ interface Props {
 
 /** A remedy with its compulsory reason, and with what else it needs. */
 export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props) {
+  const me = useMe();
   const run = useRemedy(incident);
   const [order, setOrder] = useState<OrderInput>(() => ({ reason: "", ...defaultInput(remedy) }));
   const [files, setFiles] = useState<Attachment[]>([]);
@@ -47,7 +49,7 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
       {cases.length > 1 && cases.length === incident.count && (
         <CaseChoice cases={cases} value={order.cases} onChange={(chosen) => change({ cases: chosen })} />
       )}
-      <ActionFields needs={needs} value={order} onChange={setOrder} />
+      <ActionFields needs={needs} value={order} onChange={setOrder} near={incident.facts?.unit} without={me.user.id} />
       {needs.attachment && (
         <div className="field">
           <p className="field-label" id="remedy-files">

@@ -1,6 +1,7 @@
 import { Select, Table, type TableColumnsType } from "antd";
 import { Link } from "react-router";
 import type { PollRow } from "../../api/types";
+import { ExportButton } from "../../components/ExportButton";
 import { ListPage } from "../../components/ListPage";
 import { SearchField } from "../../components/SearchField";
 import { DueTag } from "../../components/Tags";
@@ -9,7 +10,7 @@ import { useFilters } from "../../components/useFilters";
 import { dayOf, lastDay, shortDay } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
 import { chanceLabels, formatProject, grouped, pollStates } from "../../lib/votes";
-import { usePolls } from "./api";
+import { requestWorkbook, usePolls } from "./api";
 import "./polls.css";
 
 const states = Object.keys(pollStates) as PollRow["state"][];
@@ -27,7 +28,7 @@ export function Component() {
     <ListPage
       title="表决"
       hint="您的岗位可以查看的全部表决，最近发起的在最前面。"
-      actions={<Link to="/cases?kind=consent">到办件列表导出 Excel</Link>}
+      actions={<ExportButton name="表决" request={() => requestWorkbook(filter)} />}
       pages={pages}
       empty="社区或业委会发起「改造事项表决」后，您的岗位可以查看的表决会列在这里。"
       widen="编号要写完整，小区或事项写其中几个字即可。"

@@ -31,6 +31,10 @@ export function usePolls(filter: PollFilter) {
   );
 }
 
+export function requestWorkbook(filter: PollFilter) {
+  return api.GET("/api/v1/polls.xlsx", { params: { query: filter }, parseAs: "blob" });
+}
+
 export function useRoll(number: string) {
   return useQuery({
     queryKey: keys.poll(number, "roll"),

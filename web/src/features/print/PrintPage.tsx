@@ -13,6 +13,7 @@ import { answersByStage } from "../../lib/answers";
 import { dayOf, longDay, longMoment } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
 import { clockState, units } from "../../lib/names";
+import { samePerson } from "../../lib/names";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
 import { pageMargins } from "./pageMargins";
@@ -134,6 +135,7 @@ function Sheet({ detail }: { detail: CaseDetail }) {
                 <td className="pre">
                   {t.label || t.why_closed}
                   {t.opinion ? `\n${t.opinion}` : ""}
+                  {t.also_for ? `\n（${samePerson(t)}）` : ""}
                 </td>
                 <td className="day">
                   {t.actor_name || "系统"}

@@ -1,0 +1,69 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// holdersOn returns the accounts that hold a post on a civil day, disabled ones included. A named holder counts with any post.
+func (s *Service) holdersOn(ctx context.Context, h procedure.Holder, day string) ([]record.User, error) {
+	filter := record.UserFilter{Unit: h.Unit}
+	if h.User != "" {
+		filter = record.UserFilter{ID: h.User}
+	}
+	holds := func(p record.Post) bool {
+		return (h.User != "" || p.Unit == h.Unit && p.Role == h.Role) && p.From <= day && (p.To == "" || p.To >= day)
+	}
+	users, err := s.Reader.Users(ctx, filter)
+	return slices.DeleteFunc(users, func(u record.User) bool { return !slices.ContainsFunc(u.Posts, holds) }), err
+}
+
+func allDisabled(users []record.User) bool {
+	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
+}
+
+// disabled reports whether a task is unmanned because the accounts of its holders are disabled.
+func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
+	if !t.Unmanned {
+		return false, nil
+	}
+	users, err := s.holdersOn(ctx, t.Holder, s.Clock.Today())
+	return allDisabled(users), err
+}
+
+// withCause rewords the text of an event that found a task unmanned. The workflow records two possible causes, and the posts of that day
+// tell which it was. The text stays if one of that day's holders can act now: he may have been appointed or enabled since.
+func (s *Service) withCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
+	var p procedure.Tasked
+	if e.Type != procedure.TaskUnmanned || json.Unmarshal(e.Data, &p) != nil {
+		return text, nil
+	}
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	if i < 0 {
+		return text, nil
+	}
+	for _, h := range []procedure.Holder{m.Tasks[i].Holder, m.Tasks[i].Post()} { // it may have moved since
+		who, either, vacant, disabled := h.UnitName+"的"+h.RoleName, "岗位空缺或账号停用", "岗位空缺", "账号已停用"
+		if h.User != "" {
+			who, either, vacant, disabled = h.Title(), "的账号已停用或已没有岗位", "已没有岗位", "的账号已停用"
+		}
+		if p.Text != who+either {
+			continue
+		}
+		users, err := s.holdersOn(ctx, h, calendar.DateOf(e.At).String())
+		switch {
+		case len(users) == 0:
+			text = strings.Replace(text, either, vacant, 1)
+		case allDisabled(users):
+			text = strings.Replace(text, either, disabled, 1)
+		}
+		return text, err
+	}
+	return text, nil
+}

@@ -41,8 +41,11 @@ func gatherRows[V any](ctx context.Context, r *Reader, what string, scan func(*s
 
 // LateTasks implements ops.LateTasks. The card is named so that the index of open tasks is a range for each.
 func (r *Reader) LateTasks(ctx context.Context, now time.Time) ([]record.Task, error) {
+	const listed = `FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`
 	return gatherRows(ctx, r, "late tasks", scanBody[record.Task], `SELECT body FROM tasks
-		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open' ORDER BY due, id`, db.Micros(now))
+		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'
+		AND case_number NOT IN (SELECT held.case_number `+listed+`) AND (id NOT IN (SELECT held.task `+listed+`) OR id IN (SELECT held.task `+listed+`))
+		ORDER BY due, id`, db.Micros(now), stuckKinds[record.FocusFault], []ops.Kind{ops.Unmanned}, []ops.Kind{ops.Overdue})
 }
 
 func scanBody[V any](rows *sql.Rows) (v V, err error) {

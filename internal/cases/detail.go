@@ -64,8 +64,13 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Filing, err = s.filingOf(ctx, m); err != nil {
 		return nil, err
 	}
-	if d.Sentence, err = s.sayCase(ctx, m, waits); err != nil {
+	if d.Sentence, err = s.sayHalted(ctx, m.Case); err != nil {
 		return nil, err
+	}
+	if d.Halted = d.Sentence.Text != ""; !d.Halted {
+		if d.Sentence, err = s.sayCase(ctx, m, waits); err != nil {
+			return nil, err
+		}
 	}
 	if d.Head, err = s.head(ctx, m.Case); err != nil {
 		return nil, err
@@ -218,9 +223,6 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 
 // sayCase says where a case stands.
 func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
-	if halted, err := s.sayHalted(ctx, m.Case); err != nil || halted.Text != "" {
-		return halted, err
-	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Sentence{}, err

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
@@ -65,4 +66,16 @@ func TestADelegatorIsToldFromHisNamesake(t *testing.T) {
 	code, text := w.Answer(c, servertest.NewKey(), map[string]any{"answer": "agree"})
 	require.Equal(t, 200, code, text)
 	require.Equal(t, "示例-吴七 代 示例-李四（区财政局）", w.Sent[0].Actor.Title())
+}
+
+func TestAHaltedCaseBlamesNobody(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	page := func() cases.CaseDetail {
+		return servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil))
+	}
+	require.False(t, page().Halted)
+	w.Stuck(ops.Code, "", "XW-ZR-2026-014")
+	require.True(t, page().Halted)
+	require.Contains(t, page().Sentence.Text, "原因不在办理人")
 }

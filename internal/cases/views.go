@@ -80,6 +80,7 @@ type CaseDetail struct {
 	Actions   []ActionView       `json:"actions"`
 	Head      Head               `json:"head"`
 	Family    *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
+	Halted    bool               `json:"halted,omitempty" doc:"a technical failure has stopped the case: its holders are not the ones who are late"`
 	ReadsOnly bool               `json:"reads_only,omitempty" doc:"the session sees the case only through posts that read and do not act"`
 	Contract  *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
 }

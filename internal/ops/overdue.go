@@ -20,15 +20,16 @@ type Calendars interface {
 type LateTasks interface {
 	Calendars
 	// LateTasks returns the open tasks whose deadline has passed, except those that wait for an added signer or a
-	// helper.
+	// helper, and those whose delay another incident explains: a technical failure of the case, or a vacancy that was
+	// found before the task was found late.
 	LateTasks(ctx context.Context, now time.Time) ([]record.Task, error)
 }
 
 // Stages finds a stage of a procedure by its stable name.
 type Stages func(kind procedure.Kind, name string) (procedure.Stage, bool)
 
-// OverdueDetector finds overdue tasks (超期未办). It uses the dates, not the card, because a case whose workflow is
-// stuck gets no card.
+// OverdueDetector finds overdue tasks (超期未办). It uses the dates, not the card, because no card is recorded while
+// no worker runs. It must run after the detectors of failures and vacancies.
 type OverdueDetector struct {
 	Tasks  LateTasks
 	Stages Stages

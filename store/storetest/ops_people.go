@@ -27,6 +27,34 @@ func more(t *testing.T, b Bundle, s *Script) {
 	require.NoError(t, err)
 }
 
+// Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy stays on the list.
+func testOpsOverdueExplained(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	s := NewScript(caseOwn)
+	first, second := s.Task(Office, 2), s.Task(StreetA, 2)
+	AppendAll(t, b, s)
+	now := Now.AddDate(0, 0, 7)
+	late := func(kind ops.Kind, cases ...ops.Affected) (tasks []string) {
+		other := fixed{kind: kind}
+		if len(cases) > 0 {
+			other.found = []ops.Finding{{Cause: "other", Cases: cases}}
+		}
+		now = now.Add(time.Hour)
+		Sweep(t, b, now, other, ops.OverdueDetector{Tasks: b.Reader(), Stages: stage})
+		for _, i := range incidents(t, b, ops.Filter{Kind: ops.Overdue}) {
+			tasks = append(tasks, i.Cause)
+		}
+		return tasks
+	}
+	require.Empty(t, late(ops.Code, ops.Affected{Number: caseOwn}))
+	vacancy := ops.Affected{Number: caseOwn, Task: first}
+	require.Empty(t, late(ops.Unmanned, vacancy))
+	late(ops.Code) // a failure ends once it has been absent for a while
+	require.Equal(t, []string{second}, late(ops.Code))
+	require.ElementsMatch(t, []string{first, second}, late(ops.Unmanned))
+	require.ElementsMatch(t, []string{first, second}, late(ops.Unmanned, vacancy))
+}
+
 // A person is late from the moment of the deadline on, whether or not a card was recorded, until the task is done.
 func testOpsOverdue(t *testing.T, b Bundle) {
 	SaveTree(t, b)

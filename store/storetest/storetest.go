@@ -223,6 +223,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Ops/Refold":               testRefold,
 		"Ops/Feed":                 testOpsFeed,
 		"Ops/Views":                testOpsViews,
+		"Ops/OverdueExplained":     testOpsOverdueExplained,
 		"Ops/Overdue":              testOpsOverdue,
 		"Ops/Unmanned":             testOpsUnmanned,
 		"Ops/ChildFailed":          testOpsChildFailed,

@@ -4685,6 +4685,8 @@ export interface components {
             /** @description the cases linked with it, as far as the session sees them */
             family?: components["schemas"]["Family"];
             filing: components["schemas"]["FilingView"];
+            /** @description a technical failure has stopped the case: its holders are not the ones who are late */
+            halted?: boolean;
             head: components["schemas"]["Head"];
             notices: components["schemas"]["NoticeView"][];
             procedure: components["schemas"]["ProcedureHead"];

@@ -7,7 +7,7 @@ export const marks = {
   agreed: ["✓", "已答"],
   silent: ["–", "没有答复"],
   late: ["超", "超期未答"],
-  vacant: ["空", "岗位空缺"],
+  vacant: ["空", "无人可办"],
   open: ["", "未答"],
 } as const;
 

@@ -47,12 +47,12 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
               {t.subject && <p>{t.subject}</p>}
             </div>
             <p className="muted">
-              {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "岗位空缺"}</span> : null}{" "}
+              {t.unmanned ? <span className="tag tag-yellow">{t.all_recused ? "应当回避" : "无人可办"}</span> : null}{" "}
               {t.read_at ? `${t.read_by || "对方"} ${moment(t.read_at)} 已查看` : "尚未查看"}
               {t.urged ? `，催办 ${t.urged} 次` : ""}
               {t.escalated ? `，已上报 ${t.escalated}` : ""}
             </p>
-            <DueTag day={t.day} left={t.left} card={t.card} paused={t.paused} />
+            <DueTag day={t.day} left={detail.halted ? undefined : t.left} card={t.card} paused={t.paused} />
           </li>
         ))}
         {waits.map((w) => (

@@ -70,6 +70,12 @@ func (r *applying) MergedInto(ctx context.Context, unit string) (codes []string,
 	return codes, err
 }
 
+// Successors implements procedure.Merges.
+func (r *applying) Successors(ctx context.Context, codes ...string) ([]string, error) {
+	all, err := r.Units(ctx)
+	return record.TreeOf(all).Successors(codes), err
+}
+
 // UnitNames implements procedure.Units.
 func (r *applying) UnitNames(ctx context.Context, codes ...string) ([]string, error) {
 	all, err := r.Units(ctx)

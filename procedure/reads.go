@@ -58,6 +58,8 @@ type Units interface {
 type Merges interface {
 	// MergedInto returns the codes of the units that a unit has taken over.
 	MergedInto(ctx context.Context, unit string) ([]string, error)
+	// Successors returns the codes with that of its successor in the place of each merged unit, each once.
+	Successors(ctx context.Context, codes ...string) ([]string, error)
 }
 
 // Lists reads a district's current list.

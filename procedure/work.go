@@ -1,5 +1,7 @@
 package procedure
 
+import "cmp"
+
 // Lister is an Intake whose cases put their own matter on the district's list. Texts of forms and decisions do not pass through the
 // engine: the recorder adds them to what the workflow publishes.
 type Lister interface {
@@ -14,6 +16,7 @@ type Lister interface {
 // name, and the period.
 type Work struct {
 	Content     string   `json:"content"`
+	Department  string   `json:"department,omitempty"` // set if it was renamed or merged since the filing
 	Conditions  string   `json:"conditions,omitempty"`
 	Communities []string `json:"communities"`
 	From        string   `json:"from"`            // civil day
@@ -23,6 +26,7 @@ type Work struct {
 // On returns item with the work's content, conditions and communities filled in.
 func (w Work) On(item ListItem) ListItem {
 	item.Part, item.Conditions, item.Communities = w.Content, w.Conditions, w.Communities
+	item.Department = cmp.Or(w.Department, item.Department)
 	return item
 }
 

@@ -76,7 +76,7 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 	}
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.sql+`
-		UNION ALL SELECT 'task', opened_seq, id, body, coalesce((SELECT name FROM units WHERE code = tasks.holder_unit AND former <> ''), ''), ''
+		UNION ALL SELECT 'task', opened_seq, id, body, `+holderName+`, ''
 			FROM tasks WHERE case_number = ?
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))

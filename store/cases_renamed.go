@@ -3,6 +3,8 @@ package store
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"gongzhi/internal/record"
@@ -11,6 +13,10 @@ import (
 )
 
 // A task records the name that its unit had when it was opened. While it is open, readers are shown the present name.
+
+// holderName selects the present name of a task's unit, with its successor if it was merged; it is empty if the unit has never changed.
+const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
+	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
 // renamed returns a holder with its unit's present name, which is empty if the unit was never renamed. The holder of a post that no unit
 // has is recognised by its name, and keeps it.
@@ -30,17 +36,24 @@ func renameNext(c *record.Case, h procedure.Holder, name string) {
 
 // renameHolders gives the unfinished tasks of a list their units' present names.
 func (r *Reader) renameHolders(ctx context.Context, tasks []record.Task) error {
-	codes := make([]string, len(tasks))
+	open := map[string]*record.Task{}
 	for i, t := range tasks {
-		codes[i] = t.Holder.Unit
-	}
-	units, err := unitsByCode(r.db.Read(ctx), codes)
-	for i, t := range tasks {
-		if u := units[t.Holder.Unit]; t.Unfinished() && u.Former != "" {
-			tasks[i].Holder = renamed(t.Holder, u.Name)
+		if t.Unfinished() {
+			open[t.ID] = &tasks[i]
 		}
 	}
-	return err
+	if len(open) == 0 {
+		return nil
+	}
+	var rows []struct{ ID, Name string }
+	err := r.db.Read(ctx).Table(tasksTable).Select("id, "+holderName+" AS name").Where("id IN ?", slices.Collect(maps.Keys(open))).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("read the names of the holders: %w", err)
+	}
+	for _, row := range rows {
+		open[row.ID].Holder = renamed(open[row.ID].Holder, row.Name)
+	}
+	return nil
 }
 
 // renameAwaited gives the units that the cases of a list are waiting for their present names.
@@ -60,8 +73,8 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 		return err
 	}
 	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, units.name", r.member("holder")).
-		Joins("JOIN units ON units.code = tasks.holder_unit").Where("case_number IN ? AND open = ? AND units.former <> ''", numbers, true).Scan(&rows).Error
+	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, "+holderName+" AS name", r.member("holder")).
+		Where("case_number IN ? AND open = ? AND "+holderName+" <> ''", numbers, true).Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
 	}

@@ -93,6 +93,12 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if work == nil || err != nil {
 		return err
 	}
+	err = tx.Table(casesTable).Select("coalesce(successor.name, units.name)").Joins("JOIN units ON units.code = cases.unit").
+		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").
+		Where("number = ? AND units.former <> ''", e.Case).Scan(&work.Department).Error
+	if err != nil {
+		return fmt.Errorf("read the applicant: %w", err)
+	}
 	e.Fields, err = json.Marshal(work)
 	return err
 }

@@ -14,6 +14,20 @@ import (
 
 // A street that was its own district joins a real one. What the district has applies; what it lacks is taken over from the street.
 
+// nameDepartments names the departments that the street had created below itself. Only a person can tell which of the district's they are.
+func (o *reorganiser) nameDepartments() error {
+	var names []string
+	for _, code := range o.moved {
+		if u := o.after[code]; u.Level == procedure.Department && !u.Disabled {
+			names = append(names, u.Name)
+		}
+	}
+	if len(names) > 0 {
+		o.say("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。", strings.Join(names, "、"))
+	}
+	return nil
+}
+
 // joinDefinitions gives the street's definitions to the district. One with the name of a definition in force there is retired.
 func (o *reorganiser) joinDefinitions() error {
 	var rows []struct {

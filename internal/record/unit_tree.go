@@ -1,6 +1,8 @@
 package record
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"gongzhi/procedure"
@@ -16,6 +18,16 @@ func TreeOf(units []Unit) Tree {
 		t[u.Code] = u
 	}
 	return t
+}
+
+// Successors returns the codes with that of its successor in the place of each merged unit, each once.
+func (t Tree) Successors(codes []string) (present []string) {
+	for _, code := range codes {
+		if code = cmp.Or(t[code].MergedInto, code); !slices.Contains(present, code) {
+			present = append(present, code)
+		}
+	}
+	return present
 }
 
 // Qualify tells namesakes within a district apart: by the name of the parent, or by the code where that is not enough.

@@ -34,3 +34,24 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	}
 	return day, "看不出是哪一天，请写成 2026-03-02"
 }
+
+// periodPattern matches a year, with or without a month.
+var periodPattern = regexp.MustCompile(`^([0-9]{4})(?:年|(?:年|[-/.] ?)([0-9]{1,2})月?)?$`)
+
+// Period parses a year or a month, and returns its first and its last day. A month that is stored as a number is not read: 2020.1 may have
+// been typed as 2020.10.
+func (c Cell) Period() (first, last calendar.Date, ok bool) {
+	m := periodPattern.FindStringSubmatch(strings.TrimSpace(norm.NFKC.String(c.Whole())))
+	if m == nil || c.Number && m[2] != "" {
+		return first, last, false
+	}
+	month, months := m[2], 1
+	if month == "" {
+		month, months = "1", 12
+	}
+	first, why := Cell{Text: m[1] + "-" + month + "-1"}.Day()
+	if why != "" {
+		return first, last, false
+	}
+	return first, first.AddMonths(months).AddDays(-1), true
+}

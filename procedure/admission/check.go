@@ -21,6 +21,8 @@ type Context struct {
 	NoList      bool         // the district has none yet
 	Running     []Running    // what others, and this department, have applied for
 	Communities []string     // unit codes of the district's communities
+	// Uncovered are the form's communities that an admitted item does not bind, by the item's number.
+	Uncovered map[string][]string
 	// Earlier is the case that Renews or Reapplies names, when the applicant's unit has it.
 	Earlier map[string]Earlier
 	// Filed is the day on which a form was filed that is being corrected (补正): its lead time counts from there. Zero: today.
@@ -234,6 +236,9 @@ func (k *checker) lists(f Form, c Context) {
 		case hit.Item.Kind == rules.Negative:
 			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			k.Findings[len(k.Findings)-1].Stops = true
+		case len(c.Uncovered[hit.Item.No]) > 0:
+			k.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
+				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		default:
 			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}

@@ -15,6 +15,7 @@ type reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Lists
 	procedure.Cases
 }
@@ -49,6 +50,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	c.Items, c.NoList = list.On(c.Today), !list.Brought
+	if c.Uncovered, err = list.Uncovered(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
+		return procedure.Check{}, err
+	}
 	if c.Running, err = i.running(ctx, who.District); err != nil {
 		return procedure.Check{}, err
 	}
@@ -200,7 +204,11 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
-	names, err := i.UnitNames(ctx, form.Communities...)
+	units, err := i.Successors(ctx, append([]string{kase.Unit}, form.Communities...)...)
+	if err != nil {
+		return procedure.ListPreview{}, err
+	}
+	names, err := i.UnitNames(ctx, units...)
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
@@ -208,8 +216,8 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if conditions != "" {
 		why = "附条件准入"
 	}
-	work := form.Work(names, conditions)
-	item := work.On(form.Facts(kase.UnitName).Item(number))
+	work := form.Work(names[1:], conditions)
+	item := work.On(form.Facts(names[0]).Item(number))
 	view := procedure.PreviewList(why+"："+form.Title, i.Notice(work))
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil

@@ -113,14 +113,17 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	return out
 }
 
-// Receipt returns the text of the 拒绝回执 of a settled form. It points to the admission only where one is possible.
-func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date) string {
+// Receipt returns the text of the 拒绝回执 of a settled form. It points to the admission only where one is possible. elsewhere are
+// matching items that were admitted for other communities.
+func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item) string {
 	reason, item := f.Reason.Text(), negative(items, f.Matter)
 	switch {
 	case f.Reason == Negative && item != nil:
 		reason = fmt.Sprintf("属于负面清单第 %s 项「%s」", item.No, item.Title)
 	case f.Reason == OffList && items == nil:
 		reason = "未经准入"
+	case f.Reason == OffList && len(elsewhere) > 0:
+		reason = fmt.Sprintf("只对其他社区准入（清单第 %s 项），对本社区未经准入", elsewhere[0].No)
 	case f.Reason == OffList:
 		// What resembles it is on the list: that the two are not the same is what the community says, and stands there as such.
 		if like := rules.Match(items, f.Matter); len(like) > 0 {

@@ -2,6 +2,8 @@ package refusal
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -13,6 +15,7 @@ import (
 type reads interface {
 	procedure.Units
 	procedure.Lists
+	procedure.Admissions
 }
 
 type intake struct{ reads }
@@ -27,7 +30,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	today := calendar.DateOf(now)
-	items, err := i.items(ctx, who.District, today)
+	items, elsewhere, err := i.items(ctx, who, form.Matter, today)
 	if err != nil {
 		return procedure.Check{}, err
 	}
@@ -36,6 +39,10 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: Check(form, today, departments, items), Hits: procedure.Hits(items, form.Matter), Proposed: map[string]any{}}
+	for _, item := range elsewhere {
+		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Fine, Code: "refusal.other_communities", Field: "matter",
+			Message: fmt.Sprintf("清单第 %s 项「%s」只对其他社区准入，本社区不在其中，可以拒绝", item.No, item.Title)})
+	}
 	if form.Matter != "" { // an empty form stays empty: looking at it makes no draft
 		check.Proposed["demanded"] = today.String()
 	}
@@ -45,13 +52,22 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return check, nil
 }
 
-// items are those in force, or nil in a district without a list.
-func (i intake) items(ctx context.Context, district string, today calendar.Date) ([]rules.Item, error) {
-	list, err := i.CurrentList(ctx, district)
-	if !list.Brought {
-		return nil, err
+// items returns the items in force for the filer's community, or nil in a district without a list. elsewhere are those that the matter
+// matches but that were admitted for other communities.
+func (i intake) items(ctx context.Context, who procedure.Filer, matter string, today calendar.Date) (items, elsewhere []rules.Item, err error) {
+	list, err := i.CurrentList(ctx, who.District)
+	if !list.Brought || err != nil {
+		return nil, nil, err
 	}
-	return list.On(today), err
+	uncovered, err := list.Uncovered(ctx, i, today, matter, []string{who.Actor.Unit})
+	items = slices.DeleteFunc(list.On(today), func(item rules.Item) bool {
+		_, other := uncovered[item.No]
+		if other {
+			elsewhere = append(elsewhere, item)
+		}
+		return other
+	})
+	return items, elsewhere, err
 }
 
 // File implements procedure.Intake.
@@ -65,7 +81,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	today := calendar.DateOf(now)
-	items, err := i.items(ctx, who.District, today)
+	items, elsewhere, err := i.items(ctx, who, form.Matter, today)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -74,6 +90,6 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		title = string(r[:60]) + "…"
 	}
 	filing, err := Procedure().File(who, Facts{Title: title, Community: who.Actor.Unit, Department: form.Department,
-		Receipt: Receipt(form.Settled(items, today), items, names[0], names[1], today)})
+		Receipt: Receipt(form.Settled(items, today), items, names[0], names[1], today, elsewhere...)})
 	return filing, title, err
 }

@@ -25,7 +25,7 @@ const (
 
 // SetupItem is one thing to set up.
 type SetupItem struct {
-	Key   string    `json:"key" enum:"units,accounts,officers,calendar,list,rules,channels,address"`
+	Key   string    `json:"key" enum:"units,accounts,officers,calendar,list,rules,channels,address,leftover"`
 	Title string    `json:"title"`
 	State string    `json:"state" enum:"done,missing,advised" doc:"advised: cases can run without it"`
 	Text  string    `json:"text"`
@@ -60,16 +60,32 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 		return nil, err
 	}
 	packs, err := s.rulesItem(ctx, district)
-	return []SetupItem{unitsItem(roster), accountsItem(users, today.String()), officersItem(officers), calendarItem(cal, today),
+	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers), calendarItem(cal, today),
 		listItem(lists, roster), packs, s.channelsItem(), addressItem(s.PublicURL)}, err
 }
 
-func unitsItem(r *vacancy.Roster) SetupItem {
+func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	communities := len(r.Units(procedure.Community))
 	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"},
 		Text: fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区。", len(r.Units(procedure.Department)), len(r.Units(procedure.Street)), communities)}
 	if communities == 0 {
 		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
+		return item
+	}
+	departments := r.Units(procedure.Department)
+	if len(departments) == 0 {
+		item.State = setupAdvised
+		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name + "下面。"
+	}
+	var misplaced []string
+	for _, u := range departments {
+		if slices.ContainsFunc(r.Units(procedure.Street), func(s record.Unit) bool { return s.Joined && s.Code == u.Parent }) {
+			misplaced = append(misplaced, u.Name)
+		}
+	}
+	if len(misplaced) > 0 {
+		item.State = setupAdvised
+		item.Text += "街道单独使用时建的部门还在街道下面：" + strings.Join(misplaced, "、") + "。区里也有的，请合并；没有的，请划转到区。"
 	}
 	return item
 }

@@ -2,6 +2,7 @@ package admin_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -54,4 +55,20 @@ func TestAStreetThatJoinsDoesNotGovernTheDistrict(t *testing.T) {
 	require.Equal(t, int64(30), votingFigure(v.Packs).InForce.Value)
 	require.Equal(t, []admin.RuleDistrict{{Code: "DG", Name: "东关街道"}}, v.Joined)
 	require.Contains(t, administrator.Do(http.MethodGet, "/rules/file?district=DG", nil).Body.String(), "业主表决办法")
+}
+
+func TestTheDepartmentsOfALoneStreet(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	loneStreet(t, w.World)
+	setup := func(login string) string { return w.As(login).Do(http.MethodGet, "/setup", nil).Body.String() }
+	require.Contains(t, setup("dg.admin"), "还没有部门：")
+	require.Equal(t, http.StatusOK, w.As("dg.admin").Do(http.MethodPost, "/units", `{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code)
+	require.NotRegexp(t, "还没有部门：|还在街道下面", setup("dg.admin"))
+
+	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
+	require.NoError(t, err)
+	require.Contains(t, strings.Join(done.Changes, ""), "仍在街道下面：区城管局")
+	w.App.Access.Forget()
+	require.Contains(t, setup("admin"), "还在街道下面：区城管局")
 }

@@ -1,11 +1,15 @@
 package caseapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -65,9 +69,61 @@ func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.Li
 // askList answers whether a piece of work may be asked of a community.
 func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[ListAnswer], error) {
 	hits, err := s.searched(ctx, in)
+	if err != nil {
+		return nil, err
+	}
 	a := listAnswer(in.Q, hits)
+	// Where admitted items alone permit the work, the answer depends on the community.
+	general := slices.DeleteFunc(slices.Clone(hits), func(h procedure.ListHit) bool { return h.Item.Case != "" })
+	if a.Is == "yes" && listAnswer(in.Q, general).Is != "yes" {
+		a, err = s.forCommunities(ctx, in, hits, a)
+	}
 	a.Hits = hits
 	return rest.Answer(a), err
+}
+
+// forCommunities narrows the answer yes to the communities for which the work was admitted. It answers for the caller's own community, or
+// for all of the district if the active post is not in one.
+func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return yes, err
+	}
+	var bound []string
+	for _, h := range hits {
+		if h.Item.Case == "" || h.Near || !lists.Describes(h, in.Q) {
+			continue
+		}
+		filing, err := s.Reader.CaseFiling(ctx, h.Item.Case)
+		if err != nil && !isNotFound(err) {
+			return yes, err
+		}
+		bound = append(bound, procedure.AdmittedFor(filing.Form)...)
+	}
+	if bound = record.Tree(units).Successors(bound); len(bound) == 0 {
+		return yes, nil
+	}
+	const named = 5
+	var names []string
+	for _, code := range bound[:min(len(bound), named)] {
+		names = append(names, units[code].Name)
+	}
+	only := "只对" + strings.Join(names, "、")
+	if len(bound) > named {
+		only += fmt.Sprintf("等 %d 个社区", len(bound))
+	}
+	if own := units[access.From(ctx).Active.Unit]; own.Level == procedure.Community {
+		if slices.Contains(bound, cmp.Or(own.MergedInto, own.Code)) {
+			return yes, nil
+		}
+		return ListAnswer{Is: "ask", Title: "没有对本社区准入", Text: "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。"}, nil
+	}
+	for _, u := range units {
+		if u.Level == procedure.Community && u.District == in.District && !u.Disabled && !slices.Contains(bound, u.Code) {
+			return ListAnswer{Is: "ask", Title: "只对部分社区准入", Text: "这项工作" + only + "准入。要交给其他社区的，须另行申请准入，获准以前它们可以拒绝。"}, nil
+		}
+	}
+	return yes, nil
 }
 
 // listAnswer is what the lists say: one negative item outweighs everything else. A duty permits only the work that it describes.

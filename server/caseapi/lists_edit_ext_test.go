@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/lists"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
@@ -68,4 +69,22 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	require.Equal(t, "区司法局", items[0].Department)
 	require.Equal(t, "2027-12-31", items[0].ValidUntil)
 	require.NotEmpty(t, items[1].Keywords)
+}
+
+// Admitted work is permitted in the communities for which it was admitted, and in no other.
+func TestTheQuestionAboutAdmittedWork(t *testing.T) {
+	t.Parallel()
+	for communities, want := range map[string][]string{`"0101","0109"`: {"已在协助清单中", "已在协助清单中"}, `"0101"`: {"已在协助清单中", "只对部分社区准入"},
+		`"0109"`: {"没有对本社区准入", "只对部分社区准入"}} {
+		w := servertest.New(t)
+		require.NoError(t, w.Store.AddUnit(t.Context(), record.Unit{Code: "0109", Name: "文化社区", Level: procedure.Community, Parent: "XW-01",
+			Path: "/YT/XW/XW-01/0109/", District: "XW"}))
+		w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{{No: "1", Title: "人民调解", Kind: "duty"},
+			{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001"}}}}
+		w.Filed.Form = []byte(`{"communities":[` + communities + `]}`)
+		for i, login := range []string{"director", "office"} {
+			answer := servertest.Read[caseapi.ListAnswer](t, w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
+			require.Equal(t, want[i], answer.Title, login+communities)
+		}
+	}
 }

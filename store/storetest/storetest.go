@@ -150,6 +150,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Units/Merge":              testUnitMerge,
 		"Units/RenameInNotices":    testRenameInNotices,
 		"Units/MergedAskedOnce":    testMergedAskedOnce,
+		"Units/EntryAfterMerge":    testEntryAfterMerge,
 		"Units/JoinList":           testJoinList,
 		"Units/RenameWhileRunning": testRenameWhileRunning,
 		"Units/Join":               testUnitJoin,

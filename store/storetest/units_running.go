@@ -34,6 +34,9 @@ func testRenameWhileRunning(t *testing.T, b Bundle) {
 	}
 
 	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "0101", To: "0201", Merge: true}), "还有在办的："+kase.Number)
+	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
+	require.NoError(t, err)
+	require.Equal(t, "石榴社区（原东城社区）", desk.Case.NextWho)
 	post("居民委员会")
 	post("居民选举委员会")
 	notices, err := b.CaseNotices(t.Context(), kase.Number)
@@ -129,4 +132,20 @@ func testJoinList(t *testing.T, b Bundle) {
 	notice, err := b.Notice(t.Context(), "DG以后")
 	require.NoError(t, err)
 	require.Equal(t, []string{"XW", "2026.5"}, []string{notice.District, notice.ReplacedBy})
+}
+
+// testEntryAfterMerge: an entry that is published after a merge names the successors.
+func testEntryAfterMerge(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	kase := File(t, b.Store, Kind, "XW", "XW-CZ", Now, `{"title":"摸底","start":"2026-10-26","communities":["0101","0102","0201"]}`)
+	AppendAll(t, b, kase)
+	for _, r := range []record.Reorganisation{{Unit: "0101", To: "0201", Merge: true}, {Unit: "XW-CZ", To: "XW-GV", Merge: true}} {
+		_, err := b.Reorganise(adminOn(t, 10), r)
+		require.NoError(t, err)
+	}
+	AppendAll(t, b, kase.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{District: "XW", Version: "2026.1",
+		Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "摸底", Department: "示例区财政局", Case: kase.Number}}}}))
+	list, err := b.List(t.Context(), "XW", "")
+	require.NoError(t, err)
+	require.Equal(t, []string{"石榴社区", "银杏社区", "示例区政府"}, append(list.Items[0].Communities, list.Items[0].Department))
 }

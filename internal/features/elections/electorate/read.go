@@ -225,8 +225,9 @@ func (r *reader) person(d *draft) {
 	if v.Home = strings.Join(home, "-"); v.Home == "" && r.Mode == rules.HouseholdReps {
 		r.blame(d, colRoom, "", "没有填写：每户派一名代表的，须写明是哪一户")
 	}
+	written := r.text(d, colKind)
 	for kind, word := range kindWords {
-		if r.text(d, colKind) == word {
+		if written == word {
 			v.Kind = kind
 		}
 	}
@@ -277,13 +278,13 @@ func (r *reader) worker(d *draft) {
 	if d.voter.Kind != Worker {
 		return
 	}
-	since := r.day(d, colSince)
+	since := r.since(d, colSince, int(r.Months))
 	switch {
 	case d.bad:
 	case since.IsZero():
 		r.blame(d, colSince, "", "没有填写：社区工作者须写明从哪天起在本社区工作")
 	case since.AddMonths(int(r.Months)).After(r.Day):
-		d.left = fmt.Sprintf("%s起在本社区工作，到选举日不满 %d 个月（城市居民委员会组织法第十六条）", since.Long(), r.Months)
+		d.left = fmt.Sprintf("%s起在本社区工作，到选举日不满 %d 个月（城市居民委员会组织法第十六条）", sinceText(d, colSince, since), r.Months)
 	}
 }
 
@@ -292,13 +293,13 @@ func (r *reader) resident(d *draft) {
 	if d.voter.Kind != Resident || r.Residence == 0 {
 		return
 	}
-	since := r.day(d, colSettled)
+	since := r.since(d, colSettled, int(r.Residence))
 	switch {
 	case d.bad:
 	case since.IsZero():
 		r.blame(d, colSettled, "", "没有填写：户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住", r.Residence, r.ResidenceLaw, columns[colSettled].Head)
 	case since.AddMonths(int(r.Residence)).After(r.Day):
-		d.left = fmt.Sprintf("%s起在本社区居住，到选举日不满 %d 个月（%s）", since.Long(), r.Residence, r.ResidenceLaw)
+		d.left = fmt.Sprintf("%s起在本社区居住，到选举日不满 %d 个月（%s）", sinceText(d, colSettled, since), r.Residence, r.ResidenceLaw)
 	}
 }
 

@@ -256,3 +256,17 @@ func TestHomesInOneColumn(t *testing.T) {
 	}
 	require.ElementsMatch(t, []string{"3-1-201", "3-1-2层东", "3-1-3层东", "示例路12号院平房"}, homes)
 }
+
+// A month or a year is enough where the day makes no difference. A fault is reported once.
+func TestSinceWithoutADay(t *testing.T) {
+	t.Parallel()
+	worker := func(since string) electorate.Report {
+		return read(t, occasion(), []string{"示例-郑五", person("19790615", 5), "社区", "", "", "", "社区工作者", "是", since, ""},
+			[]string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""})
+	}
+	for since, want := range map[string][2]int{"2020年3月": {}, "2019": {}, "2026-04": {}, "2026年6月": {0, 1}, "2026年5月": {1, 0}, "2026": {1, 0}, "2020-13": {1, 0}} {
+		r := worker(since)
+		require.Equal(t, want, [2]int{len(r.Bad), len(r.Left)}, since)
+	}
+	require.Len(t, read(t, occasion(), []string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "", "是", "", ""}).Bad, 1)
+}

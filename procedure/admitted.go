@@ -1,0 +1,51 @@
+package procedure
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/rules"
+)
+
+// AdmittedFor returns the codes of the communities that the form of an admission names. The item that it puts on the list binds only these.
+func AdmittedFor(form []byte) []string {
+	var f struct{ Communities []string }
+	_ = json.Unmarshal(form, &f) // a form of another shape names none
+	return f.Communities
+}
+
+// Admissions is the read access needed to tell which communities an admitted item binds.
+type Admissions interface {
+	Cases
+	Merges
+}
+
+// Uncovered finds the admitted items that a text matches on a day, and returns by item number those of some communities that the item does
+// not bind. An item that binds them all is absent. The successor of a merged community is bound in its place.
+func (l List) Uncovered(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
+	uncovered := map[string][]string{}
+	for _, hit := range rules.Match(l.On(day), text) {
+		item := l.Items[slices.IndexFunc(l.Items, func(it ListItem) bool { return it.No == hit.Item.No })]
+		if item.Case == "" {
+			continue
+		}
+		filed, err := r.Filed(ctx, item.Case)
+		if err != nil {
+			return nil, err
+		}
+		if filed == nil {
+			continue
+		}
+		bound, err := r.Successors(ctx, AdmittedFor(filed.Form)...)
+		if err != nil {
+			return nil, err
+		}
+		others := slices.DeleteFunc(slices.Clone(communities), func(code string) bool { return slices.Contains(bound, code) })
+		if len(bound) > 0 && len(others) > 0 {
+			uncovered[item.No] = others
+		}
+	}
+	return uncovered, nil
+}

@@ -1,0 +1,62 @@
+package procedure_test
+
+import (
+	stdcontext "context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/refusal"
+)
+
+// admitted is a district whose list has one item, admitted for 0101 and for 0102, which has been merged into 0103.
+type admitted struct{ procedure.Reads }
+
+func (admitted) CurrentList(stdcontext.Context, string) (procedure.List, error) {
+	return procedure.List{Brought: true, Items: []procedure.ListItem{{No: "2026.2-1", Title: sample().Title, Kind: "assist", Case: "XW-ZR-2026-001"}}}, nil
+}
+
+func (admitted) Filed(stdcontext.Context, string) (*procedure.Filed, error) {
+	return &procedure.Filed{Form: []byte(`{"communities":["0101","0102"]}`)}, nil
+}
+
+func (admitted) Successors(_ stdcontext.Context, codes ...string) ([]string, error) {
+	return strings.Fields(strings.Replace(strings.Join(codes, " "), "0102", "0103", 1)), nil
+}
+
+func (admitted) UnitsAt(stdcontext.Context, string, procedure.Level) ([]string, error) {
+	return []string{"XW-TJJ"}, nil
+}
+
+func (admitted) UnitNames(_ stdcontext.Context, codes ...string) ([]string, error) { return codes, nil }
+
+func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
+	t.Parallel()
+	c := context()
+	form, err := json.Marshal(refusal.Form{Matter: sample().Title, Department: "XW-TJJ", Reason: refusal.OffList})
+	require.NoError(t, err)
+	list, _ := admitted{}.CurrentList(t.Context(), "XW")
+	for community, bound := range map[string]bool{"0101": true, "0103": true, "0201": false} {
+		has := func(found []procedure.Finding, code string) bool {
+			return slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Code == code })
+		}
+		who := procedure.Filer{Actor: procedure.Actor{Unit: community}}
+		check, err := refusal.Intake(admitted{}).Check(t.Context(), form, who, c.Today.Start())
+		require.NoError(t, err)
+		require.Equal(t, []bool{bound, !bound}, []bool{has(check.Findings, "refusal.listed"), has(check.Findings, "refusal.other_communities")}, community)
+		filing, _, err := refusal.Intake(admitted{}).File(t.Context(), form, who, c.Today.Start())
+		require.NoError(t, err)
+		require.Equal(t, !bound, strings.Contains(string(filing.Facts), "对本社区未经准入"), community)
+
+		c.Items = list.On(c.Today)
+		c.Uncovered, err = list.Uncovered(t.Context(), admitted{}, c.Today, sample().Text(), []string{community})
+		require.NoError(t, err)
+		found := admission.Check(sample(), c)
+		require.Equal(t, []bool{bound, !bound}, []bool{has(found, "admission.on_list"), has(found, "admission.other_communities")}, community)
+	}
+}

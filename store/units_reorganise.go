@@ -156,7 +156,8 @@ func (o *reorganiser) describeCases() error {
 		o.say("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
 	}
 	if u := o.before[o.Unit]; running > 0 && u.Level == procedure.Community && u.Parent != o.after[o.Unit].Parent {
-		o.say("以后要所在街道办的环节交给「%s」；「%s」发起的办件仍由它办完。", o.after[o.after[o.Unit].Parent].Name, o.before[u.Parent].Name)
+		o.say("以后要所在街道办的环节交给「%s」，在办的选举也由它接着办，包括变更选举日。「%s」发起的办件仍只有它能撤销，它的采购仍由它办完。",
+			o.after[o.after[o.Unit].Parent].Name, o.before[u.Parent].Name)
 	}
 	o.say("已办结的办件、公告和档案保留当时的名称。")
 	return nil

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -20,16 +21,18 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	if m.windows.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
 		return m, err
 	}
-	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" }) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return m, err
+	}
+	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets }) {
 		filing, err := s.Filed(ctx, m.Case.Number)
 		if err != nil {
 			return m, err
 		}
-		m.windows.figures = filing.Figures
-	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return m, err
+		var facts struct{ Community string }
+		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
+		m.windows.figures, m.windows.street = filing.Figures, units[units[facts.Community].Parent]
 	}
 	m.windows.units = []string{m.Case.Unit}
 	codes := []string{m.Case.Unit}
@@ -51,6 +54,16 @@ type windows struct {
 	waits   []record.Wait
 	figures map[string]int64
 	units   []string // that have had a part in the case, and those above them
+	// street is the one to which the case's community belongs today; zero if the case is not about one community.
+	street record.Unit
+}
+
+// deciding returns the units whose post may decide an amendment. A community that was moved takes its case to its new street.
+func (w windows) deciding(seat procedure.Seat) []string {
+	if seat.Where == procedure.AtStreets && w.street.Code != "" {
+		return []string{w.street.Code}
+	}
+	return w.units
 }
 
 // amendments returns the actions that open an amendment.
@@ -58,7 +71,13 @@ func (m Loaded) amendments() (actions []Action) {
 	for _, stage := range m.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
-		actions = append(actions, o.refuse(m.snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})))
+		seat, snapshot := stage.Decider(m.windows.figures), *m.snapshot
+		snapshot.Units = m.windows.deciding(seat)
+		no := snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})
+		if street := m.windows.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
+			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
+		}
+		actions = append(actions, o.refuse(no))
 	}
 	return actions
 }
@@ -76,9 +95,9 @@ func (m Loaded) amendment(stage string) (Action, error) {
 // decider is as whom the person opens an amendment: in the decider's post where he can, otherwise in the active one.
 func (m Loaded) decider(name string) procedure.Actor {
 	stage, _ := m.proc.Stage(name)
-	role := stage.Decider(m.windows.figures).Role
-	for _, unit := range m.windows.units {
-		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: role}, m.Case.Kind); ok {
+	seat := stage.Decider(m.windows.figures)
+	for _, unit := range m.windows.deciding(seat) {
+		if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
 			return a
 		}
 	}

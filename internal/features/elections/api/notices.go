@@ -1,9 +1,13 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"maps"
+	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
@@ -47,12 +51,21 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
+	tree, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	units := slices.DeleteFunc(slices.Collect(maps.Values(tree)), func(u record.Unit) bool { return u.District != tree[kase.Unit].District })
+	rename := record.Renamer(units, kase.StartedAt, nil)
 	left := map[string]bool{}
 	for _, stage := range desk.Stages {
 		left[stage.Stage] = stage.Left != nil
 	}
 	for _, issue := range issues {
 		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}
+		if kase.State.Open() { // it will be signed with the name of its day
+			n.By = record.BySuccessor(rename.Replace(n.By), units)
+		}
 		for _, d := range planned.row.Line {
 			if d.Key == issue.Step {
 				n.Day = d.Day.String()
@@ -60,7 +73,7 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 		}
 		for _, posted := range notices {
 			if posted.What == issue.What {
-				n.Notice, n.No, n.Over = posted.ID, posted.No, false
+				n.Notice, n.No, n.By, n.Over = posted.ID, posted.No, cmp.Or(posted.Signed, n.By), false
 			}
 		}
 		set = append(set, n)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"gongzhi/internal/cases"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/server/rest"
@@ -141,4 +143,36 @@ func TestNoticesAreShownBeforeTheyArePublished(t *testing.T) {
 	require.Equal(t, "audit", set[1].What)
 	require.NotEmpty(t, set[1].Day)
 	require.Empty(t, set[1].Notice)
+}
+
+// The set names who has signed a notice, or who will.
+func TestTheSetOfNoticesFollowsARenaming(t *testing.T) {
+	t.Parallel()
+	v := electionstest.Electing(t)
+	v.App.Cases.Intakes[election.Kind] = election.Intake(place{})
+	ctx := record.WithAuditActor(t.Context(), record.AuditActor{At: servertest.Monday.AddDate(0, 0, 1)})
+	require.NoError(t, v.Store.ChangeUnit(ctx, "XW-01", record.UnitChange{Name: new("城西街道")}))
+	set := servertest.Read[[]electionapi.SeriesNotice](t, v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
+	require.Equal(t, "城西街道换届选举工作指导小组", set[1].By)
+}
+
+// After a move the new street decides on the election day. The old one is not offered it, and is told who does.
+func TestTheElectionDayOfAMovedCommunity(t *testing.T) {
+	t.Parallel()
+	v := electionstest.Electing(t)
+	hang(v, t, procedure.Opened{Task: electionstest.ElectionNumber + ".t3", Stage: election.Audit.Name, Title: election.Audit.Title, Round: 1,
+		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice}})
+	moveDay := func(login string) cases.ActionView {
+		actions := servertest.Read[cases.CaseDetail](t, v.As(login).Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).Actions
+		return actions[slices.IndexFunc(actions, func(a cases.ActionView) bool { return a.Stage == election.MoveDay.Name })]
+	}
+	require.NoError(t, v.Store.AddUnit(t.Context(), record.Unit{Code: "XW-09", Name: "南湖街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"}))
+	v.Hires("south", "示例-南一", "XW-09", procedure.StreetOffice)
+	require.True(t, moveDay("street").Allowed)
+
+	_, err := v.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "0101", To: "XW-09"})
+	require.NoError(t, err)
+	v.App.Access.Forget()
+	require.Contains(t, moveDay("street").WhyNot, "南湖街道")
+	require.True(t, moveDay("south").Allowed)
 }

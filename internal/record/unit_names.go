@@ -1,0 +1,57 @@
+package record
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+// office ends the full name of a street. Notices name the street without it.
+const office = "办事处"
+
+// Renamer replaces the names that units have had since a moment by their present ones. It leaves alone what merely contains such a name:
+// the name of another unit, and the typed texts, which may be an address, a supplier or the very question of a vote.
+func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
+	names := map[string]string{}
+	for _, u := range units {
+		names[u.Name] = u.Name
+	}
+	for _, u := range units {
+		for _, f := range u.Former {
+			if f.Name != u.Name && !f.Until.Before(since) {
+				names[strings.TrimSuffix(f.Name, office)] = strings.TrimSuffix(u.Name, office)
+				names[f.Name] = u.Name
+			}
+		}
+	}
+	old := slices.DeleteFunc(slices.Collect(maps.Keys(names)), func(name string) bool { return names[name] == name })
+	for _, text := range typed {
+		if _, isName := names[text]; !isName && slices.ContainsFunc(old, func(name string) bool { return strings.Contains(text, name) }) {
+			names[text] = text
+		}
+	}
+	var pairs []string
+	for _, name := range slices.SortedFunc(maps.Keys(names), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) { // the longest match wins
+		pairs = append(pairs, name, names[name])
+	}
+	return strings.NewReplacer(pairs...)
+}
+
+// BySuccessor returns a signature with the successor in the place of a merged unit. An election committee is chosen by the merged
+// community, and does not become its successor's.
+func BySuccessor(signed string, units []Unit) string {
+	var issuer Unit
+	short := func(u Unit) string { return strings.TrimSuffix(u.Name, office) }
+	for _, u := range units {
+		if name := short(u); strings.HasPrefix(signed, name) && (len(name) > len(short(issuer)) || name == short(issuer) && u.MergedInto == "") {
+			issuer = u
+		}
+	}
+	body := strings.TrimPrefix(signed, short(issuer))
+	if i := slices.IndexFunc(units, func(u Unit) bool { return u.Code == issuer.MergedInto }); i >= 0 && !strings.Contains(body, "选举委员会") {
+		return short(units[i]) + body
+	}
+	return signed
+}

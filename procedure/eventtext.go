@@ -189,7 +189,7 @@ var tellings = map[EventType]telling{
 			text = by(e) + "上报上级"
 		}
 		if p.To != nil {
-			text += "：" + p.To.Told()
+			text += "：" + p.To.Renamed(e).Told()
 		}
 		if p.Late != nil {
 			text += "。超期时在 " + p.Late.Title() + " 手上"

@@ -20,3 +20,18 @@ func (p Posted) Renamed(e Event) Posted {
 	}
 	return p
 }
+
+// UnitNames holds the present names of the renamed units that an escalation concerns, by their codes. The recorder stores it in the event's
+// Fields.
+type UnitNames struct {
+	Units map[string]string `json:"units"`
+}
+
+// Renamed returns a holder of the escalation e with the name that its unit had then.
+func (h Holder) Renamed(e Event) Holder {
+	var names UnitNames
+	if e.Actor.System() && json.Unmarshal(e.Fields, &names) == nil && names.Units[h.Unit] != "" && !h.Missing() {
+		h.UnitName = names.Units[h.Unit]
+	}
+	return h
+}

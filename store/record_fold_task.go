@@ -97,7 +97,7 @@ func taskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	}
 	t.Worst = worse(t.Worst, t.Card)
 	if p.To != nil { // the superior must be able to see what was reported
-		t.Escalated = p.To.Told()
+		t.Escalated = p.To.Renamed(e).Told()
 		if !e.Actor.System() {
 			t.ToldAt = ptr(db.Clean(e.At))
 		}

@@ -52,6 +52,27 @@ func renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.Event) erro
 	return nil
 }
 
+// renameEscalation adds procedure.UnitNames to an escalation if the superior's unit or the holder's has ever been renamed. The workflow
+// knows the names of the day on which the stage opened.
+func renameEscalation(tx *gorm.DB, e *procedure.Event) error {
+	var p procedure.Reminded
+	if json.Unmarshal(e.Data, &p) != nil || p.To == nil {
+		return nil
+	}
+	units, err := readUnits(tx.Where("former <> '' AND code IN (?, (SELECT holder_unit FROM tasks WHERE id = ?))", p.To.Unit, p.Task))
+	if err != nil || len(units) == 0 {
+		return err
+	}
+	names := procedure.UnitNames{Units: map[string]string{}}
+	for _, u := range units {
+		names.Units[u.Code] = u.Name
+	}
+	if e.Fields, err = json.Marshal(names); err != nil {
+		return fmt.Errorf("rename the units of the escalation: %w", err)
+	}
+	return nil
+}
+
 // textsOf returns the strings of a decoded JSON value, without surrounding space and a final full stop, which notices may drop.
 func textsOf(v any) (texts []string) {
 	switch v := v.(type) {

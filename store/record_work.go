@@ -29,6 +29,8 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 				if err == nil {
 					err = renameUnits(tx, e, p.list[:i])
 				}
+			case e.Type == procedure.TaskReminded:
+				err = renameEscalation(tx, e)
 			case e.Type == procedure.BallotCounted:
 				err = detailCount(tx, e)
 			case e.Type == procedure.RegisterEntered:

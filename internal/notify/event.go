@@ -77,7 +77,7 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 			return m, fmt.Errorf("rung %q is unknown", p.Rung)
 		}
 		if p.To != nil { // 上报上级
-			m.Who, m.To = t.Holder.Title(), *p.To
+			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
 				m.Who, m.Day = o.By.Title(), o.Day
 			}

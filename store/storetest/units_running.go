@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"fmt"
 	"strconv"
 	"testing"
 
@@ -148,4 +149,20 @@ func testEntryAfterMerge(t *testing.T, b Bundle) {
 	list, err := b.List(t.Context(), "XW", "")
 	require.NoError(t, err)
 	require.Equal(t, []string{"石榴社区", "银杏社区", "示例区政府"}, append(list.Items[0].Communities, list.Items[0].Department))
+}
+
+// testRenameInEscalations: an escalation after a renaming has the new names of the superior and of the holder.
+func testRenameInEscalations(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	kase := File(t, b.Store, "convention", "XW", "0101", Now, `{}`)
+	task := kase.Task(procedure.Holder{Unit: "0101", UnitName: "桂花社区", Role: procedure.CommunityDirector}, 30)
+	AppendAll(t, b, kase)
+	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
+	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "XW-01", record.UnitChange{Name: new("西苑街道")}))
+	AppendAll(t, b, kase.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungEscalate,
+		To: &procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}}))
+	tasks, err := b.CaseTasks(t.Context(), kase.Number)
+	require.NoError(t, err)
+	require.Equal(t, "西苑街道", tasks[0].Escalated)
+	require.Contains(t, fmt.Sprint(Dump(t, b, "outbox")), "东城社区")
 }

@@ -9500,7 +9500,7 @@ export interface components {
         };
         SetupItem: {
             /** @enum {string} */
-            key: "units" | "accounts" | "officers" | "calendar" | "list" | "rules" | "channels" | "address";
+            key: "units" | "accounts" | "officers" | "calendar" | "list" | "rules" | "channels" | "address" | "leftover";
             link: components["schemas"]["SetupLink"];
             /**
              * @description advised: cases can run without it

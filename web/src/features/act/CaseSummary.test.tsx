@@ -1,4 +1,4 @@
-import { render, screen } from "@testing-library/react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import type { CaseDetail } from "../../api/types";
 import { CaseSummary } from "./CaseSummary";
@@ -16,8 +16,7 @@ const detail = (form: Record<string, string>) =>
   }) as unknown as CaseDetail;
 
 test("a stressed field is shown only when it is filled in", () => {
-  const { rerender } = render(<CaseSummary detail={detail({ content: "发传单" })} />);
-  expect(screen.queryByText("理由")).toBeNull();
-  rerender(<CaseSummary detail={detail({ content: "发传单", reason: "执法由本局负责" })} />);
-  expect(screen.queryByText("执法由本局负责")).not.toBeNull();
+  const html = (form: Record<string, string>) => renderToStaticMarkup(<CaseSummary detail={detail(form)} />);
+  expect(html({ content: "发传单" })).not.toContain("理由");
+  expect(html({ content: "发传单", reason: "执法由本局负责" })).toContain("执法由本局负责");
 });

@@ -1,4 +1,4 @@
-import { render, screen } from "@testing-library/react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import type { CaseDetail } from "../../api/types";
 import { ReceiptSheet } from "./ReceiptSheet";
@@ -16,6 +16,6 @@ vi.mock("../../components/useUnits", () => ({
 
 test("a receipt is sealed with the name of its day", () => {
   const detail = { case: { unit: "01", unit_name: "书香社区", started_at: at }, filing: { form: {} }, head: {} };
-  render(<ReceiptSheet detail={detail as unknown as CaseDetail} />);
-  expect(screen.queryByText(/文化社区居民委员会/)).not.toBeNull();
+  const html = renderToStaticMarkup(<ReceiptSheet detail={detail as unknown as CaseDetail} />);
+  expect(html).toContain("文化社区居民委员会");
 });

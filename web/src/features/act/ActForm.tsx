@@ -49,9 +49,15 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
   // As it was when the form opened: the fields below start from it.
   const [prepared] = useState(offers[0]?.action === "answer" ? task?.preparation : undefined);
+  const me = useMe();
+  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}${prepared?.at ?? ""}`);
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     // Of several answers none is chosen beforehand, even when only one is open today: it may be the one that begins a period anew.
     const allowed = offers.filter((o) => o.allowed);
+    const begun = allowed.find((o) => o.answer === memory.answer);
+    if (begun) {
+      return begun;
+    }
     if (prepared) {
       return allowed.find((o) => o.answer === prepared.content.answer);
     }
@@ -59,8 +65,6 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   });
   const corrects = chosen?.needs.form ?? false;
   const correction = useCorrection(detail, task, corrects);
-  const me = useMe();
-  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}${prepared?.at ?? ""}`);
   const written = prepared && { opinion: prepared.content.opinion, attachments: prepared.attachments };
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
@@ -69,7 +73,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const [tried, setTried] = useState(false);
   const [uploading, setUploading] = useState(false);
 
-  useEffect(() => memory.keep(opinion, files), [opinion, files, memory]);
+  useEffect(() => memory.keep(opinion, files, chosen?.answer), [opinion, files, chosen, memory]);
   const needs = chosen?.needs;
   const missing = useMemo(
     () =>

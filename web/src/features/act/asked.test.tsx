@@ -14,7 +14,7 @@ const detail = {
   case: { number: "XW-ZR-2026-014", title: "消费券宣传", kind: "admission" },
   procedure: { kind: "admission", stages: [] },
   filing: { attachments: [], form: { title: "消费券宣传" }, schema: { properties: { title: { title: "事项" } } }, ui: {}, files: [] },
-  tasks: [{ id: "t1", title: "形式审查", added: "before", asked }],
+  tasks: [{ id: "t1", title: "形式审查", added: "before", asked, holder: { unit: "XW-SG" } }],
   actions: [],
 };
 
@@ -81,5 +81,15 @@ it("brings back the uploaded files, to the user who uploaded them", () => {
   expect(drawer(detail)).not.toContain("会议纪要.pdf");
   opinionDraft("li:XW-ZR-2026-014:t1:answer").keep("", files);
   expect(drawer(detail)).toContain('href="/api/v1/attachments/f1?inline=true"');
+  stored.clear();
+});
+
+it("brings back the answer for which an opinion was written", () => {
+  const offers = [offer, { ...offer, answer: "object", label: "不同意", needs: { opinion: true } }];
+  opinionDraft("li:XW-ZR-2026-014:t1:answer").keep("", [], "object");
+  expect(drawer(detail, offers)).toContain("请先选择办理结果");
+  opinionDraft("li:XW-ZR-2026-014:t1:answer").keep("人手不够", [], "object");
+  expect(drawer(detail, offers)).not.toContain("请先选择办理结果");
+  expect(drawer(detail, offers)).toContain("人手不够");
   stored.clear();
 });

@@ -16,16 +16,18 @@ function store(key: string, value: string) {
   }
 }
 
-/** A half-written opinion and the files uploaded with it, kept in this tab over a conflict, a reload and an expired sign-in. */
+/** A half-written opinion with its files and the answer that it is for, kept in this tab over a conflict, a reload and an expired sign-in. */
 export function opinionDraft(name: string) {
   const textKey = `${prefix}${name}`;
   const filesKey = `${prefix}files:${name}`;
-  const keep = (text: string, files: Attachment[]) => {
+  const answerKey = `${prefix}answer:${name}`;
+  const keep = (text: string, files: Attachment[], answer = "") => {
+    store(answerKey, text || files.length > 0 ? answer : "");
     store(textKey, text);
     store(filesKey, files.length > 0 ? JSON.stringify(files) : "");
   };
   const files: Attachment[] = JSON.parse(sessionStorage.getItem(filesKey) ?? "[]");
-  return { text: sessionStorage.getItem(textKey) ?? "", files, keep, forget: () => keep("", []) };
+  return { text: sessionStorage.getItem(textKey) ?? "", files, answer: sessionStorage.getItem(answerKey), keep, forget: () => keep("", []) };
 }
 
 export function useOpinionDraft(name: string) {

@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button } from "antd";
-import { useCallback, useMemo, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
 import { api, data, idempotent } from "../../api/client";
 import { awaitCommand } from "../../api/command";
@@ -8,6 +8,7 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { formOfPreparation, type Preparation, refOf } from "../../api/preparations";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { refresh } from "../../app/live";
+import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
 import { currentFindings, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
@@ -21,6 +22,7 @@ import { DraftStatus } from "./DraftStatus";
 import { Earlier } from "./Earlier";
 import { FilingPost, useFilingPosts } from "./FilingPost";
 import { FormFields } from "./FormFields";
+import { baseOf, unsavedForm } from "./unsavedForm";
 import { useDraft } from "./useDraft";
 import { useHandOver } from "./useHandOver";
 
@@ -43,10 +45,17 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const [, setSearch] = useSearchParams();
   const [{ role, role_name: signer }] = useFilingPosts(kind);
   const preparing = useProcedures().data?.find((c) => c.kind === kind)?.may_prepare;
+  const me = useMe();
+  const [memory] = useState(() => unsavedForm(me.user.id, kind));
+  const prepared = preparation && `${preparation.id}:${preparation.at}`;
+  const [restored] = useState(() => memory.read(prepared ?? baseOf(opened)));
   const [form, setForm] = useState<FormData>(() =>
-    withDefaults(schema, formOfPreparation(preparation) ?? opened?.form ?? startOf(schema, ui, role, about, communities)),
+    withDefaults(
+      schema,
+      restored?.form ?? formOfPreparation(preparation) ?? opened?.form ?? startOf(schema, ui, role, about, communities),
+    ),
   );
-  const [files, setFiles] = useState((preparation ?? opened)?.attachments ?? []);
+  const [files, setFiles] = useState(restored?.files ?? (preparation ?? opened)?.attachments ?? []);
   const [uploading, setUploading] = useState(false);
   const [tried, setTried] = useState(false);
   const [key] = useState(newKey);
@@ -58,7 +67,20 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const onCreated = useCallback((id: string) => setSearch({ draft: id }, { replace: true }), [setSearch]);
   // A preparation is not copied into the drafts: filed from there, it would not name its author.
   const [atFirst] = useState(content);
-  const draft = useDraft(kind, opened, preparation ? atFirst : content, onCreated);
+  const draft = useDraft(kind, opened, preparation ? atFirst : content, {
+    onCreated,
+    onSaved: memory.forget,
+    restored: Boolean(restored) && !preparation,
+  });
+  const base = prepared ?? draft.base;
+  const unsaved = preparation ? Boolean(restored) || JSON.stringify(content) !== JSON.stringify(atFirst) : draft.unsaved;
+  useEffect(() => {
+    if (unsaved) {
+      memory.keep({ base, form, files });
+    } else {
+      memory.forget(base);
+    }
+  }, [memory, unsaved, base, form, files]);
   const check = useCheck(kind, sent, draft.id());
   useSuggestions(check.data?.proposed, form, setForm);
   // What was wrong with the empty form says nothing about one that has just been filled in.
@@ -90,6 +112,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       return awaitCommand(result, () => message.loading("已收到，正在登记，请稍候…"));
     },
     onSuccess: (result) => {
+      memory.forget(base); // a draft that could not be saved does not stop the filing
       refresh(client, [result.number]);
       message.success(`已提交，编号 ${result.number}`);
       navigate(`/cases/${encodeURIComponent(result.number)}`, { replace: true });

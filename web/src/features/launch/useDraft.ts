@@ -5,6 +5,7 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { Draft, FormData } from "../../api/types";
 import { changesByOthers } from "../../app/tabs";
+import { baseOf } from "./unsavedForm";
 
 interface Content {
   title: string;
@@ -20,20 +21,28 @@ export type DraftState =
   /** Somebody, or this person in another window, saved a newer version. */
   | { is: "stale"; newer: Draft };
 
+interface Options {
+  onCreated: (id: string) => void;
+  /** Called with the version that a save has replaced, also after the page has been left. */
+  onSaved: (base: string) => void;
+  /** The page starts with content that is not saved. */
+  restored: boolean;
+}
+
 const delay = 2500;
 
 /**
  * Saves a form as a draft a few seconds after the last change. Saves never overlap, and a newer version on the server is
  * never overwritten without asking.
  */
-export function useDraft(kind: string, opened: Draft | undefined, content: Content, onCreated: (id: string) => void) {
+export function useDraft(kind: string, opened: Draft | undefined, content: Content, { onCreated, onSaved, restored }: Options) {
   const client = useQueryClient();
   const [state, setState] = useState<DraftState>(
     opened ? { is: "saved", at: new Date(opened.saved) } : { is: "fresh" },
   );
   const known = useRef(opened ? { id: opened.id, version: opened.version } : undefined);
   const text = JSON.stringify(content);
-  const saved = useRef(text);
+  const saved = useRef(restored ? "" : text);
   const latest = useRef(text);
   const busy = useRef<Promise<void>>(undefined);
   const here = useRef(true);
@@ -55,6 +64,7 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
         : await dataAs<Draft>(api.POST("/api/v1/drafts", { params: { header: once() }, body: { kind, ...body } }));
       known.current = { id: draft.id, version: draft.version };
       saved.current = now;
+      onSaved(baseOf(at));
       setState({ is: "saved", at: new Date(draft.saved) });
       client.invalidateQueries({ queryKey: keys.drafts, exact: true });
       if (!at && here.current) {
@@ -70,7 +80,7 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
         setState({ is: "failed", why: errorMessage(error) });
       }
     }
-  }, [client, kind, onCreated]);
+  }, [client, kind, onCreated, onSaved]);
 
   const save = useCallback(async () => {
     await busy.current;
@@ -130,5 +140,5 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
     }
     return newer;
   };
-  return { state, save, resolve, id: () => known.current?.id };
+  return { state, save, resolve, id: () => known.current?.id, base: baseOf(known.current), unsaved: text !== saved.current };
 }

@@ -104,10 +104,16 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 		if f.Term < 1 || f.Term > 99 {
 			k.Block("form.required", "term", "请填写本届是第几届")
 		}
-		if !f.Day.After(today) {
+		switch {
+		case f.Day.IsZero():
+			k.Block("party.day", "day", "请填写党员大会的日期")
+		case !f.Day.After(today):
 			k.Block("party.day", "day", "党员大会的日期须晚于今天")
 		}
-		if f.Seats < 3 || f.Seats > 11 {
+		switch {
+		case f.Seats == 0:
+			k.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
+		case f.Seats < 3 || f.Seats > 11:
 			k.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
 		}
 	case Reply.Name:

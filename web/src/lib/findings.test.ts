@@ -47,3 +47,10 @@ it("counts every required field that is empty, once", () => {
   expect(messages([first])).toEqual(["请选择社区", "请填写「第几届」"]);
   expect(messages([])).toEqual([]);
 });
+
+it("counts a field that is needed only while it is shown", () => {
+  const hints = { needed: ["party_day"], when: { party_day: { parts: "both" } } };
+  const fields = (parts: string) =>
+    withEmptyFields([{ level: "block", code: "form.required", field: "term", message: "" }], { parts }, {}, hints).map((f) => f.field);
+  expect([fields("both"), fields("committee")]).toEqual([["term", "party_day"], ["term"]]);
+});

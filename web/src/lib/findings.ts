@@ -39,7 +39,7 @@ export function withEmptyFields(findings: Finding[], form: FormData, schema: Fie
     return findings;
   }
   const named = (field: string) => blocks.some((f) => f.field?.split(".")[0] === field);
-  const empty = (schema.required ?? []).filter((f) => form[f] === undefined && isAsked(f, form, hints) && !named(f));
+  const empty = [...(schema.required ?? []), ...(hints.needed ?? [])].filter((f) => form[f] === undefined && isAsked(f, form, hints) && !named(f));
   const missing = (field: string): Finding => ({
     level: "block",
     code: "form.required",

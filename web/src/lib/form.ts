@@ -26,6 +26,8 @@ export interface FormHints {
   anywhere?: string[];
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
+  /** Fields that are required whenever `when` shows them. */
+  needed?: string[];
   /** Fields that later stages ask for. */
   later?: string[] | null;
   /** Fields that are sent as they stand: the stage cannot change them. */

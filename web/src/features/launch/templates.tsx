@@ -21,7 +21,8 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
     return <>{children}</>;
   }
   const errors = [...new Set(rawErrors ?? [])];
-  const { stops } = props.registry.formContext as FormFieldsContext;
+  const { stops, procedure } = props.registry.formContext as FormFieldsContext;
+  const needed = required || procedure.ui.needed?.some((field) => id === `f_${field}`);
   const nested = id.split("_").length > 2 && schema.type === "boolean";
   if (nested) {
     return <div className="check-field">{children}</div>;
@@ -39,7 +40,7 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
         {(displayLabel || group) && !single && (
           <Label className="field-label" id={`${id}-label`} {...(group ? {} : { htmlFor: id })}>
             {label}
-            {required ? <span className="must">必填</span> : null}
+            {needed ? <span className="must">必填</span> : null}
           </Label>
         )}
         {children}

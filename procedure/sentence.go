@@ -202,10 +202,12 @@ func (s Situation) open() Sentence {
 	if i := slices.IndexFunc(s.Open, func(p Pending) bool { return !p.Blocked }); i > 0 {
 		first = s.Open[i]
 	}
-	same := []Pending{}
+	var same, rest []Pending
 	for _, p := range s.Open {
 		if p.Stage == first.Stage && p.Unmanned == first.Unmanned && p.Blocked == first.Blocked && (p.Card == CardRed) == (first.Card == CardRed) {
 			same = append(same, p)
+		} else {
+			rest = append(rest, p)
 		}
 	}
 	var w words
@@ -224,10 +226,24 @@ func (s Situation) open() Sentence {
 	if d := first.Delay; d != nil && !(first.late() && d.By != nil && *d.By == first.Holder) {
 		w, tone = d.say(w), ToneRed
 	}
-	if rest := len(s.Open) - len(same); rest > 0 {
-		w = w.plain(fmt.Sprintf("；另有 %d 项待办", rest))
+	return w.plain(besides(first, rest) + "。").done(tone)
+}
+
+// besides counts the open tasks that the sentence has not named. Those of one other stage, one to a unit, are named by that stage.
+func besides(first Pending, rest []Pending) string {
+	units := map[string]bool{}
+	for _, p := range rest {
+		if p.Stage == rest[0].Stage && p.Stage != first.Stage {
+			units[p.Holder.Unit] = true
+		}
 	}
-	return w.plain("。").done(tone)
+	switch n := len(rest); {
+	case n == 0:
+		return ""
+	case n > 1 && n == len(units):
+		return fmt.Sprintf("；「%s」还在等 %d 家", rest[0].Title, n)
+	}
+	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
 // late says who is late, by how much, and who was told.

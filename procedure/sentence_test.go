@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/calendar"
 )
 
@@ -119,4 +121,15 @@ func TestEveryEndHasWords(t *testing.T) {
 			t.Errorf("%s: %+v", state, s)
 		}
 	}
+}
+
+func TestTheOtherTasksOfOneStageAreNamedByIt(t *testing.T) {
+	t.Parallel()
+	at := func(stage, unit string) Pending {
+		return Pending{Stage: stage, Title: stage, Holder: Holder{Unit: unit}}
+	}
+	first := at("听取街道意见", "01")
+	require.Equal(t, "；「听取社区意见」还在等 2 家", besides(first, []Pending{at("听取社区意见", "0101"), at("听取社区意见", "0102")}))
+	require.Equal(t, "；另有 2 项待办", besides(first, []Pending{at("听取社区意见", "0101"), at("会审", "CZ")}))
+	require.Equal(t, "；另有 2 项待办", besides(first, []Pending{at("听取街道意见", "02"), at("听取街道意见", "03")}))
 }

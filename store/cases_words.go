@@ -31,9 +31,11 @@ type formUnitRow struct {
 
 func (formUnitRow) TableName() string { return formUnitsTable }
 
-// searchWords splits what was typed into a search box at spaces and list punctuation. Punctuation alone is searched as it is.
+// searchWords splits what was typed into a search box at spaces, list punctuation and quotation marks. Punctuation alone is searched as it is.
 func searchWords(text string) []string {
-	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",，、;；", r) })
+	words := strings.FieldsFunc(text, func(r rune) bool {
+		return unicode.IsSpace(r) || strings.ContainsRune(`,，、;；"“”「」『』`, r)
+	})
 	if len(words) == 0 {
 		words = strings.Fields(text)
 	}

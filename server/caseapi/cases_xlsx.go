@@ -37,15 +37,15 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	for _, p := range s.Cases.Catalog() {
 		kinds[p.Kind] = p
 	}
-	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 28, 12, 16, 22, 18, 12, 17, 17, 40},
-		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果"}}
+	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40},
+		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果"}}
 	for _, row := range rows {
 		c := row.Case
 		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
 			segment, ended = "", minute(*c.ClosedAt)
 		}
-		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, waitsFor(c), c.NextDay,
+		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, waitsFor(c), c.NextDay,
 			warning(c, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, minute(c.StartedAt), ended, c.Result})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{

@@ -158,6 +158,7 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	}
 	require.Equal(t, "梧桐里街道办事处", cell("/cases.xlsx?unit=XW-01&kind=admission", "所属街道"))
 	require.Equal(t, "公示期满", cell("/cases.xlsx?unit=XW-01&kind=admission", "等谁"))
+	require.Equal(t, "形式审查", cell("/cases.xlsx?area=XW-02", "在办环节"))
 	require.Contains(t, cell("/board/deadlines.xlsx", "所属街道"), "街道")
 }
 

@@ -49,7 +49,7 @@ func testSearchWords(t *testing.T, b Bundle) {
 	AppendAll(t, b, s)
 	finds := func(text string) bool { return len(listed(t, b, Everything, record.CaseFilter{Text: text})) == 1 }
 	for text, want := range map[string]bool{
-		"住址 核对": true, "核对　住址": true, "核对，抽样、人口": true, "结对 桂花 住址 " + s.Number: true, "app 100%": true, "竞争性磋商": true, "明德": true,
+		"住址 核对": true, `"住址"`: true, "“住址”「核对」": true, "核对　住址": true, "核对，抽样、人口": true, "结对 桂花 住址 " + s.Number: true, "app 100%": true, "竞争性磋商": true, "明德": true,
 		"住址 没有": false, "1%0": false, "talks": false, "need": false, "，，": false, "评委甲": false, "密封公司": false, "住址 密封": false, "表外文字": false,
 		"政府购买服务 住址": true, "9600": true, "9,600.00": true, "960000": false, unitOf(t, b, "0201").Name: true, unitOf(t, b, "0102").Name: false,
 	} {

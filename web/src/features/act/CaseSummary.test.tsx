@@ -1,9 +1,19 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { renderToStaticMarkup } from "react-dom/server";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { keys } from "../../api/keys";
 import type { CaseDetail } from "../../api/types";
 import { CaseSummary } from "./CaseSummary";
 
-vi.mock("../../components/useUnitName", () => ({ useUnitName: () => (code: string) => code }));
+function summary(of: unknown) {
+  const client = new QueryClient();
+  client.setQueryData(keys.units, [{ code: "01", name: "东关街道" }]);
+  return renderToStaticMarkup(
+    <QueryClientProvider client={client}>
+      <CaseSummary detail={of as CaseDetail} />
+    </QueryClientProvider>,
+  );
+}
 
 const detail = (form: Record<string, string>) =>
   ({
@@ -16,7 +26,16 @@ const detail = (form: Record<string, string>) =>
   }) as unknown as CaseDetail;
 
 test("a stressed field is shown only when it is filled in", () => {
-  const html = (form: Record<string, string>) => renderToStaticMarkup(<CaseSummary detail={detail(form)} />);
+  const html = (form: Record<string, string>) => summary(detail(form));
   expect(html({ content: "发传单" })).not.toContain("理由");
   expect(html({ content: "发传单", reason: "执法由本局负责" })).toContain("执法由本局负责");
+});
+
+test("many communities begin with their number", () => {
+  const filing = {
+    form: { communities: Array.from({ length: 13 }, (_, i) => `c${i}`) },
+    schema: { properties: { communities: { title: "涉及社区", type: "array" } } },
+    ui: { brief: ["communities"], widgets: { communities: "units:community" } },
+  };
+  expect(summary({ case: {}, filing })).toContain(">共 13 个社区；");
 });

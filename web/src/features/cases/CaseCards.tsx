@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { HolderCell, TimeLeftCell } from "./cells";
+import { HolderCell, TimeLeftCell, stepOf } from "./cells";
 
 /** The same list for a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {
@@ -17,7 +17,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.state_name} />
-            {!c.closed_at && <span className="muted">{c.segment}</span>}
+            {!c.closed_at && <span className="muted">{stepOf(c)}</span>}
           </p>
           <div className="case-card-two">
             <div>

@@ -27,3 +27,8 @@ export function TimeLeftCell({ of: c }: { of: Case }) {
     <DueTag day={c.next_day} left={c.left} card={c.card} paused={c.paused} />
   );
 }
+
+/** The segment of an open case with the stage that is waited for: 「受理」 alone reads as if it had been accepted. */
+export function stepOf(c: { segment?: string; next_title?: string }): string {
+  return [...new Set([c.segment, c.next_title].filter(Boolean))].join("：");
+}

@@ -13,12 +13,13 @@ import { answersByStage } from "../../lib/answers";
 import { dayOf, longDay, longMoment } from "../../lib/dates";
 import { linesOf, sectionsOf } from "../../lib/form";
 import { clockState, units } from "../../lib/names";
+import { byStreet } from "../../lib/communities";
 import { samePerson } from "../../lib/names";
 import { opinionGroups } from "../case/OpinionTab";
 import { TimeBars } from "../case/TimeBars";
 import { pageMargins } from "./pageMargins";
 import { ReceiptSheet } from "./ReceiptSheet";
-import { byStreet, isSummed, standingText } from "./wording";
+import { isSummed, standingText } from "./wording";
 import "../../components/print.css";
 
 /** The approval form, or the receipt of a refusal, on paper (A4): what was applied for, what everyone said, the deadlines, the signatures. */

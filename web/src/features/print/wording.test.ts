@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { CaseDetail, Unit } from "../../api/types";
-import { byStreet, standingText } from "./wording";
+import { byStreet } from "../../lib/communities";
+import { standingText } from "./wording";
 
 it("writes many communities by street, and names those of a street that is not complete", () => {
   const street = (parent: string, n: number) =>

@@ -56,20 +56,37 @@ func (m Loaded) recusal(name string) procedure.Recusal {
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, m.authors(confirmed)...)
 	}
+	if slices.Contains(stage.Excludes, procedure.Electing) {
+		r.Parties = append(r.Parties, m.communityAuthors()...)
+	}
 	return r
 }
 
+// communityAuthors are those who have answered a task for a community. They stay recused from judging its election after they have left it.
+func (m Loaded) communityAuthors() (parties []procedure.Party) {
+	for _, t := range m.Tasks {
+		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
+			parties = append(parties, answeredBy(t)...)
+		}
+	}
+	return parties
+}
+
 // authors are the person who last answered a stage, and the one for whom he acted.
-func (m Loaded) authors(stage string) (parties []procedure.Party) {
+func (m Loaded) authors(stage string) []procedure.Party {
 	var last record.Task
 	for _, t := range m.Tasks {
 		if t.Stage == stage && t.State == record.TaskDone && t.Added == "" && t.Seq > last.Seq {
 			last = t
 		}
 	}
-	for _, user := range []string{last.ActorUser, last.ActorFor} {
+	return answeredBy(last)
+}
+
+func answeredBy(t record.Task) (parties []procedure.Party) {
+	for _, user := range []string{t.ActorUser, t.ActorFor} {
 		if user != "" {
-			parties = append(parties, procedure.Party{User: user, Why: "办理了「" + last.Title + "」"})
+			parties = append(parties, procedure.Party{User: user, Why: "办理了「" + t.Title + "」"})
 		}
 	}
 	return parties

@@ -75,11 +75,11 @@ func (s *Service) Reseat(ctx context.Context) error {
 	return errors.Join(append(faults, ctx.Err())...)
 }
 
-// confirming reports whether an open task confirms the work of another stage, and so depends on who answered that.
+// confirming reports whether an open task confirms or judges the work of other stages, and so depends on who answered that.
 func (s *Service) confirming(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		stage, _ := s.ProcedureAt(t).Stage(t.Stage)
-		return len(stage.Confirms) > 0 && t.Unfinished()
+		return (len(stage.Confirms) > 0 || slices.Contains(stage.Excludes, procedure.Electing)) && t.Unfinished()
 	})
 }
 

@@ -41,17 +41,21 @@ func (c *Case) useAnyAction() {
 	}
 	o := Pick(w, offers)
 	body, doubtful := c.request(by, o)
-	if o.Task == "" {
-		r = c.Act(by, body)
-	} else {
-		r = by.Post("/tasks/"+o.Task+"/actions", body)
-	}
+	r = c.submit(by, o, body)
 	if !r.OK() && !doubtful {
 		c.Failf("refused."+string(o.Action), "%s is offered and its input is valid: %s", o.Label, r)
 	}
 	if o.Action == procedure.ActSuspend && r.OK() && w.Chance(70) {
 		c.Act(by, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"})
 	}
+}
+
+// submit sends an action of a page to its task, or to the case.
+func (c *Case) submit(by *Actor, o cases.ActionView, body Object) *Response {
+	if o.Task == "" {
+		return c.Act(by, body)
+	}
+	return by.Post("/tasks/"+o.Task+"/actions", body)
 }
 
 // changeStaff lets a holder of one of a case's tasks leave or name a deputy, or fills a vacant post.

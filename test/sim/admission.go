@@ -14,10 +14,7 @@ func admissionModel() Model {
 }
 
 func fileAdmission(w *World) {
-	var communities []string
-	for _, u := range Shuffled(w, w.Communities)[:w.Between(1, 3)] {
-		communities = append(communities, u.Code)
-	}
+	communities := w.someOf(w.Communities, 3)
 	start := w.Today().AddDays(w.Between(56, 80))
 	form := Object{
 		"title": fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1), "legal": "年度统计调查项目", "need": "网点分散在小区内", "content": "引导调查员入户",

@@ -10,13 +10,17 @@ import (
 
 // tryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.
 func (c *Case) tryAnswer(task cases.TaskView) bool {
+	return c.W.Upset(12) && c.answerInSecondPost(task) || c.tryAnswerBy(task, c.W.whoMayAnswer(task.Holder))
+}
+
+func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	w := c.W
 	optional := c.stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
 	skip := optional && !w.Upset(8)
 	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
 		return false
 	}
-	for _, by := range Shuffled(w, w.whoMayAnswer(task.Holder)) {
+	for _, by := range Shuffled(w, people) {
 		t := &Turn{Task: task, By: by, Offers: c.answers(by, task.ID), Form: c.Form(), Body: Object{}, Skip: skip}
 		// An answer that stands on something has a first step; any other that is not allowed is not this person's to give.
 		if !slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed || o.First != nil }) && c.forbidden(by, t) {
@@ -63,6 +67,7 @@ func (c *Case) answers(by *Actor, task string) []cases.ActionView {
 
 // whoMayAnswer are the holders of a task, and their deputies.
 func (w *World) whoMayAnswer(h procedure.Holder) (out []*Actor) {
+	h.Unit = w.successor(h.Unit)
 	holds := func(a *Actor) bool { return h.Competent(procedure.Actor{User: a.User, Unit: a.Unit, Role: a.Role}) }
 	for _, a := range w.Actors {
 		if holds(a) {
@@ -110,11 +115,16 @@ func (c *Case) send(t *Turn) bool {
 	if offer.Needs.Form && c.W.Upset(5) && c.overtype(t, body) {
 		return true
 	}
-	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
+	var prepared *preparation
+	if c.W.Upset(8) {
+		prepared = c.prepareAnswer(t, body)
+	}
+	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", prepared.signed(body))
 	if t.Done != nil {
 		t.Done(r)
 	}
 	if r.OK() {
+		c.checkSigned(prepared, answerSigned)
 		if c.W.Upset(2) {
 			c.sendTwice(r)
 		}

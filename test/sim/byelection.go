@@ -30,7 +30,7 @@ func fileByElection(w *World) {
 // sittingCommittee is a community with a committee: elected in this world, or before the product was used there.
 func sittingCommittee(w *World) *electionCommunity {
 	const key = "election sitting"
-	if m, ok := w.Memory[key].(*electionCommunity); ok && len(m.members) >= minCommittee {
+	if m, ok := w.Memory[key].(*electionCommunity); ok && len(m.members) >= minCommittee && w.successor(m.code) == m.code {
 		return m
 	}
 	m := electionCommunityOf(w, Pick(w, w.Communities).Code)

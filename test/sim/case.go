@@ -28,16 +28,23 @@ type Case struct {
 	reassigned  map[string]bool // tasks that the operator has given away
 }
 
-// File files an application. It returns nil, and the response, when it is refused.
+// File files an application, which a clerk has sometimes prepared. It returns nil, and the response, when it is refused.
 func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response) {
-	r := by.Post("/cases", Object{"kind": kind, "form": form, "files": []string{}})
+	var prepared *preparation
+	body := Object{"kind": kind, "form": form, "files": []string{}}
+	if w.Upset(15) {
+		prepared = w.prepareFiling(by, body)
+	}
+	r := by.Post("/cases", prepared.signed(body))
 	if !r.OK() {
 		return nil, r
 	}
 	var filed struct{ Number string }
 	r.Into(&filed)
 	w.Observe()
-	return w.Case(filed.Number), r
+	c := w.Case(filed.Number)
+	c.checkSigned(prepared, filingSigned)
+	return c, r
 }
 
 // Case finds a case that has been observed; nil: there is none.

@@ -100,6 +100,7 @@ var unlogged = []string{"/session", "/session/post", "/attachments"}
 // send makes one request. A write takes a second of the world's time, after which signals between cases are delivered.
 func (c *Client) send(method, path, contentType string, body []byte, summary string) *Response {
 	if method != http.MethodGet {
+		c.tryAsLeader(method, path, contentType, body, summary)
 		c.w.requests++
 	}
 	return c.sendAs(fmt.Sprintf("sim-%020d-%08d", c.w.Seed, c.w.requests), method, path, contentType, body, summary)

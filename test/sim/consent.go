@@ -55,7 +55,8 @@ type consentLetter struct {
 func driveConsent(c *Case) Driver {
 	p := &consentPoll{Case: c, choices: map[string]string{}, popular: c.W.Chance(70)}
 	c.Decode(c.Filing.Form, &p.form)
-	return Driver{Judges: func(stage string) bool { return stage == "witness" }, Step: p.vote, Answer: p.answer, Check: p.check}
+	return Driver{Judges: func(stage string) bool { return stage == "witness" }, Step: p.vote, Answer: p.answer, Check: p.check,
+		Reviews: map[string]string{"advice": "", "conditions": ""}}
 }
 
 func (p *consentPoll) organiser() *Actor {

@@ -23,7 +23,8 @@ func fileConvention(w *World) {
 func driveConvention(c *Case) Driver {
 	w := c.W
 	return Driver{
-		Judges: func(stage string) bool { return stage == "filing" },
+		Judges:  func(stage string) bool { return stage == "filing" },
+		Reviews: map[string]string{"study": "", "filing": ""},
 		Answer: func(t *Turn) {
 			switch t.Task.Stage {
 			case "study":

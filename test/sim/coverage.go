@@ -11,6 +11,23 @@ import (
 // Coverage counts how often each stage ("admission/decision") and each answer ("admission/decision/agree") was reached.
 type Coverage map[string]int
 
+// What is counted beside stages and answers: the actions that belong to no procedure.
+const (
+	refusedUnitChange   = "unit/refused"
+	customPostHeld      = "post/custom"
+	secondPostHeld      = "post/second"
+	leaderWrites        = "post/read-only"
+	filingSigned        = "preparation/filing"
+	answerSigned        = "preparation/answer"
+	preparationReturned = "preparation/returned"
+	urgedMany           = "urge/many"
+)
+
+var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, leaderWrites, filingSigned,
+	answerSigned, preparationReturned, urgedMany}
+
+func (cov Coverage) reach(action string) { cov[action]++ }
+
 // expect lists the stages and answers of a procedure as not reached.
 func (cov Coverage) expect(name string, stages []procedure.Stage) {
 	for _, s := range stages {

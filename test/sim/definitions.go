@@ -81,14 +81,14 @@ func (w *World) publish(v definitions.DefinitionView) bool {
 // unitsFor are the units in which a post belongs.
 func (w *World) unitsFor(role procedure.Role) []string {
 	if role.Level() == procedure.Department {
-		return departmentsWith(role)
+		return w.inUse(departmentsWith(role))
 	}
 	return w.unitsAt(role.Level())
 }
 
 func (w *World) unitsAt(level procedure.Level) (codes []string) {
 	if level == procedure.Department {
-		return departmentsWith(procedure.DepartmentClerk)
+		return w.unitsFor(procedure.DepartmentClerk)
 	}
 	for _, u := range slices.Concat(w.Streets, w.Communities) {
 		if u.Level == level {
@@ -132,10 +132,7 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 	if f := d.Field(d.Concerned); f != nil && f.Type == procedure.FieldUnit && role.Level() == procedure.Community {
 		form[f.Name] = by.Unit
 	} else if f != nil && role.Level() == procedure.Street {
-		var own []string
-		for _, u := range Shuffled(w, w.CommunitiesOf(by.Unit))[:w.Between(1, 2)] {
-			own = append(own, u.Code)
-		}
+		own := w.someCommunities(by.Unit)
 		if form[f.Name] = own; f.Type == procedure.FieldUnit {
 			form[f.Name] = own[0]
 		}

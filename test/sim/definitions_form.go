@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -58,10 +59,20 @@ func (f formFiller) fill(form Object, stage string) {
 		case !f.writes(field, stage):
 		case !holds(f.def, field.When, form, nil), field.Optional && f.w.Chance(30):
 			delete(form, field.Name)
-		case field.At == stage, form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40):
+		case field.At == stage, form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40),
+			field.Level != "" && f.namesMerged(form[field.Name]):
 			form[field.Name] = f.value(field, form)
 		}
 	}
+}
+
+// namesMerged tells whether a field of units names one that has been merged since: a correction has to choose anew.
+func (f formFiller) namesMerged(value any) bool {
+	codes, many := value.([]any)
+	if !many {
+		codes = []any{value}
+	}
+	return slices.ContainsFunc(f.w.merged, func(u record.Unit) bool { return slices.Contains(codes, any(u.Code)) })
 }
 
 func (f formFiller) value(field flow.Field, form Object) any {

@@ -110,7 +110,7 @@ func driveDeparture(c *Case) Driver {
 			}
 		}
 	}
-	return Driver{Answer: answer, Check: check}
+	return Driver{Answer: answer, Check: check, Reviews: map[string]string{"verify": ""}}
 }
 
 // electorate is how many vote in a mode: by the last roll, and without one no fewer than on the roll of a narrower mode.

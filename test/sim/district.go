@@ -26,8 +26,12 @@ type District struct {
 	Actors                   []*Actor
 	Admin, Operator, Auditor *Actor
 
-	accounts int
-	deputies []delegation
+	accounts  int
+	twoLevels []string // users who hold, or have held, posts in a community and in a street
+	deputies  []delegation
+	merged    []record.Unit // in the order of the merges; they have left the lists above
+	// Those who only prepare or read are not among the Actors, so that no task or second post comes to them.
+	assistants, leaders []*Actor
 }
 
 // Actor is a person in one post, with a session of its own.
@@ -37,6 +41,7 @@ type Actor struct {
 	Unit       string
 	Role       procedure.Role
 	PostID     string
+	custom     *record.CustomPost // that carries Role; nil: the post is built in
 }
 
 var (
@@ -171,8 +176,9 @@ func (w *World) newActor(user, name, unit string, role procedure.Role) *Actor {
 	return a
 }
 
-// Holders are the people in a post of a unit. An empty unit or role matches every one.
+// Holders are the people in a post of a unit. An empty unit or role matches every one. The posts of a merged unit are its successor's.
 func (w *World) Holders(unit string, role procedure.Role) []*Actor {
+	unit = w.successor(unit)
 	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return unit != "" && a.Unit != unit || role != "" && a.Role != role })
 }
 
@@ -186,7 +192,14 @@ func (w *World) Actor(unit string, role procedure.Role) *Actor {
 
 // Appoint gives a post to a new person.
 func (w *World) Appoint(unit string, role procedure.Role) *Actor {
-	a := w.newActor(w.newLogin(), w.PersonName(), unit, role)
+	a := w.givePost(w.newPerson(unit, role))
+	w.Actors = append(w.Actors, a)
+	return a
+}
+
+// newPerson creates the account of somebody who is to get a post.
+func (w *World) newPerson(unit string, role procedure.Role) *Actor {
+	a := w.newActor(w.newLogin(), w.PersonName(), w.successor(unit), role)
 	hash, err := passwordHash() // an account made through the API would cost a real password hash
 	if err == nil {
 		err = w.program.Store.CreateUser(context.Background(), record.User{ID: a.User, Name: a.Name}, hash)
@@ -194,10 +207,20 @@ func (w *World) Appoint(unit string, role procedure.Role) *Actor {
 	if err != nil {
 		w.Fatalf("sim.account", "", "%v", err)
 	}
+	return a
+}
+
+// givePost has the administrator appoint an actor to his post.
+func (w *World) givePost(a *Actor) *Actor {
+	body := Object{"user": a.User, "unit": a.Unit, "from": w.Today().String()}
+	if a.custom != nil {
+		body["custom"] = a.custom.ID
+	} else {
+		body["role"] = a.Role
+	}
 	var post record.Post
-	w.Admin.Post("/posts", Object{"user": a.User, "unit": unit, "role": role, "from": w.Today().String()}).Into(&post)
+	w.Admin.Post("/posts", body).Into(&post)
 	a.PostID = post.ID
-	w.Actors = append(w.Actors, a)
 	return a
 }
 
@@ -210,10 +233,18 @@ func (w *World) Dismiss(a *Actor) {
 
 // CommunitiesOf are the communities of a street.
 func (w *World) CommunitiesOf(street string) []record.Unit {
-	return slices.DeleteFunc(slices.Clone(w.Communities), func(u record.Unit) bool { return u.Parent != street })
+	return slices.DeleteFunc(slices.Clone(w.Communities), func(u record.Unit) bool { return u.Parent != w.successor(street) })
 }
 
-// StreetOf is the code of a community's street.
+// StreetOf is the code of a community's street today.
 func (w *World) StreetOf(community string) string {
-	return DistrictCode + "-" + community[:2]
+	return w.Communities[slices.IndexFunc(w.Communities, func(u record.Unit) bool { return u.Code == w.successor(community) })].Parent
+}
+
+// someOf are the codes of at least one of some units, and of at most so many.
+func (w *World) someOf(units []record.Unit, most int) (codes []string) {
+	for _, u := range Shuffled(w, units)[:min(w.Between(1, most), len(units))] {
+		codes = append(codes, u.Code)
+	}
+	return codes
 }

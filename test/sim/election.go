@@ -70,7 +70,8 @@ func driveElection(c *Case) Driver {
 	e.scenario = drawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
 	e.scenario.draw(c.W, 30, "review/object")
 	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
-	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check}
+	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check,
+		Reviews: map[string]string{"vetting": "nomination", "revetting": "renomination", "review": "count"}}
 }
 
 func (e *electionRun) form() (f electionForm) {
@@ -80,8 +81,14 @@ func (e *electionRun) form() (f electionForm) {
 
 func (e *electionRun) hasStage(name string) bool { return e.stage(name).Name != "" }
 
+// street is a clerk of the street who has no stake in the election.
 func (e *electionRun) street() *Actor {
-	return e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetOffice)
+	w, street := e.W, e.W.StreetOf(e.community.code)
+	clerks := slices.DeleteFunc(w.Holders(street, procedure.StreetOffice), func(a *Actor) bool { return slices.Contains(w.twoLevels, a.User) })
+	if len(clerks) == 0 {
+		return w.Appoint(street, procedure.StreetOffice)
+	}
+	return Pick(w, clerks)
 }
 
 // step lets residents object to the roll, and the street move the election day.

@@ -34,7 +34,11 @@ func (c *Case) checkCommon() {
 			var a procedure.Answered
 			c.Decode(e.Data, &a)
 			c.checkRecusal(e, a)
+			c.checkOwnRequest(e, a)
 			c.checkLateness(e, a)
+			c.checkPostTitle(e)
+		case procedure.TaskUrged:
+			c.checkUrge(e)
 		case procedure.StageLeft:
 			var left procedure.Left
 			c.Decode(e.Data, &left)

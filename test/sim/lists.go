@@ -14,7 +14,7 @@ func refusalModel() Model {
 
 func fileRefusal(w *World) {
 	by := w.Actor(Pick(w, w.Communities).Code, procedure.CommunityDirector)
-	form := Object{"matter": Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}), "department": Pick(w, departmentsWith(procedure.DepartmentClerk)),
+	form := Object{"matter": Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}), "department": Pick(w, w.unitsFor(procedure.DepartmentClerk)),
 		"demanded": w.Today().AddDays(-w.Between(0, 20)).String(), "reason": Pick(w, []string{"off_list", "unfunded", "ranking"})}
 	if w.Upset(30) {
 		day := form["demanded"]

@@ -34,6 +34,9 @@ type Driver struct {
 	Check func()
 	// Judges tells whether a stage decides on the application, so that the applicant may not answer it.
 	Judges func(stage string) bool
+	// Reviews names, for a stage that decides on a community's request, the stage in which the request is made. Where that stage was not
+	// answered, or the name is empty, the request is the filing.
+	Reviews map[string]string
 	// Coverage is the name under which stages and answers are counted; empty: the kind. NoCoverage leaves the case out.
 	Coverage string
 }

@@ -52,7 +52,8 @@ type partyRun struct {
 func driveParty(c *Case) Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
 	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object")
-	return Driver{Answer: p.answer, Check: p.audit.check}
+	return Driver{Answer: p.answer, Check: p.audit.check,
+		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "base": "meeting", "approval": "session"}}
 }
 
 func (p *partyRun) form() (f partyForm) {

@@ -64,6 +64,14 @@ func (w *World) step(open []*Case) {
 	switch {
 	case w.Upset(2):
 		w.changeStaff(Pick(w, open))
+	case w.Upset(3):
+		Pick(w, open).changeUnit()
+	case w.Upset(2):
+		Pick(w, open).appointToCustomPost()
+	case w.Upset(1):
+		Pick(w, open).showToLeader()
+	case w.Upset(2):
+		Pick(w, open).urgeMany()
 	case w.Upset(10):
 		Pick(w, open).useAnyAction()
 	case w.Upset(4):

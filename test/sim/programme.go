@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -20,15 +21,13 @@ func driveProgramme(c *Case) Driver {
 			t.Answer = procedure.Abandon
 		}
 	}
-	return Driver{Answer: answer, Check: func() { checkProgramme(c) }}
+	own := c.W.CommunitiesOf(c.Case.Unit) // when it was filed
+	return Driver{Answer: answer, Check: func() { checkProgramme(c, own) }}
 }
 
 func fileProgramme(w *World) {
 	street := Pick(w, w.Streets).Code
-	var communities []string
-	for _, u := range Shuffled(w, w.CommunitiesOf(street))[:w.Between(1, 2)] {
-		communities = append(communities, u.Code)
-	}
+	communities := w.someCommunities(street)
 	form := Object{"term": 7, "day": w.Today().AddDays(w.Between(68, 80)), "chooser": Pick(w, []string{"assembly", "representatives"}), "parts": "committee"}
 	if w.Chance(70) {
 		form["parts"], form["party_term"], form["party_day"], form["party_seats"] = "both", 5, w.Today().AddDays(w.Between(1, 40)), Pick(w, []int{3, 5, 7})
@@ -54,7 +53,7 @@ func fileProgramme(w *World) {
 }
 
 // checkProgramme: it elects only in its own street, once in each community; it is summed up after all elections have ended, with their number.
-func checkProgramme(c *Case) {
+func checkProgramme(c *Case, own []record.Unit) {
 	if c.Case.State != procedure.Completed {
 		return
 	}
@@ -62,7 +61,7 @@ func checkProgramme(c *Case) {
 	for _, e := range EventsOf[procedure.Child](c, procedure.ChildOpened) {
 		child := c.W.Case(e.Value.Case)
 		community, _ := child.Form()["community"].(string)
-		if child.Open() || c.W.StreetOf(community) != c.Case.Unit {
+		if child.Open() || !slices.ContainsFunc(own, func(u record.Unit) bool { return u.Code == community }) {
 			c.Failf("programme.child", "%s in %s is open, or in another street", child.Number, community)
 		}
 		if child.Case.Kind == "election" && child.Case.State == procedure.Completed {

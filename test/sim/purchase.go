@@ -42,12 +42,7 @@ func (f purchaseForm) scored() bool { return f.Channel == "tender" || f.Channel 
 // negotiated tells whether suppliers name a final price after the opening.
 func (f purchaseForm) negotiated() bool { return f.Channel != "tender" && f.Channel != "below_limit" }
 
-func (w *World) someCommunities(street string) (codes []string) {
-	for _, u := range Shuffled(w, w.CommunitiesOf(street))[:w.Between(1, 2)] {
-		codes = append(codes, u.Code)
-	}
-	return codes
-}
+func (w *World) someCommunities(street string) []string { return w.someOf(w.CommunitiesOf(street), 2) }
 
 func filePurchase(w *World) {
 	street := Pick(w, w.Streets).Code

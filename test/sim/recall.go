@@ -76,7 +76,7 @@ func driveRecall(c *Case) Driver {
 	}
 	r.poll = newPaperPoll(c, r.community)
 	r.poll.recused = func(a *Actor) bool { return r.community.isOneOf(c.W, a.User, r.accused) }
-	return Driver{Answer: r.answer, Check: r.check}
+	return Driver{Reviews: map[string]string{"check": ""}, Answer: r.answer, Check: r.check}
 }
 
 func (r *recallRun) form() (f recallForm) {

@@ -24,9 +24,12 @@ type Finding struct {
 	Count int
 }
 
-// NewReport expects the stages and answers of the built-in procedures that the models drive.
+// NewReport expects the common actions, and the stages and answers of the built-in procedures that the models drive.
 func NewReport(models []Model) *Report {
 	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}}
+	for _, action := range commonActions {
+		r.Coverage[action] = 0
+	}
 	for _, p := range catalog.All() {
 		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
 			r.Coverage.expect(string(p.Kind), p.Stages)
@@ -68,7 +71,7 @@ func (r *Report) String() string {
 		fmt.Fprintf(&b, " %s %d;", kind, r.Cases[kind])
 	}
 	missed := r.Coverage.Missed()
-	fmt.Fprintf(&b, "\nreached %d of %d stages and answers", len(r.Coverage)-len(missed), len(r.Coverage))
+	fmt.Fprintf(&b, "\nreached %d of %d stages, answers and actions", len(r.Coverage)-len(missed), len(r.Coverage))
 	if len(missed) > 0 {
 		fmt.Fprintf(&b, "; not %s", strings.Join(missed, " "))
 	}

@@ -1,0 +1,62 @@
+package sim
+
+import (
+	"regexp"
+	"slices"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// leader is somebody whose custom post only reads: the cases of a street, or those of the district.
+func (w *World) leader() *Actor {
+	if len(w.leaders) > 0 {
+		return Pick(w, w.leaders)
+	}
+	calm := w.Calm
+	w.Calm = true // no leader repeats these requests
+	defer func() { w.Calm = calm }()
+	a := w.newPerson(DistrictCode+"-ZFB", procedure.DistrictReader)
+	a.custom = w.definePost("副区长", a.Role)
+	w.leaders = append(w.leaders, w.givePost(a))
+	a = w.newPerson(Pick(w, w.Streets).Code, procedure.UnitReader)
+	a.custom = w.definePost("党工委书记", a.Role)
+	w.leaders = append(w.leaders, w.givePost(a))
+	return Pick(w, w.leaders)
+}
+
+// openToReaders matches the requests that are not GET, and either change nothing or concern only the sender's own account.
+var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contracts/schedule)|/(forecast|archive\.zip)$`)
+
+// tryAsLeader has a leader send an official's write just before the official does, when its input is known to fit. It must be refused.
+func (c *Client) tryAsLeader(method, path, contentType string, body []byte, summary string) {
+	w := c.w
+	official := c.signIn != nil && !slices.ContainsFunc(w.leaders, func(a *Actor) bool { return a.Client == c })
+	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.Upset(3) {
+		w.checkLeaderRefused(w.leader().send(method, path, contentType, body, summary))
+	}
+}
+
+// showToLeader has a leader open a case and use every action on its page, allowed or not.
+func (c *Case) showToLeader() {
+	by := c.W.leader()
+	r := by.Get("/cases/" + c.Number)
+	if !r.OK() {
+		return
+	}
+	var page cases.CaseDetail
+	r.Into(&page)
+	for _, o := range page.Actions {
+		if o.Allowed {
+			c.Failf("leader.offered", "%s is offered to %s", o.Label, by.custom.Title)
+		}
+		body, _ := c.request(by, o)
+		c.W.checkLeaderRefused(c.submit(by, o, body))
+	}
+}
+
+func (w *World) checkLeaderRefused(r *Response) {
+	if w.coverage.reach(leaderWrites); r.OK() {
+		w.Fatalf("leader.writes", "", "%s is accepted from somebody who only reads", r.request)
+	}
+}

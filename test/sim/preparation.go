@@ -1,0 +1,156 @@
+package sim
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// unprepared are the posts for which nobody prepares (docs/handbook/posts.md).
+var unprepared = append(procedure.Separated(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee, procedure.StreetCounsel,
+	procedure.PurchaseReview, procedure.Supervision)
+
+// assistant is the clerk of a unit whose custom post carries only 代拟.
+func (w *World) assistant(unit string) *Actor {
+	if i := slices.IndexFunc(w.assistants, func(a *Actor) bool { return a.Unit == w.successor(unit) }); i >= 0 {
+		return w.assistants[i]
+	}
+	a := w.newPerson(unit, procedure.Assistant)
+	a.custom = w.definePost("干事", a.Role)
+	w.assistants = append(w.assistants, w.givePost(a))
+	return a
+}
+
+// preparation is a filing or an answer on its way from a clerk to its signer.
+type preparation struct {
+	clerk, signer *Actor
+	submitTo      string // the path at which it takes effect
+	body          Object
+	handOver      func(earlier *cases.PreparationRef) *Response
+	// state changes when the preparation takes effect.
+	state func() int64
+
+	ref     *cases.PreparationRef // of what waits for the signer; nil: he writes his own
+	refusal *Response             // what the clerk was told, where he may prepare
+}
+
+// prepare hands a preparation over; sometimes the signer returns it, and the clerk hands it over again. Nothing takes effect meanwhile.
+func (w *World) prepare(p *preparation) {
+	before := p.state()
+	if r := p.handOver(nil); r.OK() {
+		w.review(p, r)
+	} else if r.Status != http.StatusNotFound { // he may not see every case of his unit
+		p.refusal = r
+	}
+	if p.state() != before {
+		w.Fatalf("preparation.decides", "", "%s has taken effect before %s has signed", p.submitTo, p.signer.Name)
+	}
+}
+
+func (w *World) review(p *preparation, handed *Response) {
+	var v cases.PreparationView
+	read := func(r *Response) {
+		r.Into(&v)
+		p.ref = &cases.PreparationRef{ID: v.ID, Version: v.Version}
+	}
+	read(handed)
+	path := "/preparations/" + v.ID
+	if p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
+		w.Fatalf("preparation.clerk-submits", v.Case, "the clerk submits %s himself", v.Title)
+	}
+	switch {
+	case v.Task == "" && v.Role != p.signer.Role: // several posts may file it
+		p.clerk.Do(http.MethodDelete, path, nil).Must()
+		p.ref = nil
+	case w.Chance(30):
+		w.coverage.reach(preparationReturned)
+		p.signer.Post(path+"/return", Object{"reason": "请补上依据。"}).Must()
+		if p.signer.Post(p.submitTo, p.signed(p.body)).OK() {
+			w.Fatalf("preparation.returned-signed", v.Case, "%s is signed after it was returned", v.Title)
+		}
+		read(p.clerk.Get(path))
+		read(p.handOver(p.ref))
+	}
+}
+
+// signed is the signer's request: the preparation that waits for him, or else his own.
+func (p *preparation) signed(own Object) Object {
+	if p == nil || p.ref == nil {
+		return own
+	}
+	body := maps.Clone(p.body)
+	body["preparation"] = p.ref
+	return body
+}
+
+// prepareFiling has the clerk of somebody's unit prepare his filing; nil: nobody tries.
+func (w *World) prepareFiling(by *Actor, body Object) *preparation {
+	if slices.Contains(unprepared, by.Role) || !w.quiet() {
+		return nil
+	}
+	p := &preparation{clerk: w.assistant(by.Unit), signer: by, submitTo: "/cases", body: body}
+	p.state = func() int64 { w.Observe(); return int64(len(w.Cases)) }
+	p.handOver = func(earlier *cases.PreparationRef) *Response {
+		filing := maps.Clone(body)
+		if earlier != nil {
+			filing["replaces"] = earlier
+		}
+		return p.clerk.Post("/preparations", filing)
+	}
+	w.prepare(p)
+	return p
+}
+
+// prepareAnswer is prepareFiling for an answer. A task of a person, or of a post that writes its own, cannot be prepared.
+func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
+	w, h, path := c.W, t.Task.Holder, "/tasks/"+t.Task.ID
+	if h.Unit == DistrictCode || !w.quiet() {
+		return nil
+	}
+	p := &preparation{clerk: w.assistant(h.Unit), signer: t.By, submitTo: path + "/actions", body: maps.Clone(body)}
+	if body["files"] != nil {
+		p.body["files"] = []string{p.clerk.Attach()}
+	}
+	p.state = func() int64 { return c.page().Head.Seq }
+	p.handOver = func(*cases.PreparationRef) *Response { return p.clerk.Do(http.MethodPut, path+"/preparation", p.body) }
+	if h.User == "" && !slices.Contains(unprepared, h.Role) {
+		if w.prepare(p); p.refusal != nil && body["form"] != nil && c.hidesFieldsFrom(p.clerk) {
+			p.refusal = nil
+		}
+	} else if p.handOver(nil).OK() {
+		c.Failf("preparation.barred", "%s of %s is prepared by a clerk", t.Task.Title, h.Title())
+	}
+	return p
+}
+
+// hidesFieldsFrom tells whether the form has fields that somebody may not read, and so cannot fill in.
+func (c *Case) hidesFieldsFrom(a *Actor) bool {
+	var page cases.CaseDetail
+	a.Get("/cases/" + c.Number).Into(&page)
+	return page.Filing.FormHash == ""
+}
+
+// checkSigned follows a signer's request that was accepted: the clerk could have prepared it, and if he has, the record names both.
+func (c *Case) checkSigned(p *preparation, action string) {
+	if p != nil && p.refusal != nil {
+		c.Failf("preparation.refused", "%s accepts from %s what his clerk cannot prepare: %s", p.submitTo, p.signer.Name, p.refusal)
+	}
+	if p == nil || p.ref == nil {
+		return
+	}
+	c.W.coverage.reach(action)
+	c.W.Observe()
+	var a procedure.Actor
+	for _, e := range c.Events {
+		if e.Actor.User == p.signer.User && e.Command != "" {
+			a = e.Actor
+		}
+	}
+	if a.Preparer != p.clerk.User || !strings.Contains(a.PreparerName, p.clerk.Name) || !strings.Contains(a.Name, p.signer.Name) {
+		c.Failf("preparation.unnamed", "%s has signed what %s prepared, and the record says %+v", p.signer.Name, p.clerk.Name, a)
+	}
+}

@@ -34,11 +34,11 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
 		m.windows.figures, m.windows.street = filing.Figures, units[units[facts.Community].Parent]
 	}
-	m.windows.units = []string{m.Case.Unit}
 	codes := []string{m.Case.Unit}
 	for _, t := range m.Tasks {
 		codes = append(codes, postOf(m.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
+	m.windows.units = slices.Clone(codes) // before those above them: the case knows a merged unit by its own code, not its successor's
 	for _, code := range codes {
 		for above := range strings.SplitSeq(strings.Trim(units[code].Path, "/"), "/") {
 			if !slices.Contains(m.windows.units, above) {

@@ -116,7 +116,7 @@ it("makes an account by the rule, and leaves posts and the second factor to us",
     await page.getByRole("textbox", { name: "动态口令" }).fill(codeOf(key, 1));
     await seen(page, "sso-code");
     await page.keyboard.press("Enter");
-    await page.waitForURL(`${at.url}/desk`);
+    await page.waitForURL(`${at.url}/ops`);
   }));
 
 it("lets people in by password while the provider is down", () =>

@@ -14,5 +14,9 @@ it("starts everybody else on the desk", () => {
   expect(first("street.head", ["desk", "overview"], 1)).toBe("/desk");
   expect(first("community.director", ["desk"])).toBe("/desk");
   expect(first("auditor", ["desk", "overview", "admin"])).toBe("/desk");
-  expect(first("operator", ["desk", "overview", "ops"])).toBe("/desk");
+  expect(first("operator", ["desk", "overview", "ops"], 1)).toBe("/desk");
+});
+
+it("starts an operator without tasks on the monitoring page", () => {
+  expect(first("operator", ["desk", "overview", "ops"])).toBe("/ops");
 });

@@ -101,8 +101,13 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	if err != nil {
 		return correction{}, err
 	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return correction{}, err
+	}
 	c, who := correction{form: w.Form}, m.applicant(t)
 	check, err := intake.Check(ctx, c.form, who, s.Clock.Now())
+	check.Findings = withUnitFindings(check.Findings, c.form, who.Actor, units, false)
 	if c.check, err = withRefused(check, err, w.Refused); err != nil {
 		return correction{}, err
 	}

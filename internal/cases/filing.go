@@ -23,7 +23,7 @@ type FilingIntake struct {
 // Check implements procedure.Intake.
 func (i FilingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check, err := i.Intake.Check(ctx, form, who, now)
-	check.Findings = withUnitFindings(check.Findings, form, who.Actor, i.Units)
+	check.Findings = withUnitFindings(check.Findings, form, who.Actor, i.Units, true)
 	return withRefused(check, err, i.Of.Screen(form))
 }
 

@@ -24,7 +24,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 		"2": {Name: "和平社区", Path: "/LH/DG/1/2/", MergedInto: "1"}, "3": {Name: "胜利社区", Path: "/LH/XY/3/"},
 	}
 	says := func(unit, form string, found ...procedure.Finding) (text string) {
-		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{Unit: unit, Role: procedure.DepartmentClerk}, units) {
+		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{Unit: unit, Role: procedure.DepartmentClerk}, units, true) {
 			text += f.Message
 		}
 		return text
@@ -32,6 +32,11 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 	const merged = "「和平社区」已并入「新华社区」，请改选"
 	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{Level: procedure.Block, Field: "communities", Message: "本区没有社区 2"}))
 	require.Equal(t, merged, says("JY", `{"community":"2"}`))
+	running := func(form string, found ...procedure.Finding) procedure.Findings {
+		return withUnitFindings(found, []byte(form), procedure.Actor{}, units, false)
+	}
+	require.Empty(t, running(`{"community":"2"}`))
+	require.Equal(t, merged, running(`{"place":"2"}`, procedure.Finding{Level: procedure.Block, Field: "place"})[0].Message)
 	require.Empty(t, says("JY", `{"room":"2","communities":["1","3"]}`))
 	require.Empty(t, says("DG", `{"communities":["1"]}`))
 	require.Contains(t, says("DG", `{"communities":["1","3"]}`), "「胜利社区」不属于东关街道")

@@ -12,9 +12,9 @@ import (
 )
 
 // withUnitFindings adds to a check what merges and joins mean for the units that a form names. Where the intake has refused a field with a
-// merged unit, the finding says where the unit went; a case about one community is refused in any event. A department's post in a street
-// that has joined its district files for that street only.
-func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit) procedure.Findings {
+// merged unit, the finding says where the unit went. A new filing is also refused if it is about a merged community, or if a department's
+// post in a street that has joined its district names another street's community; a running case is not.
+func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool) procedure.Findings {
 	var fields map[string]any
 	if json.Unmarshal(form, &fields) != nil {
 		return found
@@ -31,9 +31,9 @@ func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor,
 			code, _ := v.(string)
 			switch u, known := units[code]; {
 			case !known:
-			case u.MergedInto != "" && (field == "community" || slices.ContainsFunc(found, refuses)):
+			case u.MergedInto != "" && (isNew && field == "community" || slices.ContainsFunc(found, refuses)):
 				own.Block("unit.merged", field, "「%s」已并入「%s」，请改选", u.Name, units[u.MergedInto].Name)
-			case joined && by.Role == procedure.DepartmentClerk && field == "communities" && len(own) == 0 && !strings.HasPrefix(u.Path, street.Path):
+			case isNew && joined && by.Role == procedure.DepartmentClerk && field == "communities" && len(own) == 0 && !strings.HasPrefix(u.Path, street.Path):
 				own.Block("form.unit", field, "「%s」不属于%s。您的岗位设在街道，其他街道的社区请由区里的部门申请", u.Name, street.Name)
 			}
 		}

@@ -11,15 +11,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，或者不在本单位负责人的岗位上。")
+var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
 
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return rest.SubKey("preparation", task) }
 
 // signerOf returns the session as the holder of a task that it may prepare, or nil. A task that was given to a person by name is that
-// person's alone.
+// person's alone, and so is one that asks for a private field.
 func (m Loaded) signerOf(t record.Task) *access.Principal {
-	if !t.Unfinished() || t.Holder.User != "" || m.mine(t) {
+	if !t.Unfinished() || t.Holder.User != "" || m.mine(t) || m.asksPrivate(t) {
 		return nil
 	}
 	for _, signer := range m.who.AsSigners() {
@@ -28,6 +28,16 @@ func (m Loaded) signerOf(t record.Task) *access.Principal {
 		}
 	}
 	return nil
+}
+
+// asksPrivate reports whether the stage of a task asks for a field that only some posts may read.
+func (m Loaded) asksPrivate(t record.Task) bool {
+	stage, _ := m.proc.Stage(t.Stage)
+	if len(stage.Asks) == 0 {
+		return false
+	}
+	private, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
+	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
 // preparableTasks returns the open tasks that the session may prepare and for which no preparation waits.

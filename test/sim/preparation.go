@@ -118,8 +118,8 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	p.state = func() int64 { return c.page().Head.Seq }
 	p.handOver = func(*cases.PreparationRef) *Response { return p.clerk.Do(http.MethodPut, path+"/preparation", p.body) }
 	if h.User == "" && !slices.Contains(unprepared, h.Role) {
-		if w.prepare(p); p.refusal != nil && body["form"] != nil && c.hidesFieldsFrom(p.clerk) {
-			p.refusal = nil
+		if w.prepare(p); p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
+			p.refusal = nil // a stage that asks for a private field is not offered
 		}
 	} else if p.handOver(nil).OK() {
 		c.Failf("preparation.barred", "%s of %s is prepared by a clerk", t.Task.Title, h.Title())

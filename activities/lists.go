@@ -66,7 +66,7 @@ func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.
 	var out []procedure.ListItem
 	for _, item := range list.Items {
 		if item.Case == r.Case {
-			item.Part, item.Conditions, item.Communities = "", "", nil
+			item.Part, item.Start, item.Conditions, item.Communities = "", "", "", nil
 			out = append(out, item)
 		}
 	}

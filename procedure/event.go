@@ -363,7 +363,8 @@ type ListItem struct {
 	Keywords   []string `json:"keywords,omitempty"`
 	ValidUntil string   `json:"valid_until,omitempty"` // civil day
 	Case       string   `json:"case,omitempty"`        // the case that admitted it
-	// Conditions and Communities are those of an admission: on what terms, and which communities by name.
+	// Start, Conditions and Communities are those of an admission: from which civil day, on what terms, and which communities by name.
+	Start       string   `json:"start,omitempty"`
 	Conditions  string   `json:"conditions,omitempty"`
 	Communities []string `json:"communities,omitempty"`
 }

@@ -23,9 +23,9 @@ type Work struct {
 	Until       string   `json:"until,omitempty"` // civil day; none for what goes on
 }
 
-// On returns item with the work's content, conditions and communities filled in.
+// On returns item with the work's content, first day, conditions and communities filled in.
 func (w Work) On(item ListItem) ListItem {
-	item.Part, item.Conditions, item.Communities = w.Content, w.Conditions, w.Communities
+	item.Part, item.Start, item.Conditions, item.Communities = w.Content, w.From, w.Conditions, w.Communities
 	item.Department = cmp.Or(w.Department, item.Department)
 	return item
 }

@@ -78,7 +78,8 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 
 // proposalAudit is what the record of deeds says about a proposal.
 func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
-	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence, Changes: differing(nil, "理由", "", p.Reason)}
+	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence,
+		Changes: differing(differing(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
 }
 
 // Proposals lists an area's pending proposals, oldest first, or its decided ones, newest first: at most limit, after a given id.
@@ -131,7 +132,7 @@ func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
 
 // DecideProposal confirms or declines a proposal of an area, once, by another person than the one who made it. It returns the proposal. What
 // is confirmed about one of the three officers is done in the same moment.
-func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name string, at time.Time) (p ops.Proposal, err error) {
+func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), area, id)
@@ -152,6 +153,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		p.State = state
 		p.Second = by
 		p.Named = name
+		p.Opinion = opinion
 		p.Decided = &at
 		body, err := db.Encode(kept{p, p.Post})
 		if err != nil {

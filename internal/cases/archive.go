@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -100,6 +101,10 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 	if err != nil {
 		return err
 	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
 	for _, e := range events {
 		if len(e.Files) == 0 || len(m.withheld(e, hidden)) > 0 {
 			continue
@@ -115,7 +120,7 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 			}
 		}
 		stage, _ := m.proc.Stage(p.Stage)
-		text, _ := e.Text()
+		text, _ := record.Tree(units).Sentence(e)
 		for _, f := range files {
 			list.Add(part(stage), ArchiveFile{Name: f.Name, What: text, At: e.At, Link: "/api/v1/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
 				Content: func(ctx context.Context) ([]byte, error) {

@@ -154,13 +154,17 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
 	lines, alsoFor := []EventView{}, m.alsoFor()
 	for _, e := range events {
 		if e, err = eventWithout(e, hidden); err != nil {
 			return nil, err
 		}
 		line := EventView{Event: e}
-		line.Text, line.Icon = e.Text()
+		line.Text, line.Icon = record.Tree(units).Sentence(e)
 		if line.Text, err = s.withCause(ctx, m, e, line.Text); err != nil {
 			return nil, err
 		}

@@ -133,5 +133,6 @@ type Proposal struct {
 	State    ProposalState   `json:"state" enum:"pending,confirmed,declined"`
 	Second   string          `json:"second,omitempty"`
 	Named    string          `json:"second_name,omitempty"`
+	Opinion  string          `json:"opinion,omitempty" doc:"the second person's reason"`
 	Decided  *time.Time      `json:"decided,omitempty"`
 }

@@ -2,10 +2,13 @@ package record
 
 import (
 	"cmp"
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 	"time"
+
+	"gongzhi/procedure"
 )
 
 // office ends the full name of a street. Notices name the street without it.
@@ -54,4 +57,18 @@ func BySuccessor(signed string, units []Unit) string {
 		return short(units[i]) + body
 	}
 	return signed
+}
+
+// Sentence returns what an event says, and its icon. An answer names the unit as it was called at that moment: the workflow knows only
+// the name of the day on which the task opened.
+func (t Tree) Sentence(e procedure.Event) (text, icon string) {
+	var a procedure.Answered
+	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
+		u := t[a.Holder.Unit]
+		if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == a.Holder.UnitName && f.Until.Before(e.At) }) {
+			a.Holder.UnitName = u.NameAt(e.At)
+			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
+		}
+	}
+	return e.Text()
 }

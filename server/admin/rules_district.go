@@ -117,7 +117,7 @@ func (s *Service) districtRules(ctx context.Context, in *rulesInput) (*rest.Repl
 		return nil, err
 	}
 	if p != nil {
-		v.Proposal = &RuleProposal{ID: p.ID, State: string(p.State), By: p.ByName, At: p.At, Decider: p.Named, Reason: p.Reason, Choices: choicesOf(next)}
+		v.Proposal = &RuleProposal{ID: p.ID, State: string(p.State), By: p.ByName, At: p.At, Decider: p.Named, Opinion: p.Opinion, Reason: p.Reason, Choices: choicesOf(next)}
 		if p.State == ops.Pending {
 			proposer = p.By
 		} else if p.Second == "" {

@@ -113,6 +113,16 @@ func TestBadRulesChangeNothing(t *testing.T) {
 	require.Zero(t, w.Rows("rule_versions"))
 }
 
+func TestTheProposerReadsWhyRulesWereDeclined(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	id := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("admin"), 0, votingPeriod(45))).Proposal.ID
+	require.Equal(t, http.StatusNoContent, w.As("auditor").Do(http.MethodPost, "/remedies/"+id+"/decline", `{"reason":"文号不对"}`).Code)
+	p := rulesOf(w.As("admin")).Proposal
+	require.Equal(t, []string{"declined", "区里发了新文件", "文号不对"}, []string{p.State, p.Reason, p.Opinion})
+	require.Contains(t, w.As("auditor").Do(http.MethodGet, "/deeds", nil).Body.String(), "文号不对")
+}
+
 func TestTheProductsOwnPackFilesAreAccepted(t *testing.T) {
 	t.Parallel()
 	administrator := servertest.NewStored(t).As("admin")

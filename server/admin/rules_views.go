@@ -124,6 +124,7 @@ type RuleProposal struct {
 	By      string       `json:"by"`
 	At      time.Time    `json:"at"`
 	Decider string       `json:"decider,omitempty" doc:"who declined or withdrew it"`
+	Opinion string       `json:"opinion,omitempty" doc:"why it was declined"`
 	Reason  string       `json:"reason"`
 	Choices RuleChoices  `json:"choices"`
 	Changes []RuleChange `json:"changes"`

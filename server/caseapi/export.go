@@ -122,12 +122,16 @@ func (s *Service) recordFiles(ctx context.Context, checked record.Verification) 
 	if err != nil {
 		return nil, err
 	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var lines, words bytes.Buffer
 	for _, e := range events[:checked.Events] {
 		if err := json.NewEncoder(&lines).Encode(e); err != nil {
 			return nil, err
 		}
-		text, _ := e.Text()
+		text, _ := record.Tree(units).Sentence(e)
 		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, archiveTime(e.At), oneLine(text))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))

@@ -77,9 +77,33 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	general := slices.DeleteFunc(slices.Clone(hits), func(h procedure.ListHit) bool { return h.Item.Case != "" })
 	if a.Is == "yes" && listAnswer(in.Q, general).Is != "yes" {
 		a, err = s.forCommunities(ctx, in, hits, a)
+		a = withStart(a, in.Q, hits, calendar.DateOf(s.Clock.Now()))
 	}
 	a.Hits = hits
 	return rest.Answer(a), err
+}
+
+// withStart adds the first day to an answer about admitted work that has not begun. Until then the answer is not yes.
+func withStart(a ListAnswer, question string, hits []procedure.ListHit, today calendar.Date) ListAnswer {
+	var starts []string
+	for _, h := range hits {
+		if h.Item.Case != "" && !h.Near && lists.Describes(h, question) {
+			starts = append(starts, h.Item.Start)
+		}
+	}
+	if len(starts) == 0 || slices.Min(starts) <= today.String() {
+		return a
+	}
+	first, err := calendar.ParseDate(slices.Min(starts))
+	if err != nil {
+		return a
+	}
+	text := "这项工作自 " + first.Long() + "起才开始，此前不能要求社区办理。"
+	if a.Is != "yes" {
+		a.Text += text
+		return a
+	}
+	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
 }
 
 // forCommunities narrows the answer yes to the communities for which the work was admitted. It answers for the caller's own community, or

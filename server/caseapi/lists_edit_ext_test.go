@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -85,6 +86,22 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 		for i, login := range []string{"director", "office"} {
 			answer := servertest.Read[caseapi.ListAnswer](t, w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
 			require.Equal(t, want[i], answer.Title, login+communities)
+		}
+	}
+}
+
+func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
+	t.Parallel()
+	for days, want := range map[int]string{0: "已在协助清单中", 1: "已经准入，还没有开始"} {
+		w := servertest.New(t)
+		start := calendar.DateOf(w.Now).AddDays(days)
+		item := procedure.Work{From: start.String()}.On(procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001"})
+		w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{{No: "1", Title: "人民调解", Kind: "duty"}, item}}}
+		w.Filed.Form = []byte(`{"communities":["0101"]}`)
+		answer := servertest.Read[caseapi.ListAnswer](t, w.As("director").Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
+		require.Equal(t, want, answer.Title)
+		if days > 0 {
+			require.Contains(t, answer.Text, start.Long())
 		}
 	}
 }

@@ -119,7 +119,7 @@ type Proposals interface {
 	Proposal(ctx context.Context, area, id string) (ops.Proposal, error)
 	// DecideProposal returns remedy.same_person to the proposer, and remedy.decided if the proposal is already
 	// decided.
-	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name string, at time.Time) (ops.Proposal, error)
+	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (ops.Proposal, error)
 }
 
 // Inspector inspects and repairs stuck cases in the workflow engine.

@@ -55,7 +55,7 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 
 // confirmWatched applies an approved change to a separated role. It ends the sessions that the holder of a lost phone
 // may have.
-func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal) (*rest.Reply[RemedyResult], error) {
+func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposa
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), s.Clock.Now()); err != nil {
+	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), opinion, s.Clock.Now()); err != nil {
 		return nil, err
 	}
 	if w.Factor {
@@ -136,7 +136,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 	}
 	ctx = asSecond(ctx, p)
 	if p.Incident == "" {
-		return s.confirmWatched(ctx, area, p)
+		return s.confirmWatched(ctx, area, p, in.Body.Reason)
 	}
 	var order RemedyOrder
 	if err := json.Unmarshal(p.Order, &order); err != nil {
@@ -198,7 +198,7 @@ func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest
 // decideProposal notes what the second person says, in the proposal and in the history of its incident.
 func (s *Service) decideProposal(ctx context.Context, area string, in *proposalInput, state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
 	who := access.From(ctx)
-	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), s.Clock.Now())
+	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), in.Body.Reason, s.Clock.Now())
 	if err != nil || p.Incident == "" {
 		return ops.Incident{}, p, err
 	}

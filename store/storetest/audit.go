@@ -188,7 +188,7 @@ func testWatched(t *testing.T, b Bundle) {
 		return id
 	}
 	decide := func(id, by string, state ops.ProposalState) error {
-		_, err := b.DecideProposal(ctx, "/T/XW/", id, state, by, by, Now)
+		_, err := b.DecideProposal(ctx, "/T/XW/", id, state, by, by, "", Now)
 		return err
 	}
 	hash := func() string {

@@ -71,22 +71,22 @@ func testProposals(t *testing.T, b Bundle) {
 	require.Empty(t, list)
 	_, err = b.Proposal(ctx, elsewhere, "p1")
 	Refused(t, err, store.CodeProposal)
-	_, err = b.DecideProposal(ctx, elsewhere, "p1", ops.Confirmed, "dc", "示例-华", Now)
+	_, err = b.DecideProposal(ctx, elsewhere, "p1", ops.Confirmed, "dc", "示例-华", "", Now)
 	Refused(t, err, store.CodeProposal)
 	known, err := b.Proposal(ctx, district, "p1")
 	require.NoError(t, err)
 	require.Equal(t, ops.Pending, known.State)
 
-	_, err = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "bai", "示例-白", Now)
+	_, err = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "bai", "示例-白", "", Now)
 	Refused(t, err, store.CodeSame)
-	_, err = b.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", Now)
+	_, err = b.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", "", Now)
 	Refused(t, err, store.CodeProposal)
 
 	var g errgroup.Group
 	errs := make([]error, 6)
 	for n := range errs {
 		g.Go(func() error {
-			_, errs[n] = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", Now)
+			_, errs[n] = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "", Now)
 			return nil
 		})
 	}
@@ -135,12 +135,12 @@ func testProposalPages(t *testing.T, b Bundle, p ops.Proposal) {
 	}
 	require.Equal(t, ids, pages(ops.Pending, func(last string) {
 		if last != "p1" {
-			_, err := b.DecideProposal(ctx, district, last, ops.Declined, "dc", "示例-华", Now)
+			_, err := b.DecideProposal(ctx, district, last, ops.Declined, "dc", "示例-华", "", Now)
 			require.NoError(t, err)
 		}
 	}))
 	for _, id := range []string{"q2", "q4"} {
-		_, err := b.DecideProposal(ctx, district, id, ops.Declined, "dc", "示例-华", Now)
+		_, err := b.DecideProposal(ctx, district, id, ops.Declined, "dc", "示例-华", "", Now)
 		require.NoError(t, err)
 	}
 	require.Equal(t, []string{"q4", "q3", "q2", "q1"}, pages(ops.Declined, func(string) {}))

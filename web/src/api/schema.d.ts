@@ -8661,6 +8661,7 @@ export interface components {
             kind: string;
             no: string;
             part: string;
+            start?: string;
             title: string;
             valid_until?: string;
         };
@@ -8777,6 +8778,8 @@ export interface components {
             incident: string;
             label: string;
             may_decide: boolean;
+            /** @description the second person's reason */
+            opinion?: string;
             reason: string;
             /** @enum {string} */
             remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
@@ -9319,6 +9322,8 @@ export interface components {
             /** @description who declined or withdrew it */
             decider?: string;
             id: string;
+            /** @description why it was declined */
+            opinion?: string;
             reason: string;
             /** @enum {string} */
             state: "pending" | "declined" | "withdrawn";

@@ -166,6 +166,7 @@ export function RuleProposalPanel({ rules, of, onEdit }: ProposalProps) {
         type="info"
         showIcon
         title={`${of.by}提出的上一次修改没有生效：${of.decider}${of.state === "withdrawn" ? "撤回了" : "没有同意"}。`}
+        description={of.opinion && `理由：${of.opinion}`}
         action={<Button onClick={() => onEdit(of.choices)}>接着修改</Button>}
       />
     );
@@ -217,6 +218,15 @@ export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; l
           <Changes list={v.changes} />
         </section>
       ))}
+      <section className="stack">
+        <div className="year-head">
+          <h3>修改以前</h3>
+          <Button disabled={locked} onClick={() => onEdit({ settings: [] })}>
+            恢复到修改以前
+          </Button>
+        </div>
+        <p className="muted">不选省份，没有本区的设定，按国家的规定和平台默认。</p>
+      </section>
     </div>
   );
 }

@@ -72,7 +72,7 @@ export function Part({ item }: { item: ListItem }) {
   );
 }
 
-/** Who admitted an item, and until when. */
+/** Who admitted an item, and for which days. */
 export function Admitted({ item }: { item: ListItem }) {
   if (!item.case && !item.valid_until) {
     return <span className="muted">长期有效</span>;
@@ -85,7 +85,10 @@ export function Admitted({ item }: { item: ListItem }) {
           <br />
         </>
       )}
-      <span className="muted">{item.valid_until ? `至 ${longDay(item.valid_until)}` : "长期有效"}</span>
+      <span className="muted">
+        {item.start && `自 ${longDay(item.start)}起，`}
+        {item.valid_until ? `至 ${longDay(item.valid_until)}` : "长期有效"}
+      </span>
     </span>
   );
 }

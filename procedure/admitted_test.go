@@ -3,6 +3,7 @@ package procedure_test
 import (
 	stdcontext "context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
+	"gongzhi/rules"
 )
 
 // admitted is a district whose list has one item, admitted for 0101 and for 0102, which has been merged into 0103.
@@ -59,4 +61,25 @@ func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
 		found := admission.Check(sample(), c)
 		require.Equal(t, []bool{bound, !bound}, []bool{has(found, "admission.on_list"), has(found, "admission.other_communities")}, community)
 	}
+}
+
+func TestAnAdmittedItemBindsOnItsOwnDaysOnly(t *testing.T) {
+	t.Parallel()
+	c, f := context(), sample()
+	with := func(start, end string) []rules.Item {
+		return procedure.List{Items: []procedure.ListItem{{No: "2026.2-1", Title: f.Title, Kind: "assist", Start: start, ValidUntil: end}}}.On(c.Today)
+	}
+	for days, want := range map[[2]string]string{{"2026-10-26", "2026-12-20"}: "无须申请准入", {"2026-10-26", "2026-12-19"}: "此后的工作须申请准入",
+		{"2026-10-27", ""}: "此前的工作须申请准入"} {
+		c.Items = with(days[0], days[1])
+		require.Contains(t, fmt.Sprint(admission.Check(f, c)), want, days)
+	}
+
+	form := refusal.Form{Matter: f.Title, Department: "XW-TJJ", Reason: refusal.OffList}
+	require.Contains(t, fmt.Sprint(refusal.Check(form, c.Today, []string{"XW-TJJ"}, with(c.Today.String(), ""))), "refusal.listed")
+	later := with(c.Today.AddDays(1).String(), "")
+	found := refusal.Check(form, c.Today, []string{"XW-TJJ"}, later)
+	require.Len(t, found, 1)
+	require.Equal(t, "refusal.not_begun", found[0].Code)
+	require.Contains(t, refusal.Receipt(form.Settled(later, c.Today), later, "槐荫社区", "区统计局", c.Today), c.Today.AddDays(1).Long()+"起才开始")
 }

@@ -81,7 +81,10 @@ func (l List) On(day calendar.Date) []rules.Item {
 			continue
 		}
 		items = append(items, rules.Item{No: item.No, Title: item.Title, Kind: rules.ItemKind(item.Kind), Department: item.Department,
-			Part: item.Part, Frequency: item.Frequency, Basis: item.Basis, Keywords: item.Keywords})
+			Part: item.Part, Frequency: item.Frequency, Basis: item.Basis, Keywords: item.Keywords, Start: item.Start})
+		if item.ValidUntil != "" {
+			items[len(items)-1].ValidUntil = &item.ValidUntil
+		}
 	}
 	return items
 }

@@ -31,6 +31,8 @@ type Item struct {
 	Basis      string   `json:"basis"`
 	// Keywords are sufficient on their own: a matter that contains one of them matches the item.
 	Keywords []string `json:"keywords"`
+	// Start is the first day of admitted work, as 2006-01-02.
+	Start string `json:"start,omitempty"`
 	// ValidUntil is the last day of an item admitted for a time, as 2006-01-02.
 	ValidUntil *string `json:"valid_until,omitempty"`
 }

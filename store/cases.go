@@ -65,6 +65,8 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 			if t.Unfinished() { // its unit may have been renamed since it was opened
 				renameNext(&desk.Case, t.Holder, unit.Name)
 				t.Holder = renamed(t.Holder, unit.Name)
+			} else if err == nil {
+				err = nameAtClosing(&t, unit)
 			}
 			desk.Tasks = append(desk.Tasks, t)
 		default:
@@ -76,7 +78,7 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 	}
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.sql+`
-		UNION ALL SELECT 'task', opened_seq, id, body, `+holderName+`, ''
+		UNION ALL SELECT 'task', opened_seq, id, body, `+holderNames+`
 			FROM tasks WHERE case_number = ?
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))

@@ -18,6 +18,20 @@ import (
 const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
 	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
+// holderNames selects holderName for an open task, and the present and the former names of its unit for a closed one.
+const holderNames = `CASE WHEN tasks.open THEN ` + holderName + ` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
+	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
+
+// nameAtClosing gives a closed task the name that its unit had then.
+func nameAtClosing(t *record.Task, unit unitRow) error {
+	if t.ClosedAt == nil || unit.Former == "" {
+		return nil
+	}
+	former, err := db.Decode[[]record.FormerUnit](unit.Former)
+	t.Holder.UnitName = record.Unit{Name: unit.Name, Former: former}.Updated(t.Holder.UnitName, *t.ClosedAt)
+	return err
+}
+
 // renamed returns a holder with its unit's present name, which is empty if the unit was never renamed. The holder of a post that no unit
 // has is recognised by its name, and keeps it.
 func renamed(h procedure.Holder, name string) procedure.Holder {

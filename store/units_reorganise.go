@@ -132,7 +132,7 @@ func (o *reorganiser) describeUnits() error {
 	}
 	for _, code := range slices.Sorted(maps.Keys(o.after)) {
 		if was, is := o.before[code].Name, o.after[code].Name; was != is {
-			o.say("「%s」以后写作「%s」：本区有同名单位时才加上级的名称。", was, is)
+			o.say("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。", was, is)
 		}
 	}
 	return nil
@@ -150,6 +150,8 @@ func (o *reorganiser) describeCases() error {
 	switch to := o.after[o.To].Name; {
 	case running == 0:
 		o.say("没有在办的办件。")
+	case o.Merge && tasks == 0:
+		o.say("%d 件在办的办件照常办理。以后的环节由「%s」同一岗位的人接着办。", running, to)
 	case o.Merge:
 		o.say("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。", running, tasks, to)
 	default:

@@ -64,11 +64,38 @@ func BySuccessor(signed string, units []Unit) string {
 func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	var a procedure.Answered
 	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
-		u := t[a.Holder.Unit]
-		if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == a.Holder.UnitName && f.Until.Before(e.At) }) {
-			a.Holder.UnitName = u.NameAt(e.At)
+		if name := t[a.Holder.Unit].Updated(a.Holder.UnitName, e.At); name != a.Holder.UnitName {
+			a.Holder.UnitName = name
 			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
 		}
 	}
 	return e.Text()
+}
+
+// Updated returns the name that the unit had at a moment if the recorded one is an earlier name of it, and otherwise the recorded one.
+func (u Unit) Updated(recorded string, at time.Time) string {
+	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
+		return u.NameAt(at)
+	}
+	return recorded
+}
+
+// PresentNames maps each name that a unit of a district has had to the present name of the unit or its successor. A name that is ambiguous
+// maps to itself.
+func (t Tree) PresentNames(district string) map[string]string {
+	names := map[string]string{}
+	for _, u := range t {
+		if u.District != district {
+			continue
+		}
+		now := t[cmp.Or(u.MergedInto, u.Code)].Name
+		for _, f := range append([]FormerUnit{{Name: u.Name}}, u.Former...) {
+			if other, taken := names[f.Name]; taken && other != now {
+				names[f.Name] = f.Name
+			} else {
+				names[f.Name] = now
+			}
+		}
+	}
+	return names
 }

@@ -19,3 +19,14 @@ func TestAnAnswerNamesTheUnitOfItsMoment(t *testing.T) {
 		require.Equal(t, "张某（"+want+"）办理「听取意见」：同意。", text)
 	}
 }
+
+func TestPresentNames(t *testing.T) {
+	t.Parallel()
+	names := Tree{
+		"1": {Code: "1", District: "XW", Name: "建和社区", Former: []FormerUnit{{Name: "建设社区"}, {Name: "新华社区"}}},
+		"2": {Code: "2", District: "XW", Name: "和平社区", MergedInto: "1"},
+		"3": {Code: "3", District: "XW", Name: "南湖社区", Former: []FormerUnit{{Name: "新华社区"}}},
+		"4": {Code: "4", District: "HC", Name: "建设社区"},
+	}.PresentNames("XW")
+	require.Equal(t, []string{"建和社区", "建和社区", "新华社区"}, []string{names["建设社区"], names["和平社区"], names["新华社区"]})
+}

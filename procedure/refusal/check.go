@@ -37,14 +37,23 @@ func Found(items []rules.Item, matter string) Reason {
 }
 
 // listed is the item that the matter is beyond doubt: it has the very title of one that communities do, or help with. One that only
-// resembles it is judged by a person.
-func listed(items []rules.Item, matter string) *rules.Item {
+// resembles it is judged by a person. Admitted work counts from its first day.
+func listed(items []rules.Item, matter string, today calendar.Date) *rules.Item {
 	for _, hit := range rules.Match(items, matter) {
-		if hit.Item.Kind != rules.Negative && strings.Join(strings.Fields(hit.Item.Title), "") == strings.Join(strings.Fields(matter), "") {
+		if hit.Item.Kind != rules.Negative && startsLater(hit.Item, today) == "" &&
+			strings.Join(strings.Fields(hit.Item.Title), "") == strings.Join(strings.Fields(matter), "") {
 			return &hit.Item
 		}
 	}
 	return nil
+}
+
+// startsLater returns the first day of an item in words if it is after today, and otherwise "".
+func startsLater(item rules.Item, today calendar.Date) string {
+	if first, err := calendar.ParseDate(item.Start); err == nil && first.After(today) {
+		return first.Long()
+	}
+	return ""
 }
 
 // Settled returns the form with defaults for what the community left open (the reason that was found, and today), and corrects what the list
@@ -55,7 +64,7 @@ func (f Form) Settled(items []rules.Item, today calendar.Date) Form {
 	switch {
 	case f.Reason == "", f.Reason == Negative && items != nil, f.Reason == OffList && found == Negative:
 		f.Reason = found
-	case f.Reason == OffList && listed(items, f.Matter) != nil:
+	case f.Reason == OffList && listed(items, f.Matter, today) != nil:
 		f.Reason = ""
 	}
 	if f.Demanded == "" {
@@ -106,6 +115,8 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	for _, hit := range rules.Match(items, f.Matter) {
 		if hit.Item.Kind == rules.Negative {
 			add(procedure.Fine, "refusal.list", "matter", fmt.Sprintf("属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title))
+		} else if first := startsLater(hit.Item, today); first != "" {
+			add(procedure.Fine, "refusal.not_begun", "matter", fmt.Sprintf("清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first))
 		} else {
 			add(procedure.Warn, "refusal.list", "matter", fmt.Sprintf("与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title))
 		}
@@ -128,6 +139,9 @@ func Receipt(f Form, items []rules.Item, community, department string, on calend
 		// What resembles it is on the list: that the two are not the same is what the community says, and stands there as such.
 		if like := rules.Match(items, f.Matter); len(like) > 0 {
 			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入", like[0].Item.No, like[0].Item.Title)
+			if first := startsLater(like[0].Item, on); first != "" {
+				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）", like[0].Item.No, like[0].Item.Title, first)
+			}
 		}
 	}
 	demanded := f.Demanded

@@ -25,12 +25,35 @@ func (s *Service) listLists(ctx context.Context, in *listsInput) (*rest.Reply[[]
 }
 
 func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[record.ListVersion], error) {
-	version := in.Version
-	if version == "current" {
-		version = ""
+	list, err := s.currentList(ctx, in.District)
+	if in.Version != "current" && (err != nil || in.Version != list.Version) {
+		list, err = s.Reader.List(ctx, in.District, in.Version)
 	}
-	list, err := s.Reader.List(ctx, in.District, version)
 	return rest.Answer(list), err
+}
+
+// currentList returns the list in force. Its admitted items have the present names of their department and communities.
+func (s *Service) currentList(ctx context.Context, district string) (record.ListVersion, error) {
+	list, err := s.Reader.List(ctx, district, "")
+	if err != nil {
+		return list, err
+	}
+	units, err := s.Access.Units(ctx)
+	present := record.Tree(units).PresentNames(district)
+	list.Items = slices.Clone(list.Items)
+	for i, item := range list.Items {
+		if item.Case == "" {
+			continue
+		}
+		var names []string
+		for _, name := range item.Communities {
+			if name = cmp.Or(present[name], name); !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+		list.Items[i].Department, list.Items[i].Communities = cmp.Or(present[item.Department], item.Department), names
+	}
+	return list, err
 }
 
 func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[ListDiff], error) {
@@ -52,7 +75,7 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 
 // searched looks a text up in the items in force, with the matcher that checks the forms.
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
-	list, err := s.Reader.List(ctx, in.District, "")
+	list, err := s.currentList(ctx, in.District)
 	if isNotFound(err) || err == nil && !list.Brought() {
 		return nil, errNoList
 	}
@@ -73,23 +96,36 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 		return nil, err
 	}
 	a := listAnswer(in.Q, hits)
-	// Where admitted items alone permit the work, the answer depends on the community.
+	today := calendar.DateOf(s.Clock.Now())
+	// Where admitted items alone permit the work, the answer depends on the community and the day.
 	general := slices.DeleteFunc(slices.Clone(hits), func(h procedure.ListHit) bool { return h.Item.Case != "" })
-	if a.Is == "yes" && listAnswer(in.Q, general).Is != "yes" {
-		a, err = s.forCommunities(ctx, in, hits, a)
-		a = withStart(a, in.Q, hits, calendar.DateOf(s.Clock.Now()))
+	admitted := slices.DeleteFunc(slices.Clone(hits), func(h procedure.ListHit) bool { return h.Item.Case == "" })
+	switch {
+	case a.Is == "yes" && listAnswer(in.Q, general).Is != "yes":
+		admitted = slices.DeleteFunc(admitted, func(h procedure.ListHit) bool { return h.Near || !lists.Describes(h, in.Q) })
+		a, err = s.forCommunities(ctx, in, admitted, a)
+		a = withStart(a, admitted, today)
+	case a.Is == "ask":
+		for _, h := range admitted {
+			one := []procedure.ListHit{h}
+			limits, err := s.forCommunities(ctx, in, one, ListAnswer{Is: "yes"})
+			if err != nil {
+				return nil, err
+			}
+			if limits = withStart(limits, one, today); limits.Is != "yes" {
+				a.Text += "如属第 " + h.Item.No + " 项：" + limits.Text
+			}
+		}
 	}
 	a.Hits = hits
 	return rest.Answer(a), err
 }
 
 // withStart adds the first day to an answer about admitted work that has not begun. Until then the answer is not yes.
-func withStart(a ListAnswer, question string, hits []procedure.ListHit, today calendar.Date) ListAnswer {
+func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	var starts []string
 	for _, h := range hits {
-		if h.Item.Case != "" && !h.Near && lists.Describes(h, question) {
-			starts = append(starts, h.Item.Start)
-		}
+		starts = append(starts, h.Item.Start)
 	}
 	if len(starts) == 0 || slices.Min(starts) <= today.String() {
 		return a
@@ -115,9 +151,6 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 	}
 	var bound []string
 	for _, h := range hits {
-		if h.Item.Case == "" || h.Near || !lists.Describes(h, in.Q) {
-			continue
-		}
 		filing, err := s.Reader.CaseFiling(ctx, h.Item.Case)
 		if err != nil && !isNotFound(err) {
 			return yes, err

@@ -86,6 +86,8 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 		for i, login := range []string{"director", "office"} {
 			answer := servertest.Read[caseapi.ListAnswer](t, w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
 			require.Equal(t, want[i], answer.Title, login+communities)
+			near := servertest.Read[caseapi.ListAnswer](t, w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("摸底"), nil))
+			require.Equal(t, answer.Is != "yes", strings.Contains(near.Text, "如属第 2026.2-1 项：这项工作只对"), near.Text)
 		}
 	}
 }
@@ -103,5 +105,19 @@ func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
 		if days > 0 {
 			require.Contains(t, answer.Text, start.Long())
 		}
+	}
+}
+
+func TestTheCurrentListHasPresentNames(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	require.NoError(t, w.Store.AddUnit(t.Context(), record.Unit{Code: "0109", Name: "文化社区", Level: procedure.Community, Parent: "XW-01",
+		Path: "/YT/XW/XW-01/0109/", District: "XW"}))
+	require.NoError(t, w.Store.ChangeUnit(t.Context(), "0109", record.UnitChange{Name: new("文苑社区")}))
+	w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{
+		{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001", Communities: []string{"文化社区"}}}}}
+	for _, version := range []string{"current", "2026.2"} {
+		list := servertest.Read[record.ListVersion](t, w.As("office").Do(http.MethodGet, "/lists/XW/versions/"+version, nil))
+		require.Equal(t, []string{"文苑社区"}, list.Items[0].Communities)
 	}
 }

@@ -34,6 +34,15 @@ func testRenameWhileRunning(t *testing.T, b Bundle) {
 		require.Equal(t, "东城社区", name, i)
 	}
 
+	// A task that is answered after the renaming keeps the name of that moment.
+	holder := procedure.Holder{Unit: "0101", UnitName: old, Role: procedure.CommunityDirector}
+	answered := File(t, b.Store, "convention", "XW", "0101", Now.AddDate(0, 1, 0), `{}`)
+	answered.Says("review", 1, holder, "", procedure.Agree)
+	AppendAll(t, b, answered)
+	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, answered.Number)
+	require.NoError(t, err)
+	require.Equal(t, "东城社区", desk.Tasks[0].Holder.UnitName)
+
 	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "0101", To: "0201", Merge: true}), "还有在办的："+kase.Number)
 	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)

@@ -32,7 +32,9 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
   const unread = mine && !task.read_at;
   const { posts } = useMe();
   const post = mine && !task.for ? postFor(posts, task.holder) : undefined;
-  const unit = posts.some((p) => p.unit !== post?.unit) ? `${post?.unit_name} ` : "";
+  // The task names a merged unit together with its successor.
+  const unitName = (post?.unit === task.holder.unit && task.holder.unit_name) || post?.unit_name;
+  const unit = posts.some((p) => p.unit !== post?.unit) ? `${unitName} ` : "";
   const whose = task.for ? ` 代 ${task.for}` : "";
   return (
     <li className="task" data-unread={unread || undefined} title={sentence.text}>

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// qualify sets what tells a user from namesakes in the same district: the unit; if they share it, a post; failing that, the login.
+// qualify sets what tells a user from namesakes in the same district: the unit; if they share it, the only post; failing that, the login.
 func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
 	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
@@ -31,14 +31,16 @@ func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error
 	return err
 }
 
-// distinctPost returns the title of the post that ends last, among those whose title does not occur in others. It is empty if there is none.
+// distinctPost returns the title of the user's posts, if they all have the same and it does not occur in others. One of several titles
+// would be read as the post in which the user acted.
 func distinctPost(own, others []record.Post) string {
-	var title, last string
-	for _, p := range own {
-		shared := slices.ContainsFunc(others, func(o record.Post) bool { return o.Title() == p.Title() })
-		if end := cmp.Or(p.To, "9999-12-31"); !shared && end > last {
-			title, last = p.Title(), end
-		}
+	if len(own) == 0 {
+		return ""
+	}
+	title := own[0].Title()
+	if slices.ContainsFunc(own, func(p record.Post) bool { return p.Title() != title }) ||
+		slices.ContainsFunc(others, func(p record.Post) bool { return p.Title() == title }) {
+		return ""
 	}
 	return title
 }

@@ -53,3 +53,18 @@ func TestFiling(t *testing.T) {
 	require.NotEmpty(t, late.Number)
 	require.NotContains(t, r.Body.String(), "no engine")
 }
+
+func TestANamesakeIsNotNamedByAnotherPost(t *testing.T) {
+	t.Parallel()
+	for twoPosts, want := range map[bool]string{false: "示例-郑八（社区主任）", true: "示例-郑八（director）"} {
+		w := servertest.New(t)
+		w.Kind.Initiator = procedure.CommunityDirector
+		w.Hires("namesake", "示例-郑八", "0101", procedure.Witness)
+		if twoPosts {
+			w.AlsoHolds("director", "0101", procedure.PartySecretary)
+		}
+		r := w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
+		require.Equal(t, http.StatusCreated, r.Code, r.Body.String())
+		require.Equal(t, want, w.Sent[0].Filing.Initiator.Name)
+	}
+}

@@ -98,6 +98,9 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 		return nil, err
 	}
 	c.Findings = append(c.Findings, vacant...)
+	if err := s.planRecusals(ctx, kind, who, c.Plan); err != nil {
+		return nil, err
+	}
 	c.OK = !slices.ContainsFunc(c.Findings, IsBlocking)
 	return &c, nil
 }

@@ -1,0 +1,37 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// planRecusals replaces, in the timetable of a filing, each holder who would be recused as the applicant by the substitute.
+func (s *Service) planRecusals(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
+	p, _ := s.Procedure(kind)
+	unit, today := who.Actor.Unit, s.Clock.Today()
+	for _, step := range plan {
+		stage, known := p.Stage(step.Stage)
+		if !known || len(step.Who) == 0 || stage.Seat.Where == procedure.AtTarget || !p.ExcludesApplicant(stage, who.Actor.Role) {
+			continue
+		}
+		holders, err := s.Reader.Holders(ctx, procedure.HolderQuery{District: who.District, InitiatorUnit: unit, Communities: []string{unit},
+			Seat: stage.Seat, Day: today})
+		if err != nil {
+			return err
+		}
+		seating := procedure.Seating{Staffing: s.Reader, District: who.District, Initiator: unit, Day: today,
+			Recusal: procedure.NewRecusal(who.Actor, true, nil, nil), Sign: stage.Sign, Above: stage.EscalateTo}
+		assigned, err := seating.Assign(ctx, holders, nil)
+		if err != nil {
+			return err
+		}
+		for _, a := range assigned {
+			if i := slices.Index(step.Who, a.Holder.UnitName); i >= 0 && a.Recused != nil && a.Recused.To != nil {
+				step.Who[i] = a.Recused.To.UnitName + "（" + a.Holder.Role.Title() + "应当回避）"
+			}
+		}
+	}
+	return nil
+}

@@ -171,6 +171,10 @@ func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]planne
 		if all[i], err = s.plannedBy(ctx, cal, c); err != nil {
 			return nil, err
 		}
+		// A task can be overdue without being a day of the plan, as when election day is still to be chosen.
+		if c.State.Open() && (c.Card == "red" || c.NextDue != nil && !c.NextDue.After(s.Clock.Now())) {
+			all[i].row.Late = max(all[i].row.Late, 1)
+		}
 	}
 	return all, nil
 }

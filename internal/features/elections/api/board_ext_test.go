@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electionstest"
@@ -100,4 +102,23 @@ func TestOnlyAnElectionHasAnElectionBoard(t *testing.T) {
 	require.Equal(t, http.StatusOK, street.Do(http.MethodGet, "/cases/"+other, nil).Code)
 	servertest.RefusedWith(t, street.Do(http.MethodGet, "/elections/"+other, nil), http.StatusNotFound, "election.not_found")
 	require.Equal(t, http.StatusOK, street.Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil).Code)
+}
+
+func TestAnOverdueTaskCountsAsLate(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	late := func() int {
+		return servertest.Read[struct{ Items []electionapi.ElectionRow }](t, w.As("street").Do(http.MethodGet, "/elections", nil)).Items[0].Late
+	}
+	require.Zero(t, late())
+	kase, err := w.Store.Case(t.Context(), access.Everything, electionstest.ElectionNumber)
+	require.NoError(t, err)
+	due := w.App.Clock.Now().Add(-time.Hour)
+	opened := procedure.NewEvent(procedure.TaskOpened, due.Add(-time.Hour), procedure.SystemEngine, "", procedure.Opened{Task: kase.Number + ".90",
+		Stage: "other", Title: "补选方案", Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice},
+		Due: &due, Day: calendar.DateOf(due).String()})
+	opened.Case, opened.Seq = kase.Number, kase.Seq+1
+	_, err = w.Store.Append(t.Context(), kase.Number, []procedure.Event{opened})
+	require.NoError(t, err)
+	require.Equal(t, 1, late())
 }

@@ -38,6 +38,13 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 	if err != nil {
 		return nil, err
 	}
+	var longest ElectionRow // its steps are the first columns
+	for i, c := range cases {
+		if row := planned[i].row; c.State.Open() && len(row.Line) > len(longest.Line) {
+			longest = row
+		}
+	}
+	dayCells(longest, &steps, &days.Heads)
 	for i, c := range cases {
 		if p := planned[i]; c.State.Open() {
 			p.row.Case.Case = c

@@ -23,7 +23,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="每个社区的五个阶段和最后一天。有过期的排在前面，再按选举日。"
+      hint="每个社区的五个阶段和最后一天。有过期的排在前面，再按选举日。社区党组织的换届在「办件」里。"
       actions={
         <div className="row">
           <Link to="/elections/terms">
@@ -103,7 +103,7 @@ function Row({ of: r }: { of: ElectionRow }) {
             {next.title} <span className="muted num election-when">{shortDay(next.day)}</span>
           </span>
         ) : (
-          r.line.length > 0 && <span className="muted">各项都已办理</span>
+          <span className="muted">{r.line.length > 0 ? "各项都已办理" : r.case.next_title}</span>
         )}
         {r.turnout && r.turnout.returned > 0 && (
           <p className="muted num">

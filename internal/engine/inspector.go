@@ -225,7 +225,7 @@ func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairR
 		return err
 	}
 	if !ok || in.Attempt == 0 {
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序没有出错，不需要重置")
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序现在没有出错，不用重试")
 	}
 	failed, err := m.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED, enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
 	if err != nil {

@@ -100,3 +100,15 @@ func TestMerge_OneCauseOneIncident(t *testing.T) {
 	require.Len(t, next[0].History, 1)
 	require.Empty(t, Merge(Code, []Incident{next[0].Incident}, []Finding{f}, now.Add(2*time.Minute))[0].History)
 }
+
+func TestACauseThatReturnsAfterLongBeginsAnew(t *testing.T) {
+	t.Parallel()
+	start := time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
+	missing := start.Add(time.Hour)
+	known := []Incident{{Kind: Code, State: Open, Missing: &missing, Finding: Finding{Cause: "error", Since: start}}}
+	since := func(now time.Time) time.Time {
+		return Merge(Code, known, []Finding{{Cause: "error"}}, now)[0].Incident.Since
+	}
+	require.Equal(t, start, since(missing.Add(time.Second)))
+	require.Equal(t, missing.AddDate(0, 0, 5), since(missing.AddDate(0, 0, 5)))
+}

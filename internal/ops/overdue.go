@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -56,9 +57,9 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		}
 		stage, _ := d.Stages(t.Kind, t.Stage)
 		court := courtOf(t.Holder)
-		looked := "从未查看"
+		looked := "还没有查看过"
 		if t.ReadAt != nil {
-			looked = clockOf(*t.ReadAt, now)
+			looked = "最近一次查看：" + clockOf(*t.ReadAt, now)
 		}
 		by := "超期"
 		overdue := calendar.Period{N: late(lastDay(*t.Due)), Unit: calendar.Workday}
@@ -70,7 +71,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		}
 		found = append(found, Finding{
 			Cause: t.ID, Since: *t.Due, Court: court, Unit: t.Holder.Unit, Basis: cmp.Or(t.Basis, stage.Basis),
-			Sentence: say(procedure.ToneRed, "", court, fmt.Sprintf("%s未办「%s」（应于%s前），最近一次查看：%s。", by, t.Title, lastDay(*t.Due).Seen(now), looked)),
+			Sentence: say(procedure.ToneRed, "", court, fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, t.Title, lastDay(*t.Due).Seen(now), looked)),
 			Facts:    map[string]string{"task": t.ID, "stage": t.Stage}, Cases: []Affected{{Number: t.Case, Title: t.CaseTitle, Task: t.ID}},
 		})
 	}
@@ -98,7 +99,7 @@ func courtOf(h procedure.Holder) string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
 	}
-	return h.UnitName + "（" + h.Role.Title() + "）"
+	return h.UnitName + "（" + cmp.Or(strings.TrimPrefix(h.Role.Title(), h.UnitName), h.Role.Title()) + "）"
 }
 
 // say makes a sentence with one strong phrase between two plain ones.

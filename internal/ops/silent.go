@@ -84,7 +84,8 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 
 func standing(c CaseClock, from time.Time, n int) Finding {
 	f := Finding{
-		Cause: "clock/" + c.Case + "/" + c.Clock + "/" + strconv.FormatInt(from.Unix(), 10), Since: from, Unit: c.Unit, Basis: c.Basis,
+		Cause: "clock/" + c.Case + "/" + c.Clock + "/" + strconv.FormatInt(from.Unix(), 10), Since: from, Unit: c.Unit,
+		Basis: procedure.Basis{Text: fmt.Sprintf("暂停计时不宜达到 %d 个工作日，为本平台设定", silentAfter), Tag: "D"},
 		Facts: map[string]string{"clock": c.Clock, "ground": c.Ground}, Cases: []Affected{{Number: c.Case, Title: c.Title}},
 	}
 	what := procedure.GroundTitle(c.Ground)

@@ -71,7 +71,7 @@ func (l Look) over() Verdict {
 	case l.After.Quiet:
 		return Verdict{Outcome: Closed, Text: l.doneClause() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
 	case l.Done == 0:
-		return Verdict{Outcome: Gone, Text: "没有一件办成；原因已经不在，不是这次处置的结果。"}
+		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已经不在，不是这次处置的结果。"}
 	case l.Before.Missing != nil:
 		return Verdict{Outcome: Gone, Text: "原因已消除：处置以前，从 " + second(*l.Before.Missing) + " 起就已检测不到。"}
 	}
@@ -91,8 +91,15 @@ func (l Look) waiting() Verdict {
 
 // doneClause returns the opening clause that says what was done.
 func (l Look) doneClause() string {
-	if l.Done == 0 {
+	retry := l.Remedy == Retry || l.Remedy == Rewind
+	recovered := l.Other == nil && !l.After.Quiet && (l.After.State == Resolved || l.After.Missing != nil)
+	switch {
+	case l.Done == 0 && retry && recovered:
+		return "办件已经恢复，不用重试；"
+	case l.Done == 0:
 		return "没有一件办成；"
+	case l.Remedy == Rewind:
+		return fmt.Sprintf("已重试 %d 件；", l.Done)
 	}
 	return fmt.Sprintf("已办 %d 件；", l.Done)
 }

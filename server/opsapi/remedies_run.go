@@ -26,12 +26,14 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 			s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
 			r.Results[n].Done, r.Results[n].Text = false, "没有办成，系统出错；请稍后再试或联系运维。"
 		} else {
-			done++
+			if done++; order.Remedy == ops.Rewind {
+				r.Results[n].Text = "已重试，是否恢复以检测为准。"
+			}
 		}
 	}
 	// Before the detectors look: what they find then is told apart from what happened by itself.
 	outcome := ops.Act{What: ops.RemedyResult, Cured: done > 0,
-		Text: fmt.Sprintf("%s：%d 件办成，%d 件未成。", order.Remedy.Label(), done, len(cases)-done)}
+		Text: fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done)}
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err
 	}

@@ -248,7 +248,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 			require.Equal(t, c.want == ops.Waiting, r.Until != nil)
 			history, err := w.IncidentHistory(t.Context(), retries)
 			require.NoError(t, err)
-			require.Equal(t, "立即重试：1 件办成，0 件未成。", history[2].Text)
+			require.Equal(t, "立即重试：1 件已执行，0 件未执行。", history[2].Text)
 			if c.want == ops.Mended { // the detectors say so themselves
 				require.Len(t, history, 3)
 				return
@@ -281,7 +281,7 @@ func TestRemedy_NothingDone(t *testing.T) {
 	r := remedy(w, retries, ops.Retry)
 	require.False(t, r.Results[0].Done)
 	require.Equal(t, ops.Gone, r.Outcome)
-	require.Equal(t, "没有一件办成；原因已经不在，不是这次处置的结果。", r.Text)
+	require.Equal(t, "办件已经恢复，不用重试；原因已经不在，不是这次处置的结果。", r.Text)
 }
 
 // The address in Temporal's own console is for operators, of an installation that has one.

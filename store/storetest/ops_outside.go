@@ -64,6 +64,7 @@ func testOpsSilent(t *testing.T, b Bundle) {
 	require.Len(t, list, 2)
 	require.Equal(t, "等 专家评审 的结果已 21 个工作日，「审批时限」一直暂停计时（由 示例-李四 暂停）。", list[0].Sentence.Text)
 	require.Equal(t, "等 示例区财政局 补正材料已 21 个工作日，「受理时限」一直暂停计时。", list[1].Sentence.Text)
+	require.Contains(t, list[1].Basis.Text, "暂停计时", "not the article of the paused period")
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: Now, To: &at}}
 	s.Add(procedure.ClockResumed, Officer, "", resumed)

@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import type { Incident } from "../../api/types";
 import { Sentence } from "../../components/Sentence";
 import { moment } from "../../lib/dates";
+import { useProposals } from "./api";
 import { formatState, incidentStates } from "./incidents";
 
 export function IncidentTag({ of }: { of: Incident }) {
@@ -45,6 +46,7 @@ function Cases({ of }: { of: Incident }) {
 /** One cause of standstill: what is wrong, since when, in whose court, against which article, and the way to mend it. */
 export function IncidentItem({ of, search }: { of: Incident; search: string }) {
   const to = { pathname: `/ops/${encodeURIComponent(of.id)}`, search };
+  const proposed = useProposals().data?.some((p) => p.incident === of.id);
   const act = of.may.acknowledge || of.may.assign || of.may.resolve;
   return (
     <li className="ops-item">
@@ -53,6 +55,8 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
         {of.kind === "code" && of.facts?.error && <p className="ops-error">{of.facts.error}</p>}
         <p className="task-meta">
           <IncidentTag of={of} />
+          {proposed && <span className="tag tag-accent">已提交复核</span>}
+          {of.missing && of.state !== "resolved" && <span className="tag tag-grey">已检测不到，正在确认</span>}
           {of.times > 1 && <span className="tag tag-grey">第 {of.times} 次出现</span>}
           <Cases of={of} />
           {of.basis?.text && <span>依据：{of.basis.text}</span>}

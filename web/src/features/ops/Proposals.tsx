@@ -45,6 +45,7 @@ function ProposalLine({ of, onDone }: { of: Proposal; onDone: (result: RemedyRes
           {of.by_name} 于 {moment(of.at)} 提出
         </span>
         {of.reason && <span>理由：{of.reason}</span>}
+        {of.incident && <Link to={`/ops/${encodeURIComponent(of.incident)}`}>查看原因和经过</Link>}
         <span hidden={of.cases.length === 0}>
           办件：
           {of.cases.map((c, i) => (

@@ -3,12 +3,14 @@ import { Button, Tooltip } from "antd";
 import { useId, useState } from "react";
 import { Link } from "react-router";
 import type { IncidentDetail, Remedy, RemedyResult } from "../../api/types";
+import { useProposals } from "./api";
 import { RemedyForm } from "./RemedyForm";
-import { outcomeTone, settled, whyNot } from "./remedies";
+import { outcomeTone, settled, whyNot, withoutProposed } from "./remedies";
 
 /** The ways of mending it, the first one first; what came of the last one stays on the screen. */
 export function Remedies({ detail }: { detail: IncidentDetail }) {
-  const { incident, remedies } = detail;
+  const { incident } = detail;
+  const remedies = withoutProposed(detail.remedies, incident.id, useProposals().data ?? []);
   const [open, setOpen] = useState<string>();
   const [result, setResult] = useState<RemedyResult>();
   const chosen = remedies.find((r) => r.remedy === open && !whyNot(r));
@@ -96,7 +98,7 @@ export function Outcome({ of }: { of: RemedyResult }) {
         <ul>
           {of.results.map((r) => (
             <li key={r.case}>
-              <span className={`tag ${r.done ? "tag-accent" : "tag-yellow"}`}>{r.done ? "已办" : "未办成"}</span>{" "}
+              <span className={`tag ${r.done ? "tag-accent" : "tag-yellow"}`}>{r.done ? "已执行" : "未执行"}</span>{" "}
               <Link to={`/cases/${encodeURIComponent(r.case)}`} className="num">
                 {r.case}
               </Link>{" "}

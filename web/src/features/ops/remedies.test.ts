@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Remedy } from "../../api/types";
-import { missingInOrder, outcomeTone, settled, whyNot } from "./remedies";
+import { missingInOrder, outcomeTone, settled, whyNot, withoutProposed } from "./remedies";
 
 const remedy = (needs: Partial<Remedy["needs"]> = {}): Remedy => ({
   remedy: "urge",
@@ -59,4 +59,10 @@ it("says that it is over when a later sweep has found so", () => {
   expect(settled(result, { ...over, how: "人工关闭", quiet: true }).mended).toBe(false);
   const mended = { ...result, outcome: "mended" as const, mended: true };
   expect(settled(mended, over)).toBe(mended);
+});
+
+it("does not offer a retry that waits for its review", () => {
+  const allowed = (incident: string) =>
+    withoutProposed([{ remedy: "rewind", allowed: true } as Remedy], "a", [{ incident, remedy: "rewind" }])[0]?.allowed;
+  expect([allowed("a"), allowed("b")]).toEqual([false, true]);
 });

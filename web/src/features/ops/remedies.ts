@@ -1,4 +1,4 @@
-import type { Incident, Remedy, RemedyOrder, RemedyResult } from "../../api/types";
+import type { Incident, Proposal, Remedy, RemedyOrder, RemedyResult } from "../../api/types";
 import { moment } from "../../lib/dates";
 import { missingIn } from "../act/missing";
 
@@ -8,6 +8,12 @@ export type OrderInput = Omit<RemedyOrder, "remedy" | "version">;
 /** Why a remedy cannot be used; undefined when it can. */
 export function whyNot(remedy: Remedy): string | undefined {
   return remedy.allowed ? undefined : remedy.why_not || "现在不能进行这项处置。";
+}
+
+/** Disables a retry after repair while the same one waits for a second person. Other remedies may be proposed for further cases. */
+export function withoutProposed(remedies: Remedy[], incident: string, pending: Pick<Proposal, "incident" | "remedy">[]): Remedy[] {
+  const waits = (r: Remedy) => r.remedy === "rewind" && pending.some((p) => p.incident === incident && p.remedy === r.remedy);
+  return remedies.map((r) => (waits(r) ? { ...r, allowed: false, why_not: "已经提交复核，等第二个人同意。" } : r));
 }
 
 /** What is still missing in an order, as sentences; empty when it can be sent. */

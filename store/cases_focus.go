@@ -2,6 +2,8 @@ package store
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -77,4 +79,26 @@ func (r *Reader) HaltedSince(ctx context.Context, number string) (*time.Time, er
 		}
 	}
 	return since, err
+}
+
+// StuckCauses returns, by case number, the causes of the live incidents that hold the cases, in the order of record.StuckCauses.
+func (r *Reader) StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error) {
+	if len(numbers) == 0 {
+		return nil, nil
+	}
+	var rows []struct{ CaseNumber, Kind string }
+	err := r.db.Read(ctx).Raw(`SELECT DISTINCT held.case_number, incidents.kind FROM incident_cases AS held JOIN incidents ON incidents.id = held.incident
+		WHERE held.case_number IN ? AND incidents.live`, numbers).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read why cases are stuck: %w", err)
+	}
+	causes := map[string][]record.Focus{}
+	for _, cause := range record.StuckCauses() {
+		for _, row := range rows {
+			if slices.Contains(stuckKinds[cause], ops.Kind(row.Kind)) && !slices.Contains(causes[row.CaseNumber], cause) {
+				causes[row.CaseNumber] = append(causes[row.CaseNumber], cause)
+			}
+		}
+	}
+	return causes, nil
 }

@@ -81,7 +81,8 @@ func (s *Service) applicant(ctx context.Context, number string) (string, error) 
 // CaseRow is a case with the time remaining to its nearest deadline.
 type CaseRow struct {
 	record.Case
-	Left *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
+	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
+	Stuck []string            `json:"stuck,omitempty" doc:"why an open case is stuck, in words"`
 }
 
 // DeadlineView is a clock of a case with its remaining time.
@@ -168,8 +169,11 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err != nil {
 		return nil, err
 	}
-	var idle []string
+	var open, idle []string
 	for _, c := range cases {
+		if c.ClosedAt == nil {
+			open = append(open, c.Number)
+		}
 		if c.OpenTasks == 0 && c.ClosedAt == nil {
 			idle = append(idle, c.Number)
 		}
@@ -181,6 +185,10 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err := s.countChildren(ctx, waits); err != nil {
 		return nil, err
 	}
+	stuck, err := s.Reader.StuckCauses(ctx, open)
+	if err != nil {
+		return nil, err
+	}
 	rows := make([]CaseRow, 0, len(cases))
 	for _, c := range cases {
 		kind, _ := s.Procedure(c.Kind)
@@ -189,6 +197,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
 			row.wait(waits[i], s.Clock.Now())
 		}
+		row.Stuck = stuckTitles(c, stuck[c.Number])
 		rows = append(rows, row)
 	}
 	return rows, nil

@@ -77,6 +77,8 @@ type Reader interface {
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
+	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -21,4 +22,15 @@ func (s *Service) sayHalted(ctx context.Context, c record.Case) (procedure.Sente
 	what := "程序出错，办件已停住"
 	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) + "列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
 	return procedure.Sentence{Text: what + rest, Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}}, Tone: procedure.ToneRed}, nil
+}
+
+// stuckTitles names why a case is stuck: the causes of its incidents, and what its own row says before a sweep has seen it.
+func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
+	for _, cause := range record.StuckCauses() {
+		own := cause == record.FocusUnmanned && c.Unmanned || cause == record.FocusSuspended && c.Suspended != nil
+		if c.State.Open() && (own || slices.Contains(incidents, cause)) {
+			titles = append(titles, cause.Title())
+		}
+	}
+	return titles
 }

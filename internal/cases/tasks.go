@@ -35,6 +35,10 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
+	stuck, err := s.Reader.StuckCauses(ctx, numbers)
+	if err != nil {
+		return nil, err
+	}
 	clocks := map[string][]record.Deadline{} // of cases with a paused task only
 	for _, t := range page.Items {
 		if t.Paused && clocks[t.Case] == nil {
@@ -65,6 +69,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			return nil, err
 		}
 		if t.Unfinished() {
+			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
 			for _, option := range t.Answers() {
 				if o := m.answer(t, option); option.Effect != procedure.Back {
 					row.Actions = append(row.Actions, o.ActionView)

@@ -154,6 +154,7 @@ type TaskRow struct {
 	Task     TaskView           `json:"task"`
 	Sentence procedure.Sentence `json:"sentence"`
 	Actions  []ActionView       `json:"actions"`
+	Halted   bool               `json:"halted,omitempty" doc:"a technical failure has stopped its case"`
 }
 
 // TaskDetail is a task with all its actions.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -46,7 +47,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 			segment, ended = "", minute(*c.ClosedAt)
 		}
 		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, waitsFor(c), c.NextDay,
-			warning(c, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, minute(c.StartedAt), ended, c.Result})
+			warning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, minute(c.StartedAt), ended, c.Result})
 	}
 	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
 		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", minute(f.Now), len(list), cases.MaxExported)}}}
@@ -54,6 +55,9 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 		about.Rows = append(about.Rows, []any{line})
 	}
 	title := "办件 " + calendar.DateOf(f.Now).String()
+	if focus := f.Focus.Title(); focus != "" {
+		title += " " + focus
+	}
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about})
@@ -75,14 +79,12 @@ func waitsFor(c record.Case) string {
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
 // warning is the most pressing remark on an open case.
-func warning(c record.Case, now time.Time) string {
+func warning(c cases.CaseRow, now time.Time) string {
 	switch {
 	case !c.State.Open():
 		return ""
-	case c.Suspended != nil:
-		return "已挂起"
-	case c.Unmanned:
-		return "无人可办"
+	case len(c.Stuck) > 0:
+		return strings.Join(c.Stuck, "、")
 	case c.Card == "red" || c.NextDue != nil && !c.NextDue.After(now):
 		return "已超期"
 	case c.Paused:

@@ -108,6 +108,47 @@ func TestACrashedCaseSaysSo(t *testing.T) {
 	require.NotContains(t, crashed.Sentence.Text, storetest.StreetB.UnitName)
 }
 
+func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
+	s.Task(procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}, 1)
+	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+	require.NoError(t, err)
+	halted := func() bool {
+		var page record.Page[cases.TaskRow]
+		shows(w.World, "street", "/tasks?box=todo&kind=admission", &page)
+		require.Len(t, page.Items, 1)
+		return page.Items[0].Halted
+	}
+	require.False(t, halted())
+	w.Stuck(ops.Code, "", s.Number)
+	require.True(t, halted())
+}
+
+func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t)
+	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now.AddDate(0, -1, 0), "{}")
+	s.Task(storetest.StreetB, -9)
+	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
+	require.NoError(t, err)
+	remark := func(focus, name string) string {
+		r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission&focus="+focus, nil)
+		require.Contains(t, r.Header().Get("Content-Disposition"), url.PathEscape(name))
+		book, err := excelize.OpenReader(r.Body)
+		require.NoError(t, err)
+		defer func() { require.NoError(t, book.Close()) }()
+		rows, err := book.GetRows(book.GetSheetName(0))
+		require.NoError(t, err)
+		require.Len(t, rows, 2)
+		return rows[1][slices.Index(rows[0], "提示")]
+	}
+	require.Equal(t, "已超期", remark("late", "已超期"))
+	w.Stuck(ops.Code, "", s.Number)
+	require.Equal(t, []string{"系统故障", "系统故障"}, []string{remark("late", "已超期"), remark("stuck", "卡住了")})
+}
+
 func TestListsExportAllPages(t *testing.T) {
 	t.Parallel()
 	w := busyDistrict(t, 205)

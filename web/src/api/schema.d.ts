@@ -4770,6 +4770,8 @@ export interface components {
             started_at: string;
             state: string;
             state_name?: string;
+            /** @description why an open case is stuck, in words */
+            stuck?: string[];
             suspended?: components["schemas"]["ProcedureStillness"];
             title: string;
             unit: string;
@@ -9806,6 +9808,8 @@ export interface components {
         };
         TaskRow: {
             actions: components["schemas"]["ActionOffer"][];
+            /** @description a technical failure has stopped its case */
+            halted?: boolean;
             sentence: components["schemas"]["Sentence"];
             task: components["schemas"]["TaskView"];
         };

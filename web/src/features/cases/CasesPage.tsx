@@ -69,7 +69,10 @@ export function Component() {
               <Button>批量处置…</Button>
             </Link>
           )}
-          <ExportButton name="办件" request={() => api.GET("/api/v1/cases.xlsx", { params: { query: filter }, parseAs: "blob" })} />
+          <ExportButton
+            name={filter.focus ? `办件 ${focusTitles[filter.focus]}` : "办件"}
+            request={() => api.GET("/api/v1/cases.xlsx", { params: { query: filter }, parseAs: "blob" })}
+          />
         </>
       }
       above={

@@ -7,14 +7,19 @@ export function HolderCell({ of: c }: { of: Case }) {
   if (c.closed_at) {
     return <span className="muted">无需等待</span>;
   }
-  if (!c.next_who) {
+  const stuck = c.stuck ?? [];
+  if (!c.next_who && stuck.length === 0) {
     return <span className="muted">流程推进中</span>;
   }
   return (
     <span>
       {c.next_who}
       {c.open_tasks > 1 ? <span className="muted who-more">另有 {c.open_tasks - 1} 项待办</span> : null}
-      {c.unmanned ? <span className="tag tag-yellow">无人可办</span> : null}
+      {stuck.map((cause) => (
+        <span key={cause} className="tag tag-yellow">
+          {cause}
+        </span>
+      ))}
     </span>
   );
 }

@@ -1,5 +1,5 @@
 import { LeftOutlined, RightOutlined } from "@ant-design/icons";
-import { App, Button, Drawer } from "antd";
+import { Alert, App, Button, Drawer } from "antd";
 import { useState } from "react";
 import type { CaseDetail, TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
@@ -105,6 +105,7 @@ function Form({ detail, task, onDone, onClose }: OneProps & { detail: CaseDetail
       <h2 className="decide-title">
         <ActTitle of={first} detail={detail} />
       </h2>
+      {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
       <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
     </>
   );

@@ -146,8 +146,8 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 		return "下一步：交回原办理人决定。"
 	case option.After != "":
 		return "下一步：" + option.After + "。"
-	case option.Effect == procedure.Stop:
-		return "这样答复以后，不再按原来的顺序往下办。"
+	case option.Effect == procedure.Stop && len(option.Then) == 0:
+		return "这样答复以后，这件事到此为止，不再往下办。"
 	}
 	when := ""
 	switch {

@@ -4,6 +4,7 @@ import { type ReactElement, useState } from "react";
 import { api, data } from "../api/client";
 import { keys } from "../api/keys";
 import type { ActionOffer, Person } from "../api/types";
+import { withRemark } from "../lib/names";
 
 /** An option of a select: a person, a post or a group heading. */
 export interface Choice {
@@ -18,7 +19,7 @@ export interface Choice {
 export const postName = (p: Person["posts"][number]) => `${p.unit_name} ${p.role_name}`;
 
 export function choice(value: string, name: string, beside: string): Choice {
-  return { value, name, beside, label: `${name}（${beside}）` };
+  return { value, name, beside, label: withRemark(name, beside) };
 }
 
 export const personChoice = (p: Person, value = p.user) => choice(value, p.name, p.posts.map(postName).join("；"));

@@ -12,3 +12,7 @@ it("says whether a count ended in time", () => {
   expect(clockState({ state: "stopped", stopped: "2026-12-30T16:00:00Z", deadline })).toBe("到期后结束");
   expect(clockState({ state: "stopped", stopped: "2026-12-30T16:00:00Z", deadline: {} })).toBe("已结束");
 });
+
+it("does not repeat a name as its own remark", () => {
+  expect(actorTitle({ name: "居民", post: "居民" })).toBe("居民");
+});

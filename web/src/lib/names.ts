@@ -6,7 +6,10 @@ interface HolderLike {
 }
 
 /** Adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless they have it already. */
-function withRemark(name: string, remark: string): string {
+export function withRemark(name: string, remark: string): string {
+  if (name === remark) {
+    return name;
+  }
   if (!name.endsWith("）")) {
     return `${name}（${remark}）`;
   }

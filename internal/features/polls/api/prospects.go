@@ -79,7 +79,7 @@ func resting(p ballot.Poll) Prospects {
 	o := Prospects{Chance: "over", Certain: true}
 	switch p.State {
 	case ballot.Preparing:
-		o = Prospects{Chance: "waiting", Text: "表决还没有开始，表决公告写明什么时候表决。"}
+		o = Prospects{Chance: "waiting", Text: "表决还没有开始，时间以表决公告为准。"}
 		if p.Opens != nil && p.Closes != nil {
 			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + lastDay(*p.Closes) + "截止。"
 		}

@@ -183,7 +183,13 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
           />
         )}
         {chosen && (
-          <OpinionBox offer={chosen} value={opinion} onChange={setOpinion} required={needs?.opinion ?? false} />
+          <OpinionBox
+            offer={chosen}
+            kind={detail.case.kind}
+            value={opinion}
+            onChange={setOpinion}
+            required={needs?.opinion ?? false}
+          />
         )}
         {isAnswer && task && !preparing && chosen?.answer && !features.some((f) => f.previewsNotices?.(detail)) && (
           <NoticePreviews

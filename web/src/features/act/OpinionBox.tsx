@@ -1,17 +1,19 @@
 import { Button, Input } from "antd";
 import type { ActionOffer } from "../../api/types";
-import { opinionLabels, phrases } from "./actions";
+import { opinionLabels, phrasesFor } from "./actions";
 
 interface Props {
   offer: ActionOffer;
+  /** The procedure, if the opinion is for a single case. */
+  kind?: string;
   value: string;
   onChange: (text: string) => void;
   required: boolean;
 }
 
-export function OpinionBox({ offer, value, onChange, required }: Props) {
+export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
   const { told } = offer.needs;
-  const common = told ? [] : (phrases[offer.answer ?? ""] ?? []);
+  const common = told ? [] : phrasesFor(offer.answer, kind);
   return (
     <div className="field">
       <label className="field-label" htmlFor="opinion">

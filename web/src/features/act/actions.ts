@@ -76,14 +76,25 @@ export const opinionLabels: Record<string, string> = {
   republish: "补公示的理由",
 };
 
-/** Phrases an official writes every day; choosing one adds it to the text. */
-export const phrases: Record<string, string[]> = {
-  agree: ["同意。", "情况属实，同意。", "依据充分，经费落实，同意。"],
-  agree_if: ["同意，但经费须先行到位。", "同意，入户须由申请单位人员陪同。", "同意，须在约定日期到期退出。"],
-  object: ["现有人手无法承担。", "属部门自身职责，不宜交由社区办理。", "依据不足，不同意。"],
-  supplement: ["请补充依据的条款和文号。", "请补充经费来源说明。", "请明确每个社区的工作量。"],
-  refuse: ["不属于区级事项，不予受理。", "与清单已有事项重复，不予受理。"],
-  return: ["请补充情况后再报。", "意见不一致，请重新会商。"],
+/** Phrases that fit an answer in any procedure. */
+const phrases: Record<string, string[]> = {
+  agree: ["同意。", "情况属实，同意。"],
+  object: ["依据不足，不同意。"],
+  return: ["请补充情况后再报。"],
   report: ["本期按计划推进，无异常。"],
   accept: ["材料齐全，予以受理。"],
 };
+
+const admissionPhrases: Record<string, string[]> = {
+  agree: ["依据充分，经费落实，同意。"],
+  agree_if: ["同意，但经费须先行到位。", "同意，入户须由申请单位人员陪同。", "同意，须在约定日期到期退出。"],
+  object: ["现有人手无法承担。", "属部门自身职责，不宜交由社区办理。"],
+  supplement: ["请补充依据的条款和文号。", "请补充经费来源说明。", "请明确每个社区的工作量。"],
+  refuse: ["不属于区级事项，不予受理。", "与清单已有事项重复，不予受理。"],
+  return: ["意见不一致，请重新会商。"],
+};
+
+/** Phrases an official writes every day; choosing one adds it to the text. */
+export function phrasesFor(answer = "", kind?: string): string[] {
+  return [...(phrases[answer] ?? []), ...((kind === "admission" && admissionPhrases[answer]) || [])];
+}

@@ -123,7 +123,7 @@ function Group({ group, detail, onAct, all }: Props & { group: ActionGroup; all:
             {task?.for ? ` · 代 ${task.for}` : ""}
           </Button>
           <p className="action-next">
-            可选：{group.answers.map((a) => a.label).join("、")}
+            可选：{group.answers.map((a) => `「${a.label}」`).join("")}
             {main?.next ? <span className="action-next-line">{main.next}</span> : null}
           </p>
         </>

@@ -75,7 +75,9 @@ function Findings({ findings, tried }: { findings: Finding[]; tried: boolean }) 
       </ul>
       {later.length > 0 && (
         <details>
-          <summary>还有 {later.length} 处要填写</summary>
+          <summary>
+            {first.some((f) => f.level === "block") ? "除了上面的，" : ""}还有 {later.length} 处要填写
+          </summary>
           <ul className="findings">{items(later)}</ul>
         </details>
       )}

@@ -34,6 +34,7 @@ func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error
 // distinctPost returns the title of the user's posts, if they all have the same and it does not occur in others. One of several titles
 // would be read as the post in which the user acted.
 func distinctPost(own, others []record.Post) string {
+	own = slices.DeleteFunc(slices.Clone(own), func(p record.Post) bool { return p.Title() == "" })
 	if len(own) == 0 {
 		return ""
 	}

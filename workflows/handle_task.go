@@ -212,7 +212,7 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: t.late(c.now(c.ctx))})
+		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.answeredLate(t, cmd)})
 	if t.added == after && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
 		c.reopen(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(t.parent)

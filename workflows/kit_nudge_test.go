@@ -10,6 +10,21 @@ import (
 
 // 提前提醒, 黄牌, 到期, 红牌, 上报上级; 催办; 抄送 and 已阅; empty posts.
 
+func TestAnAnswerThatWaitedForTheEngineIsNotLate(t *testing.T) {
+	for accepted, late := range map[string]bool{"2026-09-14 23:59": false, "2026-09-15 00:00": true} {
+		t.Run(accepted, func(t *testing.T) {
+			c := trialHarness(t)
+			cmd := agreeing(office)
+			cmd.At = at(accepted)
+			c.on("2026-09-17 10:00", "a", "", cmd, "")
+
+			c.trial(deciding(stageA))
+
+			require.Equal(t, late, one[procedure.Answered](c, procedure.TaskAnswered).Late)
+		})
+	}
+}
+
 func TestLadder_ExactDates(t *testing.T) {
 	for _, tc := range []struct{ name, start, answer string }{
 		{"an ordinary week", "2026-09-07 09:00", "2026-09-20 10:00"},

@@ -31,6 +31,15 @@ func (t *task) late(now time.Time) bool {
 	return t.round.late(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
+// answeredLate reports whether an answer was late when the API accepted it. The time that it then waited, while the engine was down or
+// the case had failed, is not its sender's.
+func (c Case) answeredLate(t *task, cmd procedure.Command) bool {
+	if !t.late(c.now(c.ctx)) {
+		return false
+	}
+	return cmd.At.IsZero() || t.late(cmd.At) || !c.since("late by acceptance")
+}
+
 // release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
 func (f *caseState) release(ctx workflow.Context, t *task) bool {
 	if t.state != opened || t.unmanned || !t.late(f.now(ctx)) {

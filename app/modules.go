@@ -58,7 +58,7 @@ func (c *services) purchases() (module.Module, error) {
 // assemble builds the services of the core and all modules. It calls none of the dependencies.
 func (c *services) assemble(list []feature) error {
 	s := c.store
-	c.access = &access.Directory{Reader: c.reader, Catalog: c.catalog, Clock: c.clock, Proxies: c.proxies}
+	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock, Proxies: c.proxies}
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
 		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.judges, Clock: c.clock, Logger: c.log,

@@ -84,6 +84,9 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if result.RowsAffected == 0 {
 		return db.Conflict(CodeUserExists, "账号 %.40q 已存在", u.ID)
 	}
+	if err := takeControl(tx, u.ID, record.ControlCreated); err != nil {
+		return err
+	}
 	return auditNewUser(tx, row)
 }
 
@@ -105,7 +108,17 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 // ChangeUser updates only the fields that the change sets, so concurrent changes do not overwrite each other. A disabled account keeps its
 // posts but does not staff them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeUser(tx, id, c) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if c.PasswordHash != nil {
+			if err := resetAlone(tx, id, record.ControlPassword); err != nil {
+				return err
+			}
+			if _, err := claimAccount(tx, id); err != nil {
+				return err
+			}
+		}
+		return s.changeUser(tx, id, c)
+	})
 }
 
 func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {

@@ -153,7 +153,12 @@ func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, erro
 
 // DropFactor removes a user's second factor; CodeFactor if there is none.
 func (s *Store) DropFactor(ctx context.Context, user string) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return dropFactor(tx, user) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := resetAlone(tx, user, record.ControlFactor); err != nil {
+			return err
+		}
+		return dropFactor(tx, user)
+	})
 }
 
 func dropFactor(tx *gorm.DB, user string) error {

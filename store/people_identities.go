@@ -28,7 +28,8 @@ func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users 
 	return users, nil
 }
 
-// BindIdentity binds an account to a subject until the account is shut. A new one is made with it, without a password.
+// BindIdentity binds an account to a subject until the account is shut. A new one is made with it, without a password. A password
+// that somebody else gave the account is removed: the holder will not replace it.
 func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if isNew {
@@ -42,6 +43,15 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		}
 		if bound.RowsAffected == 0 {
 			return db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员把它停用一次再启用。", u.ID)
+		}
+		given, err := claimAccount(tx, u.ID)
+		if err != nil {
+			return err
+		}
+		if given {
+			if err := change(tx, &userRow{}, "id", u.ID, map[string]any{"password_hash": "", "password_given": false}, nil); err != nil {
+				return err
+			}
 		}
 		return audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "绑定统一身份认证", Thing: u.ID, Name: u.Name})
 	})

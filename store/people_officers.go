@@ -106,15 +106,39 @@ func (s *Store) settleWatched(tx *gorm.DB, request string, p ops.Proposal) (stri
 	case w.Rules != nil:
 		err = addRuleVersion(tx, *w.Rules, p)
 	case w.Post != nil:
-		err = savePost(tx, *w.Post)
+		for _, post := range append([]record.Post{*w.Post}, w.Duties...) {
+			if err = savePost(tx, post); err != nil {
+				break
+			}
+		}
+	case w.Ends != "":
+		err = endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
+	case w.Disable:
+		err = s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
 	case w.Factor:
-		err = dropFactor(tx, w.User)
+		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {
+			err = dropFactor(tx, w.User)
+		}
 	default:
-		err = s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
+		if err = tellOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err == nil {
+			err = s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
+		}
 	}
 	if err != nil {
 		return "", err
 	}
 	w.Password = ""
 	return db.Encode(w)
+}
+
+// endOpenPost is endPost unless the post has ended by that day already.
+func endOpenPost(tx *gorm.DB, id, day string) error {
+	var ended int64
+	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {
+		return fmt.Errorf("read the post: %w", err)
+	}
+	if ended > 0 {
+		return nil
+	}
+	return endPost(tx, id, day)
 }

@@ -4,6 +4,7 @@ package access
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/internal/clock"
 	"gongzhi/internal/record"
@@ -13,10 +14,11 @@ import (
 
 // Directory resolves accounts and units. It caches them for CacheAge.
 type Directory struct {
-	Reader  Reader
-	Catalog func() []procedure.Procedure
-	Clock   clock.Clock
-	Proxies rest.Proxies
+	Reader   Reader
+	Controls Controls
+	Catalog  func() []procedure.Procedure
+	Clock    clock.Clock
+	Proxies  rest.Proxies
 
 	cache cache
 }
@@ -24,6 +26,10 @@ type Directory struct {
 // Reader is the part of the store that this package reads.
 type Reader interface {
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// ControlMarks returns the marks of a case; those of one control are adjacent.
+	ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error)
+	// Controls returns all controls that an account has ever been under, oldest first.
+	Controls(ctx context.Context, user string) ([]record.Control, error)
 	DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error)
 	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
@@ -32,4 +38,11 @@ type Reader interface {
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	Units(ctx context.Context) ([]record.Unit, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
+}
+
+// Controls stores what the check of a two-person step finds.
+type Controls interface {
+	// AskToVerify tells each officer, once for a source, that a step waits for the accounts of the named people.
+	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error
+	MarkControls(ctx context.Context, number string, marks []record.ControlMark) error
 }

@@ -30,11 +30,15 @@ type Prepared struct {
 	Command procedure.Command
 	Input   input
 	Place   string // the tasks that are open
+	pairing pairing
 }
 
 // ActOnTask checks an action on a task, stores it and sends it to the workflow.
 func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
+	if err == nil {
+		err = s.Access.RequireTwoPeople(ctx, a.pairing.step, a.pairing.earlier...)
+	}
 	var prepared record.Preparation
 	if err == nil && action.Preparation != nil {
 		prepared, err = s.creditPreparer(ctx, &a.Command, *action.Preparation)
@@ -130,7 +134,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 			return a, err
 		}
 	}
-	a.Command = c
+	a.Command, a.pairing = c, m.pairingOf(t, c)
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 

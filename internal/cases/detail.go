@@ -72,6 +72,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 			return nil, err
 		}
 	}
+	if d.AccountNotes, err = s.accountNotes(ctx, m); err != nil {
+		return nil, err
+	}
 	if d.Head, err = s.head(ctx, m.Case); err != nil {
 		return nil, err
 	}

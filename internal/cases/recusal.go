@@ -54,7 +54,7 @@ func (m Loaded) recusal(name string) procedure.Recusal {
 	}
 	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
 	for _, confirmed := range stage.Confirms {
-		r.Parties = append(r.Parties, m.authors(confirmed)...)
+		r.Parties = append(r.Parties, answeredBy(m.lastAnswered(confirmed))...)
 	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
 		r.Parties = append(r.Parties, m.communityAuthors()...)
@@ -72,17 +72,18 @@ func (m Loaded) communityAuthors() (parties []procedure.Party) {
 	return parties
 }
 
-// authors are the person who last answered a stage, and the one for whom he acted.
-func (m Loaded) authors(stage string) []procedure.Party {
+// lastAnswered returns the task of a stage that was answered last, or the zero value.
+func (m Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
 	for _, t := range m.Tasks {
 		if t.Stage == stage && t.State == record.TaskDone && t.Added == "" && t.Seq > last.Seq {
 			last = t
 		}
 	}
-	return answeredBy(last)
+	return last
 }
 
+// answeredBy returns the person who answered a task, and the one for whom he acted.
 func answeredBy(t record.Task) (parties []procedure.Party) {
 	for _, user := range []string{t.ActorUser, t.ActorFor} {
 		if user != "" {

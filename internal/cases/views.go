@@ -67,22 +67,23 @@ type Head struct {
 
 // CaseDetail is all that the page of a case shows.
 type CaseDetail struct {
-	Case      record.Case        `json:"case"`
-	Procedure ProcedureHead      `json:"procedure"`
-	Sentence  procedure.Sentence `json:"sentence"`
-	Stages    []record.Stage     `json:"stages"`
-	Tasks     []TaskView         `json:"tasks"`
-	Waits     []WaitView         `json:"waits"`
-	Deadlines []DeadlineView     `json:"deadlines"`
-	Copies    []record.Copy      `json:"copies"`
-	Notices   []NoticeView       `json:"notices"`
-	Filing    FilingView         `json:"filing"`
-	Actions   []ActionView       `json:"actions"`
-	Head      Head               `json:"head"`
-	Family    *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
-	Halted    bool               `json:"halted,omitempty" doc:"a technical failure has stopped the case: its holders are not the ones who are late"`
-	ReadsOnly bool               `json:"reads_only,omitempty" doc:"the session sees the case only through posts that read and do not act"`
-	Contract  *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
+	Case         record.Case        `json:"case"`
+	Procedure    ProcedureHead      `json:"procedure"`
+	Sentence     procedure.Sentence `json:"sentence"`
+	Stages       []record.Stage     `json:"stages"`
+	Tasks        []TaskView         `json:"tasks"`
+	Waits        []WaitView         `json:"waits"`
+	Deadlines    []DeadlineView     `json:"deadlines"`
+	Copies       []record.Copy      `json:"copies"`
+	Notices      []NoticeView       `json:"notices"`
+	Filing       FilingView         `json:"filing"`
+	Actions      []ActionView       `json:"actions"`
+	Head         Head               `json:"head"`
+	Family       *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
+	Halted       bool               `json:"halted,omitempty" doc:"a technical failure has stopped the case: its holders are not the ones who are late"`
+	ReadsOnly    bool               `json:"reads_only,omitempty" doc:"the session sees the case only through posts that read and do not act"`
+	AccountNotes []AccountNote      `json:"account_notes,omitempty" doc:"recent changes to accounts that its two-person steps use"`
+	Contract     *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
 }
 
 // ActionView is one action on a page. An action that is not allowed is listed too, with the reason.

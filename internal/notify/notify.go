@@ -36,6 +36,8 @@ const (
 	Prepared  Kind = "prepared"  // 代拟稿等着签发
 	Returned  Kind = "returned"  // 代拟稿被退回
 	Review    Kind = "review"    // 规则、三员的修改等第二个人复核
+	Verify    Kind = "verify"    // 两人办理的事被拦下，等核实本人
+	Reset     Kind = "reset"     // 本人的密码或者动态口令被别人重置
 	Digest    Kind = "digest"    // 每日汇总：提前提醒合为一条
 	Trial     Kind = "trial"     // 测试消息：本人试一试自己的机器人；没有模板，不留送达记录
 )
@@ -43,13 +45,13 @@ const (
 // Kinds lists all kinds in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Escalated, Urged, Copied, Closed, Vote, TermEnds, Owing, Written, Mandate, Prepared, Returned,
-		Review, Digest}
+		Review, Verify, Reset, Digest}
 }
 
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
-	Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核",
+	Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 }
 
 // Title returns the display name of the kind.
@@ -58,8 +60,8 @@ func (k Kind) Title() string { return titles[k] }
 // Known reports whether there is such a kind.
 func (k Kind) Known() bool { return titles[k] != "" }
 
-// Urgent reports whether a kind ignores quiet hours, because a deadline has passed.
-func (k Kind) Urgent() bool { return k == Red || k == Escalated }
+// Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.
+func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }
 
 // Channel is a way to reach a person.
 type Channel string

@@ -21,10 +21,13 @@ type Post struct {
 	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`
 }
 
-// Watched is an administrator's change to a post or account of a separated role (procedure.Separated), or to a district's rules,
+// Watched is an administrator's change to a protected post or account, or to a district's rules,
 // pending a second person's approval.
 type Watched struct {
 	Post     *Post        `json:"post,omitempty"`     // to be given
+	Duties   []Post       `json:"duties,omitempty"`   // the further duties of Post, if it is a custom post
+	Ends     string       `json:"ends,omitempty"`     // the id of a post to be ended
+	Disable  bool         `json:"disable,omitempty"`  // the account is disabled
 	User     string       `json:"user,omitempty"`     // whose account it is about otherwise
 	Password string       `json:"password,omitempty"` // the hash of a new password
 	Factor   bool         `json:"factor,omitempty"`   // the second factor is taken away

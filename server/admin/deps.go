@@ -4,6 +4,7 @@ package admin
 import (
 	"context"
 	"log/slog"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -58,6 +59,8 @@ type Reader interface {
 	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
 	// Lists returns the versions of a district's list without their items, newest first.
 	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
+	// OpenControls returns the controls of all enabled accounts that hold at a moment.
+	OpenControls(ctx context.Context, at time.Time) ([]record.Control, error)
 	vacancy.Posts
 	Post(ctx context.Context, id string) (record.Post, error)
 	// RunningDeadlines returns the running deadlines of the open cases in a scope.
@@ -73,9 +76,13 @@ type Reader interface {
 // People writes accounts, posts, units and calendars. The caller supplies the IDs of posts.
 type People interface {
 	AddUnit(ctx context.Context, u record.Unit) error
+	// AppointFirstOfficer is SavePost, and trusts the account in an area.
+	AppointFirstOfficer(ctx context.Context, p record.Post, area string) error
 	ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error
 	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
 	ChangeUser(ctx context.Context, id string, c record.UserChange) error
+	// ClearControls records that the caller has verified accounts with their holders, all or none.
+	ClearControls(ctx context.Context, controls []record.Control, reason string) error
 	CreateUser(ctx context.Context, u record.User, passwordHash string) error
 	DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error
 	EndPost(ctx context.Context, id, lastDay string) error

@@ -32,6 +32,29 @@ func (s *Service) needsApproval(ctx context.Context, p record.Post) (bool, error
 	return s.Access.DutiesSeparated(ctx, record.AreaOf(units[p.Unit]))
 }
 
+// savePost stores a post that needs no approval. The first officers of an area are trusted, unless they would stand above a district
+// that has its own.
+func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
+	if !slices.Contains(procedure.Separated(), p.Role) {
+		return s.People.SavePost(ctx, p)
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return err
+	}
+	for _, u := range units {
+		if u.Level != procedure.District || !access.InArea(u, area) {
+			continue
+		}
+		if separated, err := s.Access.DutiesSeparated(ctx, u.Path); err != nil {
+			return err
+		} else if separated {
+			return s.People.SavePost(ctx, p)
+		}
+	}
+	return s.People.AppointFirstOfficer(ctx, p, area)
+}
+
 // protectedPost returns the post because of which changes to an account need a second person's approval, or nil if there
 // is none. Changes to the caller's own account never do.
 func (s *Service) protectedPost(ctx context.Context, u record.User) (*record.Post, error) {

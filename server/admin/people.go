@@ -200,7 +200,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		}
 		return rest.Answer(p), err
 	}
-	return rest.Answer(p), s.People.SavePost(ctx, p)
+	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
 }
 
 func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {

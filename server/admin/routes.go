@@ -7,6 +7,7 @@ import (
 )
 
 func (s *Service) routes() []rest.Route {
+	officers := rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}
 	return []rest.Route{
 		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)),
 		rest.Post("/units", "createUnit", access.Administers, "新建单位", rest.Once(s.createUnit)),
@@ -47,8 +48,12 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/setup", "setup", access.Administers, "启用检查", rest.Bind(s.setup)).
 			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
 
-		rest.Get("/officers", "officers", rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}, "三员分立的情况", rest.Bind(s.officers)).
+		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.officers)).
 			Described("notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。"),
+		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.accountChecks)).
+			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。"),
+		rest.Post("/account-checks", "verifyAccounts", officers, "核实本人", rest.Once(s.verifyAccounts)).
+			Described("changes 是所选账号的全部变动的 id。有一个不能核实的，全部不保存。"),
 		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listAuditEntries)).
 			Described("本区的，和各区共用的（工作日历、通知模板），最近的在前。只增不改；每条的 hash 盖住它和以前的全部。" +
 				"密码、密钥不在其中。超过保存期限的按月整体删除。"),

@@ -225,6 +225,9 @@ func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.
 		return nil, err
 	}
 	if in.Body.Agree {
+		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "发布事项"}, record.Act{User: d.Proposer}); err != nil {
+			return nil, err
+		}
 		if err := s.provenDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
 			return nil, err
 		}

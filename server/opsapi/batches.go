@@ -217,9 +217,28 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	a.ByName = who.User.Title()
 	a.Post = who.Active.ID
 	a.At = s.Clock.Now()
+	if err := s.requireSecondForBatch(ctx, area, id, a.What); err != nil {
+		return nil, err
+	}
 	b, err := s.Batches.ActOnBatch(ctx, area, id, a)
 	if err != nil {
 		return nil, err
 	}
 	return rest.Answer(batchView(who, b)), nil
+}
+
+// requireSecondForBatch checks that whoever approves an irreversible batch is another person than its author and than whoever runs it.
+func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
+	if what == ops.BatchStop {
+		return nil
+	}
+	b, err := s.Batches.Batch(ctx, area, id)
+	other := record.Act{User: b.Confirmer}
+	if what == ops.BatchConfirm {
+		other = record.Act{User: b.By, At: b.At}
+	}
+	if err != nil || !b.Second || other.User == "" {
+		return err
+	}
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: b.Label}, other)
 }

@@ -135,6 +135,11 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 		return nil, err
 	}
 	ctx = asSecond(ctx, p)
+	if p.State == ops.Pending {
+		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: p.Label}, record.Act{User: p.By, At: p.At}); err != nil {
+			return nil, err
+		}
+	}
 	if p.Incident == "" {
 		return s.confirmWatched(ctx, area, p, in.Body.Reason)
 	}

@@ -105,7 +105,7 @@ func (w *World) assemble(c Config) {
 	k, log := clock.Clock{Engine: c.Now, Mapping: c.Clock, Wall: time.Now}, rest.Logger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
 	a := &App{Reader: c.Reader, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
-	a.Access = &access.Directory{Reader: c.Reader, Catalog: c.Catalog, Clock: k, Proxies: proxies}
+	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: c.Catalog, Clock: k, Proxies: proxies}
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: c.Drafts, Files: f, Blobs: f, Inbox: f, Engine: f,
 		Catalog: c.Catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{f}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,

@@ -144,7 +144,11 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 		return nil, err
 	}
 	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women}
-	sheet, err := s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))
+	var sheet count.Sheet
+	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
+		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
 
@@ -173,6 +174,13 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		}
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
+		}
+		for _, other := range []*count.Entry{sheet.First, sheet.Second} {
+			if other != nil && other.By != e.By {
+				if err := record.CheckSecond(ctx, record.Act{User: other.By, At: other.At}); err != nil {
+					return err
+				}
+			}
 		}
 		if key.Body, err = db.Encode(sheet); err != nil {
 			return err

@@ -59,10 +59,10 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 	if _, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed)); err != nil {
 		return nil, err
 	}
-	sheet, receipt, err := h.Store.EnterSheet(ctx, ballot.Cast{
+	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
 		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
-	}, h.Clock.Mapping().Case)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -72,6 +72,15 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 		out.Receipt = &view
 	}
 	return rest.Answer(out), nil
+}
+
+// enterSheet stores an entry of a paper or door ballot. A second entry must be another person's than the first.
+func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
+	err = h.Access.WithTwoPeople(ctx, access.Step{Title: "录入表决票", Case: c.Number, Unit: m.poll.Unit}, func(ctx context.Context) (err error) {
+		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
+		return err
+	})
+	return sheet, receipt, err
 }
 
 // papers are the files of a ballot with the signed list, if there is one.
@@ -101,10 +110,10 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[D
 			return nil, err
 		}
 	}
-	sheet, receipt, err := h.Store.EnterSheet(ctx, ballot.Cast{
+	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Door, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
 		By: m.actor, Second: procedure.Actor{Name: in.Body.Witness}, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
-	}, h.Clock.Mapping().Case)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +180,8 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest
 		}
 		c.File = old.File // one certificate
 	}
-	if err := h.Store.SaveCertified(ctx, in.Number, c); err != nil {
+	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
+	if err := h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) }); err != nil {
 		return nil, err
 	}
 	p, err := h.Store.Poll(ctx, in.Number)

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
 
@@ -36,6 +37,9 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			again.By, again.Second = old.By, old.Second
 			if again == old { // the same result
 				if c.By != old.By && old.Second == "" {
+					if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
+						return err
+					}
 					old.Second = c.By
 				}
 				p.Certified, err = db.Encode(old)

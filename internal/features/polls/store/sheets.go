@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
@@ -82,6 +83,11 @@ func (w *Writer) EnterSheet(
 		b.papers.use(c)
 		if receipt, err = p.enter(&doc, c); err != nil {
 			return err
+		}
+		if doc.Second != nil {
+			if err := record.CheckSecond(ctx, record.Act{User: doc.First.By, At: doc.First.At}); err != nil {
+				return err
+			}
 		}
 		if err := p.saveSheet(tx, doc); err != nil {
 			return err

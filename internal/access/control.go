@@ -1,0 +1,88 @@
+package access
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+)
+
+// Controllers are the people who could have used an account at some moment, by login. Each comes with the controls through which he
+// could; the holder needs none.
+type Controllers map[string][]record.Control
+
+// ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
+// account. area is where the act counts: the first officers of an area are trusted only there.
+func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
+	found := Controllers{act.User: nil}
+	seen := map[string]bool{}
+	var follow func(user string, at time.Time, through []record.Control) error
+	follow = func(user string, at time.Time, through []record.Control) error {
+		controls, err := dir.Reader.Controls(ctx, user)
+		if err != nil {
+			return err
+		}
+		for _, c := range slices.Backward(controls) {
+			if seen[c.ID] || !c.Holds(at) || Trusted(c, area) {
+				continue
+			}
+			seen[c.ID] = true
+			chain := append(slices.Clone(through), c)
+			if _, known := found[c.By]; !known {
+				found[c.By] = chain
+			}
+			if err := follow(c.By, c.At, chain); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return found, follow(act.User, dir.timeOf(act), nil)
+}
+
+// Trusted reports whether a control does not count in an area, because its account is that of one of the first officers there.
+func Trusted(c record.Control, area string) bool {
+	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
+}
+
+func (dir *Directory) timeOf(act record.Act) time.Time {
+	if act.At.IsZero() {
+		return dir.Clock.Now()
+	}
+	return act.At
+}
+
+// Shared reports whether one person could have used both accounts, and through which controls.
+func (a Controllers) Shared(b Controllers) (through []record.Control, one bool) {
+	for person, chain := range a {
+		if other, both := b[person]; both {
+			through, one = slices.Concat(through, chain, other), true
+		}
+	}
+	return DistinctControls(through), one
+}
+
+// DistinctControls sorts controls by time and drops repetitions.
+func DistinctControls(controls []record.Control) []record.Control {
+	slices.SortFunc(controls, func(a, b record.Control) int {
+		if order := a.At.Compare(b.At); order != 0 {
+			return order
+		}
+		return strings.Compare(a.User+" "+a.ID, b.User+" "+b.ID)
+	})
+	return slices.CompactFunc(controls, func(a, b record.Control) bool { return a.ID == b.ID })
+}
+
+// DescribeControls says who did what to which account and when, without a full stop.
+func DescribeControls(controls []record.Control) string {
+	sentences := make([]string, len(controls))
+	for i, c := range controls {
+		sentences[i] = c.Sentence()
+		if c.Claimed.IsZero() {
+			sentences[i] += "，本人还没有修改密码"
+		}
+	}
+	return strings.Join(sentences, "；")
+}

@@ -1,0 +1,142 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// CodeSamePerson is the code of the refusal of a two-person step whose accounts one person controls.
+const CodeSamePerson = "account.same_person"
+
+// Step is something that two people must do.
+type Step struct {
+	Title string
+	Case  string // on which recent changes to the accounts are marked; may be empty
+	Unit  string // where it happens; empty: in the session's area
+	// MarkOnly marks the case and never refuses.
+	MarkOnly bool
+}
+
+// RequireTwoPeople refuses the session's user as the second person of a step if somebody controls both his account and that of an
+// earlier act, and asks the officers to verify the accounts. Where the three officers have not been appointed nobody could, so the step
+// passes and the case is marked. It writes, and must not be called inside a transaction.
+func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
+	if len(earlier) == 0 {
+		return nil
+	}
+	area, err := dir.AreaOfUnit(ctx, step.Unit)
+	if err != nil {
+		return err
+	}
+	own := record.Act{User: From(ctx).User.ID}
+	second, err := dir.ControllersOf(ctx, area, own)
+	if err != nil {
+		return err
+	}
+	var shared []record.Control
+	for _, act := range earlier {
+		if act.User == own.User { // each step has its own rule and words for one account
+			continue
+		}
+		first, err := dir.ControllersOf(ctx, area, act)
+		if err != nil {
+			return err
+		}
+		through, _ := second.Shared(first)
+		shared = append(shared, through...)
+	}
+	if shared = DistinctControls(shared); step.MarkOnly {
+		shared = nil
+	}
+	if len(shared) > 0 {
+		separated, err := dir.DutiesSeparated(ctx, area)
+		if err != nil {
+			return err
+		}
+		if separated {
+			return dir.refuseStep(ctx, step, area, shared)
+		}
+	}
+	return dir.markStep(ctx, step, area, append(slices.Clone(earlier), own), shared)
+}
+
+// WithTwoPeople runs a write of which only the store knows the first person: see record.CheckSecond. The write is rolled back, the pair is
+// checked, and the write runs again, so that a first entry made at the same moment is checked too.
+func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
+	var checked []record.Act
+	for {
+		err := write(record.WithChecked(ctx, checked))
+		var unchecked *record.UncheckedError
+		if !errors.As(err, &unchecked) {
+			return err
+		}
+		if err := dir.RequireTwoPeople(ctx, step, unchecked.First); err != nil {
+			return err
+		}
+		checked = append(checked, unchecked.First)
+	}
+}
+
+// AreaOfUnit returns the area to which a unit belongs, or that of the session if the unit is unknown.
+func (dir *Directory) AreaOfUnit(ctx context.Context, unit string) (string, error) {
+	units, err := dir.Units(ctx)
+	if u, known := units[unit]; known {
+		return record.AreaOf(u), err
+	}
+	return From(ctx).Area, err
+}
+
+// refuseStep tells the officers who can verify the accounts, once a day for the same accounts, and returns the refusal.
+func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, shared []record.Control) error {
+	officers, err := dir.OfficersOf(ctx, area, dir.Clock.Today())
+	if err != nil {
+		return err
+	}
+	var users, names []string
+	for _, c := range shared {
+		officers = slices.DeleteFunc(officers, func(p record.Post) bool { return p.User == c.By })
+		if !slices.Contains(users, c.User) {
+			users, names = append(users, c.User), append(names, c.Name)
+		}
+	}
+	way := "请审计或者运行监控在「核实本人」里确认账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
+	if len(officers) == 0 {
+		way = "现在没有能核实账号的审计或者运行监控，请运维人员用 gongzhi user add 补任；也可以换一位同事办理。"
+	}
+	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
+	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
+	return cmp.Or(err, error(procedure.Errorf(procedure.Conflict, CodeSamePerson, "「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s",
+		step.Title, DescribeControls(shared), way)))
+}
+
+// markStep notes on the step's case the recent changes to the accounts that took part, verified or not.
+func (dir *Directory) markStep(ctx context.Context, step Step, area string, acts []record.Act, shared []record.Control) error {
+	if step.Case == "" {
+		return nil
+	}
+	var marks []record.ControlMark
+	for _, c := range shared {
+		marks = append(marks, record.ControlMark{Step: step.Title, Control: c, Shared: true})
+	}
+	for _, act := range acts {
+		controls, err := dir.Reader.Controls(ctx, act.User)
+		if err != nil {
+			return err
+		}
+		for _, c := range controls {
+			if c.Recent(dir.timeOf(act)) && !Trusted(c, area) && !slices.ContainsFunc(marks, func(m record.ControlMark) bool { return m.Control.ID == c.ID }) {
+				marks = append(marks, record.ControlMark{Step: step.Title, Control: c})
+			}
+		}
+	}
+	if len(marks) == 0 {
+		return nil
+	}
+	return dir.Controls.MarkControls(ctx, step.Case, marks)
+}

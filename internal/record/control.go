@@ -1,0 +1,92 @@
+package record
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// ControlDays is how long an account stays under the control of whoever created or reset it, counted from when its holder set a
+// password. No law fixes it. It is not a setting, because the administrator whom it restrains could lower it.
+const ControlDays = 30
+
+// ControlKind is how somebody gained control of another person's account.
+type ControlKind string
+
+// The kinds of control.
+const (
+	ControlCreated  ControlKind = "created"
+	ControlPassword ControlKind = "password"
+	ControlFactor   ControlKind = "factor"
+)
+
+// Title returns what was done to the account.
+func (k ControlKind) Title() string {
+	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令"}[k]
+}
+
+// Control is a change to an account that one other person made alone, and after which that person may be able to sign in to it. All
+// times are case time.
+type Control struct {
+	ID           string
+	User, Name   string
+	By, ByName   string
+	Kind         ControlKind
+	At           time.Time
+	Claimed      time.Time // when the holder next set a password; zero: not yet
+	Cleared      time.Time // from when on a second officer vouches for the account (核实本人); zero: nobody has
+	VerifierName string
+	Anchor       string // path of the area of which the holder is one of the first officers; the control does not count there
+}
+
+// Recent reports whether a moment lies between the change and the end of ControlDays.
+func (c Control) Recent(at time.Time) bool {
+	return !at.Before(c.At) && (c.Claimed.IsZero() || at.Before(c.Claimed.AddDate(0, 0, ControlDays)))
+}
+
+// Holds reports whether the account was under this control at a moment.
+func (c Control) Holds(at time.Time) bool {
+	return c.Recent(at) && (c.Cleared.IsZero() || at.Before(c.Cleared))
+}
+
+// Sentence says who did what when, without a full stop.
+func (c Control) Sentence() string {
+	return c.Name + "的账号由" + c.ByName + "于 " + calendar.DateOf(c.At).Long() + c.Kind.Title()
+}
+
+// ControlMark notes on a case that an account was used in a two-person step soon after it was created or reset.
+type ControlMark struct {
+	Step    string // its title
+	Control Control
+	Shared  bool // one person controlled both accounts of the step
+}
+
+// Act is one account's part in a two-person step.
+type Act struct {
+	User string
+	At   time.Time // case time; zero: unknown
+}
+
+// UncheckedError rolls back a write that would complete a two-person step with an act that has not been checked yet.
+type UncheckedError struct{ First Act }
+
+func (e *UncheckedError) Error() string { return "the first person of the step has not been checked" }
+
+type checkedKey struct{}
+
+// WithChecked returns a context in which CheckSecond accepts only the given acts.
+func WithChecked(ctx context.Context, acts []Act) context.Context {
+	return context.WithValue(ctx, checkedKey{}, acts)
+}
+
+// CheckSecond is called by a store, inside its transaction, when a write makes the caller the second person after first. It returns
+// *UncheckedError unless the server has checked that pair. Without WithChecked it accepts all.
+func CheckSecond(ctx context.Context, first Act) error {
+	checked, guarded := ctx.Value(checkedKey{}).([]Act)
+	if !guarded || slices.ContainsFunc(checked, func(a Act) bool { return a.User == first.User && a.At.Equal(first.At) }) {
+		return nil
+	}
+	return &UncheckedError{first}
+}

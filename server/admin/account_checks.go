@@ -1,0 +1,159 @@
+package admin
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// AccountChecks are the accounts of an area that somebody other than their holders may control (核实本人).
+type AccountChecks struct {
+	Accounts []AccountCheck `json:"accounts"`
+	Days     int            `json:"days" doc:"an account leaves the list by itself this many days after its holder has set a password"`
+}
+
+// AccountCheck is one account to verify with its holder.
+type AccountCheck struct {
+	User    string          `json:"user"`
+	Name    string          `json:"name"`
+	Posts   []string        `json:"posts" doc:"unit and title"`
+	Changes []AccountChange `json:"changes"`
+	WhyNot  string          `json:"why_not,omitempty" doc:"why the session cannot verify it now"`
+
+	controls []record.Control
+}
+
+// AccountChange is a creation or a reset that one person made alone.
+type AccountChange struct {
+	ID      string     `json:"id"`
+	What    string     `json:"what"`
+	By      string     `json:"by" doc:"name"`
+	At      time.Time  `json:"at"`
+	Claimed *time.Time `json:"claimed,omitempty" doc:"when the account next got a password of its own"`
+}
+
+// AccountVerification is the body that confirms that accounts are in their holders' hands.
+type AccountVerification struct {
+	Changes []string `json:"changes" minItems:"1" maxItems:"5000" doc:"ids of all changes of the chosen accounts, as they were listed"`
+	Reason  string   `json:"reason" minLength:"1" maxLength:"200" doc:"how the holders were asked"`
+}
+
+func (s *Service) accountChecks(ctx context.Context, _ *rest.None) (*rest.Reply[AccountChecks], error) {
+	accounts, err := s.unverified(ctx)
+	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
+}
+
+// unverified returns the controlled accounts of the session's area, in the order of their logins.
+func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
+	who, accounts := access.From(ctx), []AccountCheck{}
+	open, err := s.Reader.OpenControls(ctx, s.Clock.Now())
+	if err != nil || len(open) == 0 {
+		return accounts, err
+	}
+	byUser := map[string][]record.Control{}
+	for _, c := range open {
+		if !access.Trusted(c, who.Area) {
+			byUser[c.User] = append(byUser[c.User], c)
+		}
+	}
+	users, err := s.Reader.Users(ctx, record.UserFilter{Area: who.Area, Day: s.Clock.Today(), InUse: true})
+	if err != nil {
+		return nil, err
+	}
+	for _, u := range users {
+		a := AccountCheck{User: u.ID, Name: u.Name, Posts: []string{}, controls: byUser[u.ID]}
+		if len(a.controls) == 0 {
+			continue
+		}
+		for _, p := range u.Posts {
+			if title := p.UnitName + "·" + p.Title(); (p.To == "" || p.To >= s.Clock.Today()) && !slices.Contains(a.Posts, title) {
+				a.Posts = append(a.Posts, title)
+			}
+		}
+		for _, c := range a.controls {
+			change := AccountChange{ID: c.ID, What: c.Kind.Title(), By: c.ByName, At: c.At}
+			if !c.Claimed.IsZero() {
+				change.Claimed = &c.Claimed
+			}
+			a.Changes = append(a.Changes, change)
+		}
+		accounts = append(accounts, a)
+	}
+	return accounts, s.explainChecks(ctx, accounts)
+}
+
+// explainChecks says for each account why the session may not verify it. The verifier must be another person than the holder and than
+// whoever made the changes.
+func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) error {
+	who := access.From(ctx)
+	verifier, err := s.Access.ControllersOf(ctx, who.Area, record.Act{User: who.User.ID})
+	if err != nil {
+		return err
+	}
+	makers := map[record.Act]access.Controllers{} // an import is one act for all its accounts
+	for i, a := range accounts {
+		why := ""
+		for _, c := range a.controls {
+			act := record.Act{User: c.By, At: c.At}
+			if makers[act] == nil {
+				if makers[act], err = s.Access.ControllersOf(ctx, who.Area, act); err != nil {
+					return err
+				}
+			}
+			switch _, one := verifier.Shared(makers[act]); {
+			case a.User == who.User.ID:
+				why = "自己的账号要由另一位同事核实。"
+			case c.By == who.User.ID:
+				why = "是您经手的，要由另一位同事核实。"
+			case one:
+				why = "您的账号同经手人" + c.ByName + "的还不能算作两个人，要由另一位同事核实。"
+			case c.Claimed.IsZero() && why == "":
+				why = "本人还没有修改密码。"
+			}
+		}
+		accounts[i].WhyNot = why
+	}
+	return nil
+}
+
+// verifyAccounts ends the controls of the chosen accounts. The body names the changes that the officer saw, so that a reset made since
+// is not verified with them.
+func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
+	reason := strings.TrimSpace(in.Body.Reason)
+	if reason == "" {
+		return nil, rest.Invalid("reason.required", "请写明是怎样向本人核实的。")
+	}
+	accounts, err := s.unverified(ctx)
+	if err != nil {
+		return nil, err
+	}
+	chosen := map[string]bool{}
+	for _, id := range in.Body.Changes {
+		chosen[id] = true
+	}
+	var controls []record.Control
+	for _, a := range accounts {
+		switch {
+		case !slices.ContainsFunc(a.controls, func(c record.Control) bool { return chosen[c.ID] }):
+		case slices.ContainsFunc(a.controls, func(c record.Control) bool { return !chosen[c.ID] }):
+			return nil, rest.Conflict("account.moved", "%s的账号又有变动。请刷新页面，重新向本人核实。", a.Name)
+		case a.WhyNot != "":
+			return nil, procedure.Errorf(procedure.Conflict, "account.unverifiable", "不能核实%s的账号：%s", a.Name, a.WhyNot)
+		default:
+			controls = append(controls, a.controls...)
+		}
+	}
+	if len(controls) != len(chosen) {
+		return nil, rest.Conflict("account.moved", "所选的账号有的已经核实过，或者不归您管。请刷新页面。")
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.People.ClearControls(ctx, controls, reason)
+}

@@ -142,6 +142,7 @@ services:
         # How many days the record of what is done outside of cases is kept; at least 184.
         GONGZHI_RECORD_DAYS: ${GONGZHI_RECORD_DAYS:-}
         # How many days after its case has ended the telephones on a roll are erased, and the names; 0: never.
+        GONGZHI_PRIVATE_DAYS: ${GONGZHI_PRIVATE_DAYS:-}
         GONGZHI_PHONE_DAYS: ${GONGZHI_PHONE_DAYS:-}
         GONGZHI_ROLL_DAYS: ${GONGZHI_ROLL_DAYS:-}
         # Also keeps the last signed state of each running vote: an older copy of the database is then known for one. Its volume is

@@ -43,9 +43,10 @@ type Config struct {
 	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup and restore only.
 	TemporalDatabaseURL, TemporalVisibilityURL string
 
-	RecordDays string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
-	PhoneDays  string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
-	RollDays   string // GONGZHI_ROLL_DAYS: how long the names on it are; 0: for ever
+	RecordDays  string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
+	PrivateDays string // GONGZHI_PRIVATE_DAYS: how long the private fields of a form are kept after its case has ended; 0: for ever
+	PhoneDays   string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
+	RollDays    string // GONGZHI_ROLL_DAYS: how long the names on it are; 0: for ever
 
 	SMTPAddress  string // GONGZHI_SMTP_ADDRESS: host:port; empty: no mail
 	SMTPUser     string // GONGZHI_SMTP_USER
@@ -101,6 +102,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_PUBLIC_URL", &c.PublicURL, ""},
 		{"GONGZHI_NOTICE_NUMBERS", &c.NoticeNumbers, ""},
 		{"GONGZHI_RECORD_DAYS", &c.RecordDays, "1095"},
+		{"GONGZHI_PRIVATE_DAYS", &c.PrivateDays, "1095"},
 		{"GONGZHI_PHONE_DAYS", &c.PhoneDays, "365"},
 		{"GONGZHI_ROLL_DAYS", &c.RollDays, "2190"},
 		{"GONGZHI_SMTP_ADDRESS", &c.SMTPAddress, ""},

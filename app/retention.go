@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/personal"
 )
 
-// periods are how long the people on rolls are kept. The least ones are ours: whoever writes 6 for six years loses nothing.
+// periods are how long the people on rolls and the private fields of forms are kept. The least ones are ours: whoever writes 6 for six years loses nothing.
 func (c Config) periods() (personal.Periods, error) {
 	var errs []error
 	read := func(name, text string, least int) int {
@@ -22,7 +22,8 @@ func (c Config) periods() (personal.Periods, error) {
 		}
 		return days
 	}
-	p := personal.Periods{Phones: read("GONGZHI_PHONE_DAYS", c.PhoneDays, 30), Names: read("GONGZHI_ROLL_DAYS", c.RollDays, 365)}
+	p := personal.Periods{Phones: read("GONGZHI_PHONE_DAYS", c.PhoneDays, 30), Names: read("GONGZHI_ROLL_DAYS", c.RollDays, 365),
+		Private: read("GONGZHI_PRIVATE_DAYS", c.PrivateDays, 30)}
 	return p, errors.Join(errs...)
 }
 

@@ -14,7 +14,7 @@ func TestPeriods(t *testing.T) {
 	require.NoError(t, err)
 	p, err := c.periods()
 	require.NoError(t, err)
-	require.Equal(t, personal.Periods{Phones: 365, Names: 2190}, p)
+	require.Equal(t, personal.Periods{Phones: 365, Names: 2190, Private: 1095}, p)
 	p, err = Config{PhoneDays: "30", RollDays: "0"}.periods()
 	require.NoError(t, err)
 	require.Equal(t, personal.Periods{Phones: 30}, p)

@@ -37,18 +37,16 @@ func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Confi
 	for _, p := range catalog.All() {
 		r.procedures[p.Kind] = p
 	}
-	ring, err := readBallotKeys(ctx, cfg, s)
-	if err != nil {
+	if r.unlocked, err = Unlock(ctx, s, cfg); err != nil {
 		return err
-	}
-	if r.unlocked = len(ring.Keys) > 0; r.unlocked {
-		s.Unlock(ring)
 	}
 	var wrong WrongResults
 	var failed []error
 	for _, number := range numbers {
 		found, err := r.check(ctx, number)
-		if err != nil {
+		if !r.unlocked && errors.Is(err, store.ErrPrivateLocked) {
+			r.skipped = true
+		} else if err != nil {
 			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", number, err))
 		}
 		if len(found) > 0 {
@@ -59,12 +57,22 @@ func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Confi
 		}
 	}
 	if r.skipped {
-		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑")
+		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
 	}
 	if len(failed) == 0 && wrong > 0 {
 		return wrong
 	}
 	return errors.Join(failed...)
+}
+
+// Unlock gives a store the installation's keys, if the configuration has them. It writes nothing.
+func Unlock(ctx context.Context, s *store.Store, cfg Config) (unlocked bool, _ error) {
+	ring, err := readBallotKeys(ctx, cfg, s)
+	if err != nil || len(ring.Keys) == 0 {
+		return false, err
+	}
+	s.Unlock(ring)
+	return true, nil
 }
 
 // readBallotKeys is ballotSecret for a reader: it creates and notes nothing. Without the installation's keys the ring is empty.
@@ -90,7 +98,7 @@ type resultReader struct {
 	purchases  *purchasestore.Reader
 	procedures map[procedure.Kind]procedure.Procedure
 	unlocked   bool // offers and letters can be read
-	skipped    bool // a purchase was checked without them
+	skipped    bool // a case was checked without them, or not at all
 }
 
 func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.Finding, error) {

@@ -278,5 +278,9 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
-	return events(rows)
+	list, err := events(rows)
+	if err != nil {
+		return nil, err
+	}
+	return list, r.openEvents(r.db.Read(ctx), list)
 }

@@ -52,6 +52,9 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 		UserID: d.User, ID: d.ID, Unit: d.Unit, Kind: string(d.Kind), Title: d.Title, Form: string(d.Form), Files: files,
 		Saved: db.Micros(d.Saved), Version: d.Version,
 	}
+	if row, err = s.vault.sealDraft(row); err != nil {
+		return record.Draft{}, err
+	}
 	var result *gorm.DB
 	tx := s.db.Write(ctx)
 	if old == 0 {
@@ -93,7 +96,7 @@ func (r *Reader) Drafts(ctx context.Context, user string) ([]record.Draft, error
 	if err != nil {
 		return nil, fmt.Errorf("read drafts: %w", err)
 	}
-	return db.Convert(rows, draftRow.draft)
+	return db.Convert(rows, r.vault.openDraft)
 }
 
 // Draft finds a user's draft; CodeDraft when there is none.
@@ -106,7 +109,7 @@ func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, erro
 	if err != nil {
 		return record.Draft{}, fmt.Errorf("read the draft: %w", err)
 	}
-	return row.draft()
+	return r.vault.openDraft(row)
 }
 
 // KeepOpinion saves the text of a refused action as a draft, replacing the task's earlier one.

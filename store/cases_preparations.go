@@ -33,6 +33,9 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if err != nil {
 		return p, err
 	}
+	if body, err = s.vault.seal(body, preparationOwner(p.ID)); err != nil {
+		return p, err
+	}
 	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}
 	return p, s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var result *gorm.DB
@@ -67,5 +70,5 @@ func (r *Reader) Preparations(ctx context.Context, units []string, since time.Ti
 	if err != nil {
 		return nil, fmt.Errorf("read preparations: %w", err)
 	}
-	return db.Convert(rows, func(r preparationRow) (record.Preparation, error) { return db.Decode[record.Preparation](r.Body) })
+	return db.Convert(rows, r.vault.openPreparation)
 }

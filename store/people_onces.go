@@ -33,11 +33,15 @@ const (
 // CodeIdempotent, an unfinished key with CodeRunning.
 func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answer []byte, fresh bool, err error) {
 	now := s.now()
+	sealed, err := s.vault.seal(digest, onceOwner(user, key)) // a guess at what was sent could be tested against it
+	if err != nil {
+		return nil, false, err
+	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := tx.Where("reserved < ?", db.Micros(now.Add(-answerKept))).Delete(&onceRow{}).Error; err != nil {
 			return fmt.Errorf("forget old keys: %w", err)
 		}
-		row := onceRow{UserID: user, ID: key, Digest: digest, Reserved: db.Micros(now)}
+		row := onceRow{UserID: user, ID: key, Digest: sealed, Reserved: db.Micros(now)}
 		result := db.Once(tx, "user_id", "id").Create(&row)
 		if result.Error != nil {
 			return fmt.Errorf("reserve the key: %w", result.Error)
@@ -48,6 +52,9 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 		var old onceRow
 		if err := tx.Where("user_id = ? AND id = ?", user, key).Take(&old).Error; err != nil {
 			return fmt.Errorf("read the key: %w", err)
+		}
+		if text, ok := s.vault.open(old.Digest, onceOwner(user, key)); ok {
+			old.Digest = text
 		}
 		switch {
 		case old.Digest != digest:

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -187,32 +186,6 @@ func (s *Store) lockChains(tx *gorm.DB, batch []*addition) (map[string]chainRow,
 	return chains, nil
 }
 
-// withTitle adds the title to the first event of a case: it is a text of the filing and does not pass through the engine.
-func withTitle(tx *gorm.DB, list []procedure.Event) ([]procedure.Event, error) {
-	if len(list) == 0 || list[0].Type != procedure.CaseStarted {
-		return list, nil
-	}
-	var p procedure.Started
-	if err := json.Unmarshal(list[0].Data, &p); err != nil {
-		return nil, db.Invalid(CodeEvent, "立案记录无法读取：%v", err)
-	}
-	if p.Title != "" {
-		return list, nil
-	}
-	var filing filingRow
-	err := tx.Where("case_number = ?", list[0].Case).Take(&filing).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return list, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read the filing: %w", err)
-	}
-	p.Title = filing.Title
-	data, err := json.Marshal(p)
-	list[0].Data = data
-	return list, err
-}
-
 // beyond compares what is recorded already and returns the rest.
 func beyond(tx *gorm.DB, chain chainRow, list []procedure.Event) ([]procedure.Event, error) {
 	if len(list) == 0 {
@@ -366,8 +339,11 @@ func join(tx *gorm.DB, parts []part) error {
 			return nil
 		}
 		sent, err := db.Decode[record.Command](row.Body)
+		if err != nil {
+			return err
+		}
 		c.first.Note, c.first.Fields, c.first.Files = sent.Opinion, sent.Fields, sent.Files
-		return err
+		return withAmendedTitle(c.first, sent.Amended)
 	}
 	if err := db.Each(tx, said, settleCommands, []any{db.Padded(settled)}); err != nil {
 		return fmt.Errorf("settle the commands: %w", err)

@@ -81,7 +81,7 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 	c.Reason = ""
 	c.Kept = ""
 	c.At = db.Clean(c.At)
-	row, err := newCommandRow(c)
+	row, err := s.sealedCommandRow(tx, c)
 	if err != nil {
 		return c, false, err
 	}
@@ -96,11 +96,29 @@ func (s *Store) store(tx *gorm.DB, c record.Command) (record.Command, bool, erro
 	if err != nil {
 		return c, false, fmt.Errorf("read the command: %w", err)
 	}
-	if old.Request != c.Request {
+	stored, err := s.openCommand(tx, old)
+	if err != nil {
+		return c, false, err
+	}
+	if stored.Request != c.Request {
 		return record.Command{}, false, db.Conflict(CodeIdempotent, "同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
 	}
-	stored, err := old.command()
-	return stored, false, err
+	return stored, false, nil
+}
+
+// sealedCommandRow is the row of a new command. A filing has no case and no key yet: StartCase writes its digest.
+func (s *Store) sealedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
+	if c.Case == "" && c.Filing != nil {
+		c.Request = ""
+	}
+	if len(c.Fields) == 0 {
+		return newCommandRow(c)
+	}
+	key, err := s.privateKey(tx, c.Case)
+	if err != nil {
+		return commandRow{}, err
+	}
+	return key.commandRow(tx, c)
 }
 
 func newCommandRow(c record.Command) (commandRow, error) {
@@ -155,7 +173,7 @@ func (r *Reader) PendingCommands(ctx context.Context, olderThan time.Time, limit
 	if err != nil {
 		return nil, fmt.Errorf("read pending commands: %w", err)
 	}
-	return db.Convert(rows, commandRow.command)
+	return db.Convert(rows, func(row commandRow) (record.Command, error) { return r.openCommand(r.db.Read(ctx), row) })
 }
 
 // Command finds a command by its id; CodeCommand when there is none.
@@ -167,7 +185,7 @@ func (r *Reader) Command(ctx context.Context, id string) (record.Command, error)
 	if err != nil {
 		return record.Command{}, fmt.Errorf("read the command: %w", err)
 	}
-	return row.command()
+	return r.openCommand(r.db.Read(ctx), row)
 }
 
 func findCommand(tx *gorm.DB, id string) (commandRow, error) {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -42,8 +41,12 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 	if err != nil {
 		return record.Filing{}, err
 	}
+	form, err := r.openForm(r.db.Read(ctx), number, []byte(row.Form))
+	if err != nil {
+		return record.Filing{}, err
+	}
 	filing := record.Filing{
-		Case: row.CaseNumber, Form: json.RawMessage(row.Form), FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At),
+		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At),
 	}
 	if err := r.corrections(ctx, &filing); err != nil {
 		return filing, err
@@ -90,6 +93,9 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing) error {
 	}
 	list, err := events(carriers)
 	if err != nil {
+		return err
+	}
+	if err := r.openEvents(r.db.Read(ctx), list); err != nil {
 		return err
 	}
 	f.Versions = []record.FormVersion{{Version: 1, Form: f.Form, FormHash: f.FormHash, At: f.At}}

@@ -40,7 +40,7 @@ type registerEntryRow struct {
 func (registerEntryRow) TableName() string { return entriesTable }
 
 // detailRow gives an event the values of its columns, by their fields, from the application as it is in force at that moment.
-func detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
 		return nil
@@ -57,7 +57,11 @@ func detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error 
 	if err != nil {
 		return err
 	}
-	form, err := db.Decode[map[string]json.RawMessage](string(corrected(filing.Form, answers)))
+	opened, err := s.openForm(tx, e.Case, corrected(filing.Form, answers))
+	if err != nil {
+		return err
+	}
+	form, err := db.Decode[map[string]json.RawMessage](string(opened))
 	if err != nil {
 		return fmt.Errorf("the application of %s: %w", e.Case, err)
 	}

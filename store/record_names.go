@@ -34,10 +34,14 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return err
 	}
+	form, err := s.openForm(tx, e.Case, corrected(filing.Form, answers))
+	if err = errors.Join(err, s.openEvents(tx, answers)); err != nil {
+		return err
+	}
 	if _, reads := writer.(procedure.OutcomeWriter); reads {
 		all, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.ChildEnded)
-		if err == nil {
-			e.Note, err = writer.Names(n, corrected(filing.Form, answers), all)
+		if err = errors.Join(err, s.openEvents(tx, all)); err == nil {
+			e.Note, err = writer.Names(n, form, all)
 		}
 		return err
 	}
@@ -53,7 +57,7 @@ func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before []procedure.Event
 	if err != nil {
 		return err
 	}
-	e.Note, err = writer.Names(n, corrected(filing.Form, answers), slices.Concat(answers, ballots, notices, children))
+	e.Note, err = writer.Names(n, form, slices.Concat(answers, ballots, notices, children))
 	return err
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // renameUnits adds a procedure.Renaming to a notice that names units which were renamed or merged since its case began.
-func renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+func (s *Store) renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var n procedure.Posted
 	if json.Unmarshal(e.Data, &n) != nil {
 		return nil
@@ -31,8 +31,12 @@ func renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.Event) erro
 	if err := tx.Where("case_number = ?", e.Case).Limit(1).Find(&filing).Error; err != nil {
 		return fmt.Errorf("read the filing: %w", err)
 	}
+	typed, err := s.openForm(tx, e.Case, corrected(filing.Form, past))
+	if err != nil {
+		return err
+	}
 	var form any
-	_ = json.Unmarshal(corrected(filing.Form, past), &form) // a case without a form has no typed texts
+	_ = json.Unmarshal(typed, &form) // a case without a form has no typed texts
 	rename := record.Renamer(units, past[0].At, textsOf(form))
 	changed := func(old, now string) string {
 		if old == now {

@@ -36,7 +36,11 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err := numberCase(tx, &stored, in.Prefix); err != nil {
 			return err
 		}
-		filing, err := newFilingRow(stored, in.Title, form)
+		sealed, err := s.sealFiling(tx, stored, form)
+		if err != nil {
+			return err
+		}
+		filing, err := newFilingRow(stored, in.Title, sealed)
 		if err != nil {
 			return err
 		}
@@ -76,14 +80,23 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	filing := *c.Filing
 	filing.Case, filing.Command = caseNumber(filing.District, prefix, year, n), c.ID
 	c.Case, c.Filing = filing.Case, &filing
-	row, err := newCommandRow(*c)
-	if err != nil {
-		return err
-	}
-	if err := tx.Model(&row).Select("case_number", "body").Updates(row).Error; err != nil {
-		return fmt.Errorf("number the command: %w", err)
-	}
 	return nil
+}
+
+// sealFiling gives a numbered case the key of its private fields, completes the row of its command, and returns the form to store.
+func (s *Store) sealFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
+	key, err := s.newPrivateKey(tx, c.Case, *c.Filing)
+	if err != nil {
+		return nil, err
+	}
+	row, err := key.commandRow(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	if err := tx.Model(&row).Select("case_number", "request", "body").Updates(row).Error; err != nil {
+		return nil, fmt.Errorf("number the command: %w", err)
+	}
+	return key.seal(tx, form)
 }
 
 func newFilingRow(c record.Command, title string, form []byte) (filingRow, error) {
@@ -182,7 +195,7 @@ func (r *Reader) filed(ctx context.Context, which string, args ...any) ([]proced
 			State: procedure.CaseState(row.State), Form: json.RawMessage(row.Form)}
 		if c, err := db.Decode[caseDoc](row.Body); err != nil {
 			return nil, err
-		} else if len(c.Amended) > 0 { // corrected since (补正)
+		} else if len(c.Amended) > 0 || isSealed(list[i].Form) { // corrected since (补正), or with private fields
 			filing, err := r.CaseFiling(ctx, row.Number)
 			if err != nil {
 				return nil, err

@@ -34,17 +34,21 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		if err != nil {
 			return err
 		}
-		v.Broken = append(v.Broken, breaks(chain, list)...)
+		former, err := r.formerCheck(tx, number)
+		if err != nil {
+			return err
+		}
+		v.Broken = append(v.Broken, breaks(chain, list, former)...)
 		if len(list) > 0 {
 			v.Head = list[len(list)-1].Hash
 		}
-		return verifyForm(tx, &v)
+		return verifyForm(tx, &v, former)
 	})
 	return v, err
 }
 
-func breaks(chain chainRow, list []procedure.Event) []record.Break {
-	var w walk
+func breaks(chain chainRow, list []procedure.Event, former formerCheck) []record.Break {
+	w := walk{former: former}
 	for _, e := range list {
 		w.on(e)
 	}
@@ -53,8 +57,9 @@ func breaks(chain chainRow, list []procedure.Event) []record.Break {
 
 // walk goes along a chain from where it begins, and finds where it does not hold.
 type walk struct {
-	last  chainRow
-	found []record.Break
+	last   chainRow
+	found  []record.Break
+	former formerCheck
 }
 
 func (w *walk) add(seq int64, why string) {
@@ -68,7 +73,7 @@ func (w *walk) on(e procedure.Event) {
 	if e.Prev != w.last.Hash {
 		w.add(e.Seq, "与上一项记录的摘要不符")
 	}
-	if e.Sum() != e.Hash {
+	if e.Sum() != e.Hash && !w.former.event(e) {
 		w.add(e.Seq, "内容与摘要不符，记录被改动过")
 	}
 	w.last.Head, w.last.Hash = e.Seq, e.Hash
@@ -81,7 +86,7 @@ func (w *walk) end(chain chainRow) []record.Break {
 	return w.found
 }
 
-func verifyForm(tx *gorm.DB, v *record.Verification) error {
+func verifyForm(tx *gorm.DB, v *record.Verification, former formerCheck) error {
 	var filing filingRow
 	err := tx.Where("case_number = ?", v.Case).Take(&filing).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
@@ -90,7 +95,7 @@ func verifyForm(tx *gorm.DB, v *record.Verification) error {
 	if err != nil {
 		return fmt.Errorf("read the filing: %w", err)
 	}
-	if hash([]byte(filing.Form)) != filing.FormHash {
+	if hash([]byte(filing.Form)) != filing.FormHash && !former.form(filing) {
 		v.Broken = append(v.Broken, record.Break{Why: "申报表与其摘要不符，申报内容被改动过"})
 	}
 	return nil

@@ -27,14 +27,14 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 					err = s.nameOn(tx, e, p.list[:i])
 				}
 				if err == nil {
-					err = renameUnits(tx, e, p.list[:i])
+					err = s.renameUnits(tx, e, p.list[:i])
 				}
 			case e.Type == procedure.TaskReminded:
 				err = renameEscalation(tx, e)
 			case e.Type == procedure.BallotCounted:
 				err = detailCount(tx, e)
 			case e.Type == procedure.RegisterEntered:
-				err = detailRow(tx, e, p.list[:i])
+				err = s.detailRow(tx, e, p.list[:i])
 			}
 			if err != nil {
 				return err

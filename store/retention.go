@@ -31,7 +31,7 @@ type holdRow struct {
 
 func (holdRow) TableName() string { return "roll_holds" }
 
-var rollParts = []personal.Part{personal.Phones, personal.Names}
+var rollParts = []personal.Part{personal.Phones, personal.Names, personal.Private}
 
 // rollPart is a part of the roll of a case, as far as it has come.
 type rollPart struct {
@@ -89,19 +89,28 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		if err != nil {
 			return err
 		}
-		var kept int64
-		if err := s.withPart(tx, personal.Names).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&kept).Error; err != nil {
-			return fmt.Errorf("look for the roll: %w", err)
+		var kept string
+		for _, p := range []struct {
+			part personal.Part
+			name string
+		}{{personal.Private, personal.Private.Title()}, {personal.Names, "名单"}} {
+			var n int64
+			if err := s.withPart(tx, p.part).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&n).Error; err != nil {
+				return fmt.Errorf("look for the roll: %w", err)
+			}
+			if n > 0 {
+				kept = p.name
+			}
 		}
-		if kept == 0 {
-			return db.Conflict("roll.erased", "这个办件没有名单，或者名单上的个人信息已经删除")
+		if kept == "" {
+			return db.Conflict("roll.erased", "这个办件没有要删除的名单和保密栏目，或者已经删除")
 		}
 		row := holdRow{Roll: number, ByName: h.By, Why: h.Why, At: db.Micros(h.At)}
 		var done *gorm.DB
 		if held {
-			entry.What, done = "暂缓删除名单", db.Replace(tx, "roll").Create(&row)
+			entry.What, done = "暂缓删除"+kept, db.Replace(tx, "roll").Create(&row)
 		} else {
-			entry.What, done = "不再暂缓删除名单", tx.Delete(&row)
+			entry.What, done = "不再暂缓删除"+kept, tx.Delete(&row)
 		}
 		if done.Error != nil || done.RowsAffected == 0 {
 			return done.Error

@@ -75,7 +75,7 @@ func (s *Store) expire(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, 
 }
 
 func (s *Store) erase(tx *gorm.DB, number string, part personal.Part) error {
-	if err := s.personal.erase(tx, number, part); err != nil || part == personal.Phones {
+	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
 		return err
 	}
 	return errors.Join(

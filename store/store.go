@@ -103,6 +103,7 @@ func newStore(d *db.DB, o Options) *Store {
 		db:    d, now: o.Now, keepAudit: o.KeepAudit,
 	}
 	s.appends = newAppends(s.additions)
+	s.RegisterPersonal("private fields", s.privateRetention())
 	return s
 }
 

@@ -65,6 +65,10 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 }
 
 func (e *Engine) deliver(ctx context.Context, c record.Command) (client.WorkflowUpdateHandle, error) {
+	if c.Amended != nil { // the store adds the title to the record
+		amended := *c.Amended
+		amended.Title, c.Amended = "", &amended
+	}
 	update := client.UpdateWorkflowOptions{
 		WorkflowID: procedure.WorkflowID(c.Case), UpdateID: c.ID, UpdateName: procedure.ActUpdate,
 		Args: []any{c.Command}, WaitForStage: client.WorkflowUpdateStageCompleted,

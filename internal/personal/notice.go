@@ -14,8 +14,10 @@ type Audience string
 const (
 	Resident Audience = "resident"
 	Reporter Audience = "reporter" // a resident who files a case
-	Supplier Audience = "supplier"
-	Official Audience = "official"
+	// Complainer is a resident whose case is kept from his community. Version 1 is the reporter's, which complainers were shown too.
+	Complainer Audience = "complainer"
+	Supplier   Audience = "supplier"
+	Official   Audience = "official"
 )
 
 // Notice is one version of a privacy notice.

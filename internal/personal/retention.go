@@ -8,19 +8,24 @@ import (
 	"gongzhi/calendar"
 )
 
-// Part is a group of a roll's fields that are erased together.
+// Part is a group of fields, of a roll or a form, that are erased together.
 type Part string
 
 // The parts, in the order in which they are erased.
 const (
 	Phones Part = "phones" // only the roll of a vote has any
 	Names  Part = "names"  // with homes, identity numbers, objections and pictures of ballots
+
+	Private Part = "private" // the private fields of a form
 )
 
 // Title returns the display name of the part.
 func (p Part) Title() string {
-	if p == Phones {
+	switch p {
+	case Phones:
 		return "联系电话"
+	case Private:
+		return "保密栏目"
 	}
 	return "姓名、住址和证件号码"
 }
@@ -30,11 +35,14 @@ func (p Part) Title() string {
 // first, and can place a hold.
 const Grace = 30
 
-// Periods are the retention periods (保存期限) of the parts of a roll, in days after its case ends. 0 means for ever.
-type Periods struct{ Phones, Names int }
+// Periods are the retention periods (保存期限) of the parts, in days after their case ends. 0 means for ever.
+type Periods struct{ Phones, Names, Private int }
 
 // Days returns the retention period of a part. Telephone numbers are erased no later than names.
 func (p Periods) Days(part Part) int {
+	if part == Private {
+		return p.Private
+	}
 	if part == Phones && p.Phones > 0 && (p.Names == 0 || p.Phones < p.Names) {
 		return p.Phones
 	}
@@ -45,6 +53,13 @@ func (p Periods) Days(part Part) int {
 func (p Periods) Notice() Notice {
 	n := Newest(Resident)
 	n.Text += fmt.Sprintf("办结以后，电话%s，姓名和住址%s。", keptFor(p.Days(Phones)), keptFor(p.Names))
+	return n
+}
+
+// FilerNotice returns the current privacy notice of a Reporter or a Complainer, with this installation's period.
+func (p Periods) FilerNotice(a Audience) Notice {
+	n := Newest(a)
+	n.Text += fmt.Sprintf("电话等保密的栏目加密存放，办结以后%s。", keptFor(p.Private))
 	return n
 }
 

@@ -139,6 +139,7 @@ func (c *checker) whole() {
 	c.said(d.Summary, "一句话的说明", 120)
 	c.said(d.Title, "办件的标题", 80)
 	c.short(d.Duration, "办理时长", 120)
+	c.short(d.Retained, "保密栏目长期保存的依据", 120)
 	for _, thing := range d.Prepare {
 		c.said(thing, "要准备的东西", 80)
 	}

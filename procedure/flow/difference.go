@@ -86,6 +86,7 @@ func (d *Definition) statements() []statement {
 	var all statements
 	all.add("1", "名称", d.Name)
 	all.add("2", "说明", d.Summary, d.Duration, strings.Join(d.Prepare, "、"))
+	all.add("retained", "保密栏目长期保存的依据", d.Retained)
 	all.add("3", "编号前缀", d.Prefix)
 	all.add("4", "谁可以发起", joined(d.Starts, procedure.Role.Title), when(d.Public, "居民"), when(len(d.Discreet) > 0, d.all(d.Discreet)+"的不让社区看到"))
 	all.add("5", "办件的标题", d.text(d.Title))

@@ -32,6 +32,7 @@ type Definition struct {
 	Above     Who            `json:"above" doc:"is told when a stage is late"`
 	Pauses    procedure.Role `json:"pauses,omitempty" doc:"the post that may make its clocks stand still"`
 	Form      []Field        `json:"form"`
+	Retained  string         `json:"retained,omitempty" doc:"why its private fields are never erased; empty: they are, after the retention period"`
 	Clocks    []Clock        `json:"clocks,omitempty"`
 	Order     []Line         `json:"order"`
 }

@@ -357,8 +357,10 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if community, discreet := i.Definition.community(raw); discreet {
 		f.KeptFrom = community
 	}
+	title := facts.Title
+	facts.Title = "" // it quotes the form, such as the place of a complaint: the store adds it to the record
 	f.Facts, err = json.Marshal(facts)
-	return f, facts.Title, err
+	return f, title, err
 }
 
 // Suppose implements procedure.Supposer: the result is unknown if the stage fills in a field that the order uses.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 )
@@ -116,6 +117,9 @@ func (d *Definition) layout() map[string]any {
 	}
 	hints := map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
 		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
+	if retained := strings.TrimSpace(d.Retained); retained != "" {
+		hints["retained"] = retained
+	}
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere
 	}

@@ -162,6 +162,15 @@ func (s *Service) attachmentFiles(ctx context.Context, kase record.Case, checked
 	}
 	index := fmt.Appendf(nil, "%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。末条摘要 %s\n"+
 		"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n", kase.Number, kase.KindName, oneLine(kase.Title), checked.Head)
+	periods, _, err := s.Retention.Erasures(ctx, kase.Number)
+	if err != nil {
+		return err
+	}
+	for _, e := range periods {
+		if !e.Erased.IsZero() {
+			index = fmt.Appendf(index, "%s：%s。\n", e.Part.Title(), s.Periods.Sentence(e, false, s.Clock.Now()))
+		}
+	}
 	n, size := 0, 0
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)

@@ -11,16 +11,16 @@ import (
 )
 
 // RetentionView shows the retention periods (保存期限) of the personal data on
-// a case's roll.
+// a case's roll, and of its form's private fields.
 type RetentionView struct {
-	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll"`
+	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll, and no private field that is ever erased"`
 	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
 	MayHold bool           `json:"may_hold"`
 }
 
-// RetainedPart is a group of a roll's fields that are erased together.
+// RetainedPart is a group of fields that are erased together.
 type RetainedPart struct {
-	Part     personal.Part `json:"part" enum:"phones,names"`
+	Part     personal.Part `json:"part" enum:"phones,names,private"`
 	Title    string        `json:"title"`
 	Sentence string        `json:"sentence"`
 	Erased   bool          `json:"erased"`
@@ -46,7 +46,7 @@ func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply
 	v := RetentionView{Hold: hold}
 	for _, e := range parts {
 		v.Parts = append(v.Parts, RetainedPart{e.Part, e.Part.Title(), s.Periods.Sentence(e, hold != nil, s.Clock.Now()), !e.Erased.IsZero()})
-		v.MayHold = e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor) // the names come last
+		v.MayHold = v.MayHold || e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor)
 	}
 	return rest.Answer(v), err
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/module"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
 )
@@ -21,6 +22,7 @@ type Deps struct {
 	Auth      *auth.Service
 	Reader    Reader
 	Residents ResidentCodes
+	Periods   personal.Periods // the zero value: for ever
 	Clock     clock.Clock
 	Logger    *slog.Logger
 }

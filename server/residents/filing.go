@@ -40,6 +40,13 @@ type PublicForm struct {
 	Fields      []flow.Field      `json:"fields" doc:"the one of type unit is the community"`
 	Communities []PublicCommunity `json:"communities"`
 	Notice      personal.Notice   `json:"notice"`
+	Complaint   *PublicComplaint  `json:"complaint,omitempty"`
+}
+
+// PublicComplaint is the privacy notice for a filing that is kept from the resident's community.
+type PublicComplaint struct {
+	When   []flow.Test     `json:"when" doc:"it replaces the form's notice when all of these hold"`
+	Notice personal.Notice `json:"notice"`
 }
 
 // PublicCommunity is a community that a resident can choose.
@@ -79,8 +86,11 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 			return nil, err
 		}
 		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
-			Notice: personal.Newest(personal.Reporter),
+			Notice: s.Periods.FilerNotice(personal.Reporter),
 			Fields: slices.DeleteFunc(slices.Clone(version.Definition.Form), func(f flow.Field) bool { return f.At != "" })}
+		if when := version.Definition.Discreet; len(when) > 0 {
+			form.Complaint = &PublicComplaint{when, s.Periods.FilerNotice(personal.Complainer)}
+		}
 		for _, u := range units {
 			if u.Level == procedure.Community && u.District == p.District && !u.Disabled {
 				form.Communities = append(form.Communities, PublicCommunity{u.Code, u.Name, units[u.Parent].Name})
@@ -166,7 +176,11 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
 		return nil, err
 	}
-	told := personal.Told(personal.Reporter, notice)
+	audience := personal.Reporter
+	if who.Actor.Unit == p.District { // a complaint: see flow.Published.FiledIn
+		audience = personal.Complainer
+	}
+	told := personal.Told(audience, notice)
 	if err := s.Residents.KeepResidentCode(ctx, rest.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 		return nil, err
 	}

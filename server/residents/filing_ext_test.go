@@ -85,6 +85,18 @@ func TestWhatAResidentCannotFile(t *testing.T) {
 	require.Empty(t, servertest.Read[[]residents.PublicForm](t, c.Do(http.MethodGet, "/public/forms", nil)))
 }
 
+func TestAComplainerHasHisOwnNotice(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.TakesReports()
+	form := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))[0]
+	const readers = "所在的社区、街道和承办单位看得到"
+	require.Contains(t, form.Notice.Text, readers)
+	require.NotContains(t, form.Complaint.Notice.Text, readers)
+	require.Contains(t, form.Complaint.Notice.Text, "不经过所在的社区")
+	require.Equal(t, []flow.Test{{Of: "topic", Is: []string{"投诉"}}}, form.Complaint.When)
+}
+
 func TestOneAddressHasToPause(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

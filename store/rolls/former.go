@@ -44,6 +44,11 @@ func SealFormer(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *
 	}
 }
 
+// WipeLater makes the next Wipe rewrite the tables.
+func WipeLater(tx *gorm.DB) error {
+	return tx.Exec("INSERT INTO unsealed_rolls (roll) VALUES ('') ON CONFLICT DO NOTHING").Error
+}
+
 // Wipe rewrites the tables once all rolls are encrypted, to remove plain text from unused pages. It needs as much free disk space as they
 // take; if it fails, the next start tries again.
 func Wipe(ctx context.Context, d *db.DB) error {
@@ -54,7 +59,7 @@ func Wipe(ctx context.Context, d *db.DB) error {
 	var err error
 	if d.Postgres() {
 		err = d.Write(ctx).Exec(`VACUUM FULL poll_lines, poll_persons, poll_voters, poll_leaves, poll_sheets, poll_objections,
-			electorate_voters, electorate_objections, suppliers`).Error
+			electorate_voters, electorate_objections, suppliers, filings, commands, events, drafts, preparations`).Error
 	} else if err = d.Write(ctx).Exec("VACUUM").Error; err == nil {
 		err = d.Write(ctx).Exec("PRAGMA wal_checkpoint(TRUNCATE)").Error
 	}

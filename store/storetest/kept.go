@@ -249,6 +249,7 @@ func testOnces(t *testing.T, b Bundle) {
 	later := func(d time.Duration) *store.Store {
 		s, err := store.Open(ctx, store.Options{URL: b.URL, Now: func() time.Time { return Now.Add(d) }})
 		require.NoError(t, err)
+		require.NoError(t, s.SealWith(ctx, SealKey))
 		t.Cleanup(func() { require.NoError(t, s.Close()) })
 		return s
 	}

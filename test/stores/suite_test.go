@@ -24,6 +24,9 @@ func TestPostgres(t *testing.T) {
 var suite = map[string]func(*testing.T, bundle){
 	"Rolls/MissingFeature": testMissingFeature,
 	"Rolls/Sealed":         testRollsSealed,
+	"Private/Sealed":       testPrivateSealedAndErased,
+	"Private/Retained":     testPrivateRetained,
+	"Private/Former":       testPrivateFormer,
 	"Schema/Grows":         testSchemaGrows,
 	"Rolls/Erased":         testErasure,
 	"Rolls/Held":           testErasureWaits,

@@ -57,6 +57,10 @@ func goesOn(t *testing.T, release string) {
 		return bytes.Count(file, []byte(demo.TingyuRoll()[0].Owners[0].Name))
 	}
 	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0, "the control: that release alone stored rolls unencrypted")
+	private := []string{"示例-林迁", `"judges":[`} // a Party member, and the experts of a purchase
+	for _, text := range private {
+		require.Equal(t, filepath.Base(release) == "b10c125", inFolder(t, data, text), "the control: that release alone stored %s unencrypted", text)
+	}
 	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
 	w.script = releasedStories()
@@ -115,6 +119,9 @@ func goesOn(t *testing.T, release string) {
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
 	require.Zero(t, named())
+	for _, text := range private {
+		require.False(t, inFolder(t, data, text), text)
+	}
 	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
 	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
 	// Rows from before are searched as they were written, and do not say in which post a case was filed or when admitted work starts;

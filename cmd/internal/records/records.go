@@ -96,15 +96,13 @@ func verifyCommand(url string) *cobra.Command {
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
 	verify.AddCommand(d.flags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			s, err := d.open(c)
-			if err != nil {
-				return err
-			}
-			v, err := s.VerifyCase(c.Context(), args[0])
-			if err == nil {
-				err = report(c.OutOrStdout(), "办件 "+v.Case, v)
-			}
-			return errors.Join(err, s.Close())
+			return d.useUnlocked(c, func(s *store.Store, _ app.Config) error {
+				v, err := s.VerifyCase(c.Context(), args[0])
+				if err != nil {
+					return err
+				}
+				return report(c.OutOrStdout(), "办件 "+v.Case, v)
+			})
 		}}))
 	verify.AddCommand(d.flags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -130,6 +128,16 @@ func VerifyFolder(c *cobra.Command, dir string) error {
 }
 
 func (d *database) verifyAll(c *cobra.Command, results bool) error {
+	return d.useUnlocked(c, func(s *store.Store, cfg app.Config) error {
+		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil || !results {
+			return err
+		}
+		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)
+	})
+}
+
+// useUnlocked is use with the installation's keys, where they can be found.
+func (d *database) useUnlocked(c *cobra.Command, use func(*store.Store, app.Config) error) error {
 	cfg, err := app.Load(os.Getenv)
 	if err != nil {
 		return err
@@ -143,10 +151,10 @@ func (d *database) verifyAll(c *cobra.Command, results bool) error {
 		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
 	}
 	return d.use(c, func(s *store.Store) error {
-		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil || !results {
+		if _, err := app.Unlock(c.Context(), s, cfg); err != nil {
 			return err
 		}
-		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)
+		return use(s, cfg)
 	})
 }
 

@@ -9,6 +9,7 @@ prefix: ZD
 starts: [party.secretary]
 title: "重大事项报告：{kind}"
 above: {role: organisation, at: district}
+retained: 本区设定：重大事项的情况和结果随办件存档
 form:
   - name: kind
     title: 哪一类事

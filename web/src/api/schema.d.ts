@@ -6559,6 +6559,8 @@ export interface components {
             prepare?: string[];
             /** @description residents file it too, without an account */
             public?: boolean;
+            /** @description why its private fields are never erased; empty: they are, after the retention period */
+            retained?: string;
             /** @description the posts that may file it */
             starts: string[];
             summary: string;
@@ -8824,8 +8826,14 @@ export interface components {
             /** @description by name */
             street: string;
         };
+        PublicComplaint: {
+            notice: components["schemas"]["Notice"];
+            /** @description it replaces the form's notice when all of these hold */
+            when: components["schemas"]["FlowTest"][];
+        };
         PublicForm: {
             communities: components["schemas"]["PublicCommunity"][];
+            complaint?: components["schemas"]["PublicComplaint"];
             /** @description by name */
             district: string;
             duration?: string;
@@ -9157,7 +9165,7 @@ export interface components {
         RetainedPart: {
             erased: boolean;
             /** @enum {string} */
-            part: "phones" | "names";
+            part: "phones" | "names" | "private";
             sentence: string;
             title: string;
         };
@@ -9165,7 +9173,7 @@ export interface components {
             /** @description nothing is erased while there is one */
             hold?: components["schemas"]["Hold"];
             may_hold: boolean;
-            /** @description empty: the case has no roll */
+            /** @description empty: the case has no roll, and no private field that is ever erased */
             parts: components["schemas"]["RetainedPart"][];
         };
         Retirement: {

@@ -6,7 +6,7 @@ import { keys } from "../api/keys";
 import { moment } from "../lib/dates";
 import { ReasonForm } from "./ReasonForm";
 
-/** Shows the retention period of the personal data on a roll. An auditor can place a hold on it. */
+/** Shows the retention period of the personal data on a roll or in private fields. An auditor can place a hold on it. */
 export function Retention({ number }: { number: string }) {
   const client = useQueryClient();
   const queryKey = keys.case(number, "retention");

@@ -1,9 +1,14 @@
 import type { CaseDetail } from "../../api/types";
 import { Corrections } from "../../components/Corrections";
 import { EmptyState } from "../../components/Loaded";
+import { Retention } from "../../components/Retention";
 import { FileList } from "../../components/Uploads";
 import { useUnitName } from "../../components/useUnitName";
 import { linesOf, sectionsOf } from "../../lib/form";
+
+function hasPrivateFields(ui: unknown): boolean {
+  return typeof ui === "object" && ui !== null && "only" in ui && Object.keys(ui.only ?? {}).length > 0;
+}
 
 /** What was filed, section by section, and the files. */
 export function MaterialTab({ detail }: { detail: CaseDetail }) {
@@ -28,6 +33,7 @@ export function MaterialTab({ detail }: { detail: CaseDetail }) {
           </section>
         ) : null;
       })}
+      {hasPrivateFields(filing.ui) && <Retention number={detail.case.number} />}
       <section className="form-read">
         <h3>附件</h3>
         {filing.attachments.length > 0 ? (

@@ -29,6 +29,16 @@ export function Basics() {
         <FormRow lead="办理时长" hint="写给发起的人看；改了期限，请记得改这句话。">
           <TextField label="办理时长" value={d.duration} maxLength={120} onChange={(duration) => put({ duration })} />
         </FormRow>
+        {(d.retained || d.form.some((f) => f.only?.length)) && (
+          <FormRow lead="长期保存" hint="保密栏目办结以后到期删除。须长期保存的，写明依据；只管以后发起的办件。">
+            <TextField
+              label="保密栏目长期保存的依据"
+              value={d.retained}
+              maxLength={120}
+              onChange={(retained) => put({ retained })}
+            />
+          </FormRow>
+        )}
         <FormRow lead="要准备">
           {prepare.map((thing, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: its words change under the caret

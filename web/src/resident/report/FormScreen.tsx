@@ -68,7 +68,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
       return;
     }
     const sent = { form: JSON.stringify(filled.values), pictures: pictures.length, title: titleOf(form, filled) };
-    const filing = { kind, form: sent.form, notice: form.notice.version, pictures: pictures.map(blobOf) };
+    const filing = { kind, form: sent.form, notice: filled.notice.version, pictures: pictures.map(blobOf) };
     const others = draft.unsure.filter((s) => s.form !== sent.form || s.pictures !== sent.pictures);
     save({ typed, unsure: [...others, sent] }); // before it leaves: the page may not live to see the answer
     setPercent(0);
@@ -147,7 +147,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
         </fieldset>
         <section className="r-state" aria-labelledby="notice">
           <h2 id="notice">您的个人信息</h2>
-          <p>{form.notice.text}</p>
+          <p>{filled.notice.text}</p>
         </section>
         {problem && <Problem>{problem}</Problem>}
         <button

@@ -12,6 +12,8 @@ export interface Filled {
   asked: Field[];
   /** What stands in the fields that are asked, without the empty ones. */
   values: Values;
+  /** The notice about personal data for what is filled in: a complaint has its own. */
+  notice: PublicForm["notice"];
 }
 
 /** Goes through the fields in their order: one that is not asked says nothing to the tests of later ones, whatever was typed there. */
@@ -19,13 +21,14 @@ export function fill(form: PublicForm, typed: Values): Filled {
   const asked: Field[] = [];
   const values: Values = {};
   const words = new Map<string, string[]>();
-  for (const field of form.fields) {
-    const holds = (field.when ?? []).every(
+  const hold = (tests: Field["when"]) =>
+    (tests ?? []).every(
       (test) => (words.get(test.of) ?? []).some((word) => test.is?.includes(word)) !== Boolean(test.not),
     );
+  for (const field of form.fields) {
     // Nobody is asked whether a telephone may be passed on that he has not given.
     const opens = form.fields.filter((f) => f.shared === field.name);
-    if (!holds || (opens.length > 0 && opens.every((f) => !given(form, f, typed)))) {
+    if (!hold(field.when) || (opens.length > 0 && opens.every((f) => !given(form, f, typed)))) {
       continue;
     }
     asked.push(field);
@@ -36,7 +39,7 @@ export function fill(form: PublicForm, typed: Values): Filled {
       words.set(field.name, value === true ? ["yes"] : group ? [value, group] : [value]);
     }
   }
-  return { asked, values };
+  return { asked, values, notice: form.complaint && hold(form.complaint.when) ? form.complaint.notice : form.notice };
 }
 
 /** A draft may be older than the form: what can no longer be chosen is nothing. */

@@ -31,6 +31,12 @@ const form: PublicForm = {
 const all = { topic: "路灯", community: "0101", night: true, hour: "九点", phone: "13900000000", share: true };
 
 describe("a form", () => {
+  it("shows a complainer his own notice", () => {
+    const complaint = { when: [{ of: "topic", is: ["态度"] }], notice: { version: 2, text: "不经过所在的社区" } };
+    expect(fill({ ...form, complaint }, { ...all, topic: "态度" }).notice).toBe(complaint.notice);
+    expect(fill({ ...form, complaint }, all).notice).toBe(form.notice);
+  });
+
   it("sends what is asked", () => expect(fill(form, { ...all, hour: " 九点 " }).values).toEqual(all));
 
   it("leaves out what another choice has hidden, and what hangs on that", () =>

@@ -1,0 +1,278 @@
+package store
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/seal"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// The private fields of a form (procedure.Private) are encrypted when the form enters the store, and decrypted when it leaves. Each case has
+// a random key, which the installation's key ring encrypts. Hashes cover the ciphertext: they verify without any key, and cannot be used
+// to test a guess. Erasure deletes the key and changes no other row of the record.
+
+// sealedMember is the member of a stored form that holds its private fields, encrypted.
+const sealedMember = "$private"
+
+type privateKeyRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Secret     string
+	Fields     string
+	Filled     bool
+	Retained   bool
+	Former     string
+	FormerSeal string
+}
+
+func (privateKeyRow) TableName() string { return "private_keys" }
+
+// privateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
+type privateKey struct {
+	row    privateKeyRow
+	fields []string
+	lock   *seal.Lock // nil: erased
+}
+
+func privateOwner(number string) string { return "private fields " + number }
+
+// privateFields returns the private fields of a filing's procedure, and whether the law keeps them («retained» in its ui.json).
+func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
+	var c caseDoc
+	c.Kind, c.Version, c.District = f.Kind, f.Version, f.District
+	p, err := r.procedureOf(tx, c)
+	if err != nil || p == nil {
+		return nil, false, err
+	}
+	private, err := p.Private()
+	if err != nil || len(private) == 0 {
+		return nil, false, err
+	}
+	var ui struct{ Retained string }
+	err = json.Unmarshal(p.UI, &ui)
+	return slices.Sorted(maps.Keys(private)), ui.Retained != "", err
+}
+
+// newPrivateKey creates the key of a case. It returns nil if the form has no private fields, or the case has a key already.
+func (s *Store) newPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*privateKey, error) {
+	fields, retained, err := s.privateFields(tx, f)
+	if err != nil || len(fields) == 0 {
+		return nil, err
+	}
+	var secret seal.Key
+	_, _ = rand.Read(secret[:]) // never fails
+	row := privateKeyRow{CaseNumber: number, Retained: retained}
+	if row.Secret, err = s.vault.seal(string(secret[:]), privateOwner(number)); err != nil {
+		return nil, err
+	}
+	if row.Fields, err = db.Encode(fields); err != nil {
+		return nil, err
+	}
+	created := db.Once(tx, "case_number").Create(&row)
+	if created.Error != nil || created.RowsAffected == 0 {
+		return nil, created.Error
+	}
+	lock := secret.Lock()
+	return &privateKey{row, fields, &lock}, nil
+}
+
+func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
+	var rows []privateKeyRow
+	if err := tx.Where("case_number = ?", number).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the key of the private fields: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	return &rows[0], nil
+}
+
+// privateKey returns the key of a case.
+func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
+	row, err := findPrivateKey(tx, number)
+	if err != nil || row == nil {
+		return nil, err
+	}
+	k := &privateKey{row: *row}
+	if row.Secret != "" {
+		secret, ok := r.vault.open(row.Secret, privateOwner(number))
+		if !ok || len(secret) != len(seal.Key{}) {
+			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
+		}
+		lock := seal.Key([]byte(secret)).Lock()
+		k.lock = &lock
+	}
+	k.fields, err = db.Decode[[]string](row.Fields)
+	return k, err
+}
+
+// ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
+var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
+
+// seal moves the private fields of a form into sealedMember. After erasure it drops them.
+func (k *privateKey) seal(tx *gorm.DB, form []byte) ([]byte, error) {
+	var members map[string]json.RawMessage
+	if k == nil || json.Unmarshal(form, &members) != nil {
+		return form, nil
+	}
+	private := map[string]json.RawMessage{}
+	for name, value := range members {
+		if name == sealedMember || slices.Contains(k.fields, name) {
+			private[name] = value
+			delete(members, name)
+		}
+	}
+	if len(private) == 0 {
+		return form, nil
+	}
+	if k.lock == nil {
+		return json.Marshal(members)
+	}
+	text, err := json.Marshal(private)
+	if err != nil {
+		return nil, err
+	}
+	if members[sealedMember], err = json.Marshal(k.lock.SealColumn(sealedMember, text)); err != nil {
+		return nil, err
+	}
+	if !k.row.Filled {
+		if err := tx.Model(&k.row).Update("filled", true).Error; err != nil {
+			return nil, fmt.Errorf("note the private fields: %w", err)
+		}
+	}
+	return json.Marshal(members)
+}
+
+// open reverses seal. After erasure the form has no private fields.
+func (k *privateKey) open(form []byte) ([]byte, error) {
+	var members map[string]json.RawMessage
+	var sealed string
+	if k == nil || !isSealed(form) || json.Unmarshal(form, &members) != nil || json.Unmarshal(members[sealedMember], &sealed) != nil {
+		return form, nil
+	}
+	delete(members, sealedMember)
+	if k.lock != nil {
+		text, ok := k.lock.OpenText(sealedMember, sealed)
+		if !ok || json.Unmarshal([]byte(text), &members) != nil {
+			return nil, fmt.Errorf("the private fields of %s were altered", k.row.CaseNumber)
+		}
+	}
+	return json.Marshal(members)
+}
+
+// isSealed spares the forms without private fields the query for a key.
+func isSealed(form []byte) bool { return bytes.Contains(form, []byte(`"`+sealedMember+`":`)) }
+
+// openForm decrypts a stored form of a case.
+func (r *Reader) openForm(tx *gorm.DB, number string, form []byte) ([]byte, error) {
+	if !isSealed(form) {
+		return form, nil
+	}
+	k, err := r.privateKey(tx, number)
+	if err != nil {
+		return nil, err
+	}
+	return k.open(form)
+}
+
+// openEvents decrypts the fields of one case's events in place.
+func (r *Reader) openEvents(tx *gorm.DB, list []procedure.Event) error {
+	if !slices.ContainsFunc(list, func(e procedure.Event) bool { return isSealed(e.Fields) }) {
+		return nil
+	}
+	k, err := r.privateKey(tx, list[0].Case)
+	for i := 0; err == nil && i < len(list); i++ {
+		list[i].Fields, err = k.open(list[i].Fields)
+	}
+	return err
+}
+
+// sealedRequest is the prefix of an encrypted request digest. The digest covers the form, so a guess could be tested against it.
+const sealedRequest = "private:"
+
+// commandRow returns the row of a command, with its private fields and its digest encrypted.
+func (k *privateKey) commandRow(tx *gorm.DB, c record.Command) (_ commandRow, err error) {
+	if k != nil && k.lock != nil && (c.Filing != nil || len(c.Fields) > 0) {
+		c.Request = sealedRequest + k.lock.SealText(c.ID, c.Request)
+	}
+	if c.Fields, err = k.seal(tx, c.Fields); err != nil {
+		return commandRow{}, err
+	}
+	return newCommandRow(c)
+}
+
+// openCommand reverses commandRow. After erasure the digest matches no request.
+func (r *Reader) openCommand(tx *gorm.DB, row commandRow) (record.Command, error) {
+	c, err := row.command()
+	sealed, is := strings.CutPrefix(c.Request, sealedRequest)
+	if err != nil || !is {
+		return c, err
+	}
+	k, err := r.privateKey(tx, row.CaseNumber)
+	if err != nil || k == nil {
+		return c, err
+	}
+	if k.lock != nil {
+		c.Request, _ = k.lock.OpenText(c.ID, sealed)
+	}
+	c.Fields, err = k.open(c.Fields)
+	return c, err
+}
+
+// Drafts and preparations belong to no case yet, and are encrypted whole with the key ring.
+
+func draftOwner(user, id string) string { return "draft " + user + " " + id }
+
+func preparationOwner(id string) string { return "preparation " + id }
+
+// sealedPrefix begins every text that the vault has encrypted, and no JSON.
+const sealedPrefix = "v1."
+
+// openText decrypts a column that an earlier release wrote in plain text.
+func (v *vault) openText(stored, owner string) (string, error) {
+	if !strings.HasPrefix(stored, sealedPrefix) {
+		return stored, nil
+	}
+	text, ok := v.open(stored, owner)
+	if !ok {
+		return "", fmt.Errorf("%s: %w", owner, ErrPrivateLocked)
+	}
+	return text, nil
+}
+
+func (v *vault) sealDraft(row draftRow) (_ draftRow, err error) {
+	if row.Title, err = v.seal(row.Title, draftOwner(row.UserID, row.ID)); err == nil {
+		row.Form, err = v.seal(row.Form, draftOwner(row.UserID, row.ID))
+	}
+	return row, err
+}
+
+func (v *vault) openDraft(row draftRow) (_ record.Draft, err error) {
+	if strings.HasPrefix(row.Form, sealedPrefix) {
+		var title error
+		row.Title, title = v.openText(row.Title, draftOwner(row.UserID, row.ID))
+		row.Form, err = v.openText(row.Form, draftOwner(row.UserID, row.ID))
+		if err = errors.Join(title, err); err != nil {
+			return record.Draft{}, err
+		}
+	}
+	return row.draft()
+}
+
+func (v *vault) openPreparation(row preparationRow) (record.Preparation, error) {
+	body, err := v.openText(row.Body, preparationOwner(row.ID))
+	if err != nil {
+		return record.Preparation{}, err
+	}
+	return db.Decode[record.Preparation](body)
+}

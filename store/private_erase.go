@@ -1,0 +1,54 @@
+package store
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/personal"
+)
+
+// privateRetention puts the cases that have private fields, except those that the law keeps, under the retention periods.
+func (s *Store) privateRetention() Personal {
+	return Personal{
+		Rolls:      gorm.Expr("SELECT case_number FROM private_keys WHERE filled AND NOT retained"),
+		SealFormer: func(*gorm.DB, string) error { return nil }, // see sealFormerPrivate
+		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Private: s.erasePrivate},
+	}
+}
+
+// erasePrivate deletes the key of a case's private fields, and the unsent answers to its tasks, which may repeat them.
+func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
+	if err := tx.Model(&privateKeyRow{CaseNumber: number}).Update("secret", "").Error; err != nil {
+		return fmt.Errorf("delete the key of the private fields: %w", err)
+	}
+	var drafts []draftRow
+	if err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).Find(&drafts).Error; err != nil {
+		return fmt.Errorf("read the kept answers: %w", err)
+	}
+	for _, row := range drafts {
+		d, err := s.vault.openDraft(row)
+		var about struct{ Case string }
+		if err == nil && json.Unmarshal(d.Form, &about) == nil && about.Case == number {
+			err = tx.Delete(&row).Error
+		}
+		if err != nil {
+			return fmt.Errorf("delete a kept answer: %w", err)
+		}
+	}
+	var preparations []preparationRow
+	if err := tx.Where("state <> 'submitted'").Find(&preparations).Error; err != nil {
+		return fmt.Errorf("read the preparations: %w", err)
+	}
+	for _, row := range preparations {
+		p, err := s.vault.openPreparation(row)
+		if err == nil && p.Case == number {
+			err = tx.Delete(&row).Error
+		}
+		if err != nil {
+			return fmt.Errorf("delete a preparation: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/rolls"
+)
+
+// Earlier releases stored private fields in plain text, and their hashes cover the plain text. Those hashes stay. A row is checked against
+// its hash when it is encrypted, and the hash of the encrypted row is kept with the case's key, for when the row cannot be decrypted.
+
+// formerHashes are the hashes of encrypted rows by sequence number; 0 is the filing's form.
+type formerHashes map[int64]string
+
+// sealFormerPrivate encrypts what an earlier release stored. Each case has its own transaction, so an interrupted run continues at the next
+// start. Several programs may run it at once.
+func (s *Store) sealFormerPrivate(ctx context.Context) error {
+	if err := s.ReadPublished(ctx); err != nil {
+		return err
+	}
+	all := slices.Clone(s.published.compiled)
+	for _, versions := range s.published.last.Load().versions {
+		for _, v := range versions {
+			all = append(all, v.Procedure)
+		}
+	}
+	var kinds []procedure.Kind
+	for _, p := range all {
+		if private, _ := p.Private(); len(private) > 0 && !slices.Contains(kinds, p.Kind) {
+			kinds = append(kinds, p.Kind)
+		}
+	}
+	var numbers []string
+	err := s.db.Read(ctx).Raw(`SELECT f.case_number FROM filings f LEFT JOIN cases c ON c.number = f.case_number
+		WHERE (c.number IS NULL OR c.kind IN ?) AND NOT EXISTS (SELECT 1 FROM private_keys k WHERE k.case_number = f.case_number)
+		ORDER BY 1`, kinds).Scan(&numbers).Error
+	if err != nil {
+		return fmt.Errorf("look for private fields that are not encrypted: %w", err)
+	}
+	for _, number := range numbers {
+		if err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.sealFormerCase(tx, number) }); err != nil {
+			return fmt.Errorf("encrypt the private fields of %s: %w", number, err)
+		}
+	}
+	if err := s.db.Transaction(ctx, s.sealFormerDrafts); err != nil {
+		return fmt.Errorf("encrypt drafts and preparations: %w", err)
+	}
+	return nil
+}
+
+func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
+	var filing filingRow
+	if err := tx.Where("case_number = ?", number).Take(&filing).Error; err != nil {
+		return err
+	}
+	first, err := findCommand(tx, filing.Command)
+	if err != nil {
+		return err
+	}
+	start, err := first.command()
+	if err != nil || start.Filing == nil {
+		return err
+	}
+	k, err := s.newPrivateKey(tx, number, *start.Filing)
+	if err != nil || k == nil {
+		return err
+	}
+	former := formerHashes{}
+	form, err := k.seal(tx, []byte(filing.Form))
+	if err != nil {
+		return err
+	}
+	if string(form) != filing.Form && hash([]byte(filing.Form)) == filing.FormHash {
+		former[0] = hash(form)
+	}
+	if err := tx.Model(&filing).Update("form", string(form)).Error; err != nil {
+		return err
+	}
+	if err := k.sealFormerEvents(tx, former); err != nil {
+		return err
+	}
+	if err := k.sealFormerCommands(tx, first); err != nil {
+		return err
+	}
+	if k.row.Former, err = db.Encode(former); err != nil {
+		return err
+	}
+	if k.row.FormerSeal, err = s.vault.seal(k.row.Former, formerOwner(number)); err != nil {
+		return err
+	}
+	if err := tx.Model(&k.row).Select("former", "former_seal").Updates(k.row).Error; err != nil {
+		return err
+	}
+	return rolls.WipeLater(tx)
+}
+
+func formerOwner(number string) string { return "former hashes " + number }
+
+// sealFormerEvents encrypts the fields of a case's events. An event that does not match its hash gets no entry in former: it stays broken.
+func (k *privateKey) sealFormerEvents(tx *gorm.DB, former formerHashes) error {
+	var rows []eventRow
+	if err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error; err != nil {
+		return err
+	}
+	for _, row := range rows {
+		e, err := row.event()
+		if err != nil {
+			return err
+		}
+		whole := e.Sum() == e.Hash
+		if e.Fields, err = k.seal(tx, e.Fields); err != nil {
+			return err
+		}
+		if bytes.Equal(e.Fields, []byte(row.Fields)) {
+			continue
+		}
+		if whole {
+			former[e.Seq] = e.Sum()
+		}
+		if err := tx.Model(&row).Update("fields", string(e.Fields)).Error; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (k *privateKey) sealFormerCommands(tx *gorm.DB, start commandRow) error {
+	var rows []commandRow
+	if err := tx.Where("case_number = ? AND id <> ?", k.row.CaseNumber, start.ID).Find(&rows).Error; err != nil {
+		return err
+	}
+	for _, row := range append(rows, start) {
+		c, err := row.command()
+		if err != nil {
+			return err
+		}
+		sealed, err := k.commandRow(tx, c)
+		if err == nil && sealed.Request != row.Request {
+			err = tx.Model(&sealed).Select("request", "body").Updates(sealed).Error
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sealFormerDrafts leaves alone what another program has saved in the meantime.
+func (s *Store) sealFormerDrafts(tx *gorm.DB) error {
+	var drafts []draftRow
+	var preparations []preparationRow
+	err := errors.Join(tx.Where("form NOT LIKE ?", sealedPrefix+"%").Find(&drafts).Error, tx.Where("body NOT LIKE ?", sealedPrefix+"%").Find(&preparations).Error)
+	if err != nil || len(drafts)+len(preparations) == 0 {
+		return err
+	}
+	for _, row := range drafts {
+		if row, err = s.vault.sealDraft(row); err != nil {
+			return err
+		}
+		if err := tx.Model(&row).Where("version = ?", row.Version).Select("title", "form").Updates(row).Error; err != nil {
+			return err
+		}
+	}
+	for _, row := range preparations {
+		body, err := s.vault.seal(row.Body, preparationOwner(row.ID))
+		if err != nil {
+			return err
+		}
+		if err := tx.Model(&row).Where("version = ?", row.Version).Update("body", body).Error; err != nil {
+			return err
+		}
+	}
+	return rolls.WipeLater(tx)
+}
+
+// formerCheck verifies the rows of a case that were encrypted after they had been hashed. The zero value accepts none.
+type formerCheck struct {
+	hashes formerHashes
+	key    *privateKey // nil: erased, or the store has no key ring
+}
+
+// formerCheck returns the check of a case. Only with the key ring can it tell whether the list of hashes is authentic.
+func (r *Reader) formerCheck(tx *gorm.DB, number string) (c formerCheck, _ error) {
+	row, err := findPrivateKey(tx, number)
+	if err != nil || row == nil || row.Former == "" {
+		return c, err
+	}
+	if r.vault != nil {
+		if text, _ := r.vault.open(row.FormerSeal, formerOwner(number)); text != row.Former {
+			return c, nil
+		}
+		if row.Secret != "" {
+			if c.key, err = r.privateKey(tx, number); err != nil {
+				return c, err
+			}
+		}
+	}
+	c.hashes, err = db.Decode[formerHashes](row.Former)
+	return c, err
+}
+
+func (c formerCheck) event(e procedure.Event) bool {
+	if !isSealed(e.Fields) || c.hashes[e.Seq] != e.Sum() {
+		return false
+	}
+	var err error
+	e.Fields, err = c.key.open(e.Fields)
+	return c.key == nil || err == nil && e.Sum() == e.Hash
+}
+
+func (c formerCheck) form(f filingRow) bool {
+	if c.hashes[0] != hash([]byte(f.Form)) {
+		return false
+	}
+	form, err := c.key.open([]byte(f.Form))
+	return c.key == nil || err == nil && hash(form) == f.FormHash
+}

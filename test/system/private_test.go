@@ -1,0 +1,90 @@
+package system
+
+import (
+	"archive/zip"
+	"bytes"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// inFolder searches every file of a data folder: both databases, their logs and the attachments.
+func inFolder(t *testing.T, dir, text string) (found bool) {
+	t.Helper()
+	require.NoError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+		if err != nil || !d.Type().IsRegular() {
+			return err
+		}
+		content, err := os.ReadFile(path)
+		found = found || bytes.Contains(content, []byte(text))
+		return err
+	}))
+	return found
+}
+
+// TestPrivateFieldsAreEncryptedAndErased follows a complainer's telephone from the filing to the end of its retention period.
+func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
+	t.Parallel()
+	const phone, drafted, place = "13900000846", "13900000957", "西侧第九窗口"
+	dir, env := t.TempDir(), []string{"GONGZHI_PRIVATE_DAYS=30"}
+	p := up(t, env, dir, "--demo")
+	w := newTown(p.url, demo.Password)
+	form := map[string]any{"topic": "投诉单位或工作人员", "what": "态度差", "community": "0101", "place": place, "phone": phone}
+	r, err := demo.Anonymous(p.url).Report(t.Context(), "xw-report", form, nil)
+	require.NoError(t, err)
+	form["phone"] = drafted
+	w.as(t, "sq0101.tao").post(t, "/drafts", map[string]any{"kind": "xw-report", "title": drafted, "form": form}, nil)
+	reads := func(login, path string) string {
+		got := w.as(t, login).do(t, request{method: http.MethodGet, path: path})
+		require.Equal(t, http.StatusOK, got.status, "%s", got)
+		return string(got.body)
+	}
+	w.answer(t, "cy.ye", r.Number, "dispatch", procedure.Answer("refuse"), "不属于受理范围")
+	w.ends(t, r.Number, procedure.Refused)
+	require.Contains(t, reads("sq0101.tao", "/drafts"), drafted)
+	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone)
+	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), "投诉单位或工作人员："+place)
+
+	// A program looks for expired data when it starts.
+	restartAfter := func(days int, sentence string) {
+		var d struct{ Case record.Case }
+		w.as(t, "audit.dou").get(t, "/cases/"+r.Number, &d)
+		w.jump(t, d.Case.ClosedAt.AddDate(0, 0, days))
+		code, _ := p.stop(t)
+		require.Zero(t, code)
+		for _, secret := range []string{phone, drafted} {
+			require.False(t, inFolder(t, dir, secret), secret)
+			require.NotContains(t, p.out.String(), secret)
+		}
+		require.False(t, contains(t, dir, place), "the engine has no title")
+		require.True(t, inFolder(t, dir, place), "the control: the search finds what is not private")
+		p = up(t, env, dir, "--demo")
+		w = newTown(p.url, demo.Password)
+		eventually(t, sentence, time.Minute, func() bool {
+			return bytes.Contains([]byte(reads("audit.dou", "/cases/"+r.Number+"/retention")), []byte(sentence))
+		})
+	}
+	restartAfter(32, "以后删除")
+	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone, "only announced")
+	restartAfter(64, "已于")
+	require.NotContains(t, reads("audit.dou", "/cases/"+r.Number), phone)
+	file := w.as(t, "audit.dou").do(t, request{method: http.MethodPost, path: "/cases/" + r.Number + "/archive.zip", body: map[string]any{}}).body
+	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+	require.NoError(t, err)
+	index, err := fs.ReadFile(archive, "目录.txt")
+	require.NoError(t, err)
+	require.Contains(t, string(index), "保密栏目：保存期满，已于")
+	code, _ := p.stop(t)
+	require.Zero(t, code)
+	must(t, "rebuild", "--data", dir)
+	require.Contains(t, must(t, "verify", "all", "--data", dir), "记录完整")
+}

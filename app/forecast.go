@@ -64,7 +64,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		return out, err
 	}
 	if poll.Result != nil {
-		c.Tally = new(poll.Result.Tally())
+		c.Tally = new(poll.PublicResult().Tally())
 	}
 	return forecast.Of(ctx, c, f.clock.Now(), assumed)
 }

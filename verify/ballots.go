@@ -30,7 +30,7 @@ func (v *recount) readLeaf(l leafLine) {
 		return
 	}
 	b, c := readLeaf(l.Text)
-	if v.head.Format == sealed && (b != nil || c != nil && c.lists == "") || v.head.Format != sealed && (b != nil && b.salt != "" || c != nil && c.lists != "") {
+	if f := v.head.Format; b != nil && (isSealed(f) || b.salt != "") || c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == withheld)) {
 		b, c = nil, nil // of another format
 	}
 	at, poll := v.latest, v.head.Number
@@ -150,7 +150,10 @@ func (v *recount) finishClose() {
 		return
 	}
 	v.begin(closeTime, closeBallots, closeTotals, closeSigned)
-	c := v.closing
+	c, counted := v.closing, v.totals
+	if c.noAreas {
+		counted.Yes.Area, counted.No.Area, counted.Abstain.Area = 0, 0, 0
+	}
 	if c.at.Before(v.head.Closes) {
 		v.fail(closeTime, "截止记录的时间 %s 早于截止时间 %s", show(c.at), show(v.head.Closes))
 	}
@@ -158,8 +161,8 @@ func (v *recount) finishClose() {
 		name        string
 		told, found Weight
 	}{
-		{"清册", c.totals.All, v.totals.All}, {"同意", c.totals.Yes, v.totals.Yes},
-		{"不同意", c.totals.No, v.totals.No}, {"弃权", c.totals.Abstain, v.totals.Abstain},
+		{"清册", c.totals.All, v.totals.All}, {"同意", c.totals.Yes, counted.Yes},
+		{"不同意", c.totals.No, counted.No}, {"弃权", c.totals.Abstain, counted.Abstain},
 	} {
 		if part.told != part.found {
 			v.fail(closeTotals, "%s：截止记录 %s，重新计票 %s", part.name, part.told, part.found)
@@ -193,7 +196,12 @@ func (v *recount) finishResult() {
 		return
 	}
 	counting := h.Options.Counting
-	v.tests, v.outcome = judge(h.Rule.Tests, v.totals.groups(h.Rule.Silent, counting == "owner"))
+	if h.AreasWithheld {
+		v.tests, v.outcome = v.judgeWithheld()
+		defer v.skipWithheld()
+	} else {
+		v.tests, v.outcome = judge(h.Rule.Tests, v.totals.groups(h.Rule.Silent, counting == "owner"))
+	}
 	if len(h.Result.Tests) != len(v.tests) {
 		v.fail(resultTests, "公布 %d 项，规则有 %d 项", len(h.Result.Tests), len(v.tests))
 	} else {
@@ -210,7 +218,7 @@ func (v *recount) finishResult() {
 	switch {
 	case (told == nil) != h.Rule.Art278:
 		v.fail(resultArticle278, "规则与对照不相配")
-	case told != nil && *told != found:
+	case told != nil && !h.AreasWithheld && *told != found:
 		v.fail(resultArticle278, "公布与重新判定不同")
 	}
 }

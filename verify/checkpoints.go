@@ -213,7 +213,7 @@ func exactSeal(line []byte, signed string) bool {
 }
 
 func (v *recount) finish() {
-	if v.head.Format == sealed {
+	if isSealed(v.head.Format) {
 		v.countSealed()
 		v.finishLists()
 		v.finishOwn()
@@ -230,11 +230,12 @@ func (v *recount) finish() {
 func (v *recount) report() Report {
 	h := v.head
 	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
-		Checks: v.made(h.Format), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{}}
+		Checks: v.made(h.Format), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
+		AreasWithheld: h.AreasWithheld}
 	for i, o := range v.tests {
 		t := h.Rule.Tests[i]
 		r.Tests = append(r.Tests, Result{Key: o.Key, Measure: t.Measure, Part: t.Part, Whole: t.Whole, Num: t.Ratio.Num, Den: t.Ratio.Den,
-			Strict: t.Ratio.Strict, Left: o.Left, Right: o.Right, Met: o.Met, Decides: o.Decides})
+			Strict: t.Ratio.Strict, Left: o.Left, Right: o.Right, Met: o.Met, Decides: o.Decides, Withheld: h.withheld(t)})
 	}
 	return r
 }

@@ -154,7 +154,7 @@ var (
 // made are the checks that an export of a format knows.
 func (c *checks) made(format string) []Check {
 	others := onlySealed
-	if format == sealed {
+	if isSealed(format) {
 		others = onlyOpen
 	}
 	return slices.DeleteFunc(c.list, func(check Check) bool { return slices.Contains(others, check.Code) })

@@ -60,10 +60,15 @@ func reached(part, whole, num, den int64, strict bool) bool {
 	return left.Cmp(right) >= 0
 }
 
-// judge makes every test. A test of who takes part is a quorum: when one fails nothing is decided.
+// judge makes every test and returns the outcome.
 func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
+	results := measure(tests, groups)
+	return results, decide(tests, results)
+}
+
+// measure makes each test by itself.
+func measure(tests []test, groups map[string]Weight) []outcome {
 	results := make([]outcome, len(tests))
-	valid, agreed := true, true
 	for i, t := range tests {
 		part, whole := groups[t.Part].Heads, groups[t.Whole].Heads
 		if t.Measure == "area" {
@@ -71,10 +76,18 @@ func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
 		}
 		met := reached(part, whole, t.Ratio.Num, t.Ratio.Den, t.Ratio.Strict)
 		results[i] = outcome{Key: t.Key, Left: part, Right: whole, Met: met, Decides: whole > 0}
+	}
+	return results
+}
+
+// decide returns the outcome. A test of who takes part is a quorum: when one fails, the other results are marked as deciding nothing.
+func decide(tests []test, results []outcome) string {
+	valid, agreed := true, true
+	for i, t := range tests {
 		if t.Part == "participants" {
-			valid = valid && met
+			valid = valid && results[i].Met
 		} else {
-			agreed = agreed && met
+			agreed = agreed && results[i].Met
 		}
 	}
 	switch {
@@ -82,11 +95,11 @@ func judge(tests []test, groups map[string]Weight) ([]outcome, string) {
 		for i, t := range tests {
 			results[i].Decides = results[i].Decides && t.Part == "participants"
 		}
-		return results, "invalid"
+		return "invalid"
 	case !agreed:
-		return results, "rejected"
+		return "rejected"
 	}
-	return results, "passed"
+	return "passed"
 }
 
 // article278 reports whether the vote also satisfies art. 278 of the Civil Code for what needs three quarters: two thirds take part,

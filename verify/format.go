@@ -10,12 +10,16 @@ import (
 )
 
 // format is the export that this package reads. In an overruled one, a voter has replaced a ballot that was taken at the door by one cast
-// with the own code, which counts where ballots may be changed. In a sealed one nobody can read a ballot: see sealed.go.
+// with the own code, which counts where ballots may be changed. In a sealed one nobody can read a ballot: see sealed.go. The fourth is
+// sealed too, and may lack the area of each choice: see withheld.go.
 const (
 	format    = "gongzhi.vote/1"
 	overruled = "gongzhi.vote/2"
 	sealed    = "gongzhi.vote/3"
+	withheld  = "gongzhi.vote/4"
 )
+
+func isSealed(format string) bool { return format == sealed || format == withheld }
 
 // longest is the longest line that is read.
 const longest = 1 << 20
@@ -76,6 +80,7 @@ type header struct {
 		Leaves  int64     `json:"leaves"`
 		Root    string    `json:"root"`
 	} `json:"result"`
+	AreasWithheld bool `json:"areas_withheld"`
 }
 
 // test is one test of the rule: part reaches num/den of whole in the measure, or exceeds it if strict.
@@ -177,7 +182,7 @@ func (l line) section(format string) (section int, ok bool) {
 		}
 	}
 	foreign := l.Listed != nil || l.Ballot != nil || l.Lists != nil || l.Leaf != nil && l.Leaf.Hash != ""
-	if format == sealed {
+	if isSealed(format) {
 		foreign = l.Voter != nil || l.Masked != nil
 	}
 	return section, kinds == 1 && !foreign

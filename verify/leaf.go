@@ -24,6 +24,7 @@ type closeLeaf struct {
 	ballots int64
 	totals  Totals
 	lists   string // fingerprint, of a sealed vote
+	noAreas bool   // the choices have only heads
 }
 
 // fields reads "name value" lines in a fixed order. One text has one reading, and one reading one text.
@@ -90,6 +91,14 @@ func readLeaf(text string) (*ballotLeaf, *closeLeaf) {
 		if kind == "gongzhi close 2" {
 			c.lists = f.text("lists")
 		}
+		if f.whole() {
+			return nil, &c
+		}
+	case "gongzhi close 3":
+		heads := func(name string) Weight { return Weight{Heads: f.number(name)} }
+		c := closeLeaf{poll: f.text("poll"), at: f.moment("at"), ballots: f.number("ballots"), totals: Totals{
+			All: f.weight("all"), Yes: heads("yes"), No: heads("no"), Abstain: heads("abstain"), Signed: f.weight("signed")},
+			lists: f.text("lists"), noAreas: true}
 		if f.whole() {
 			return nil, &c
 		}

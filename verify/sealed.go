@@ -197,17 +197,31 @@ func (v *recount) readListedBallot(l listedBallot) {
 // together is how many sealed choices are multiplied and added at a time: it takes less than one by one.
 const together = 256
 
-// countSealed proves the sums of a sealed vote: the heads that the second list has, and the areas that the closing leaf says.
+// countSealed proves the sums of a sealed vote: the heads that the second list has, and the areas that the closing leaf says, or the
+// header where the leaf has none.
 func (v *recount) countSealed() {
-	v.begin(sealedProof, sealedHeads, sealedArea, listCount)
+	v.begin(sealedProof, sealedHeads, listCount)
+	if v.head.AreasWithheld {
+		v.skip(sealedArea, notPublic)
+	} else {
+		v.begin(sealedArea)
+	}
 	s := &v.sealed
 	if len(s.choices) != len(s.ballots) {
 		v.fail(listCount, "名单上 %d 人投了票，票表有 %d 张", len(s.choices), len(s.ballots))
 	}
 	v.totals.Yes, v.totals.No, v.totals.Abstain = s.counted.Yes, s.counted.No, s.counted.Abstain
-	if v.closing != nil {
-		v.totals.Yes.Area, v.totals.No.Area, v.totals.Abstain.Area = v.closing.totals.Yes.Area, v.closing.totals.No.Area, v.closing.totals.Abstain.Area
+	var told Totals
+	switch {
+	case v.head.Format == withheld && !v.head.AreasWithheld:
+		told = v.head.Result.Totals.Totals
+	case v.closing != nil:
+		told = v.closing.totals
 	}
+	if min(told.Yes.Area, told.No.Area, told.Abstain.Area) < 0 {
+		v.fail(sealedArea, "公布的面积是负数")
+	}
+	v.totals.Yes.Area, v.totals.No.Area, v.totals.Abstain.Area = told.Yes.Area, told.No.Area, told.Abstain.Area
 	if s.lists == nil {
 		v.fail(sealedHeads, "没有核对合计用的数")
 		v.fail(sealedArea, "没有核对合计用的数")
@@ -234,7 +248,7 @@ func (v *recount) countSealed() {
 	if !curve.opened(heads, s.lists.Heads, t.Yes.Heads, t.No.Heads, t.Abstain.Heads) {
 		v.fail(sealedHeads, "封票加起来不是同意 %d、不同意 %d、弃权 %d", t.Yes.Heads, t.No.Heads, t.Abstain.Heads)
 	}
-	if !curve.opened(area, s.lists.Area, t.Yes.Area, t.No.Area, t.Abstain.Area) {
+	if !v.head.AreasWithheld && !curve.opened(area, s.lists.Area, t.Yes.Area, t.No.Area, t.Abstain.Area) {
 		v.fail(sealedArea, "封票加起来不是同意 %s、不同意 %s、弃权 %s 平方米", metres(t.Yes.Area), metres(t.No.Area), metres(t.Abstain.Area))
 	}
 }

@@ -42,6 +42,8 @@ type Report struct {
 	Outcome  string   `json:"outcome,omitempty"` // passed, rejected, invalid; empty when it could not be judged
 	// Print is the fingerprint of the full roll, to be compared with the notice: it cannot be computed from a masked roll.
 	Print string `json:"fingerprint"`
+	// AreasWithheld means that the export lacks the area of each choice: they are 0 in Totals, and Outcome rests on the tests marked Withheld.
+	AreasWithheld bool `json:"areas_withheld,omitempty"`
 }
 
 // Result is one test of the rule, recomputed.
@@ -57,6 +59,8 @@ type Result struct {
 	Right   int64  `json:"right"`
 	Met     bool   `json:"met"`
 	Decides bool   `json:"decides"`
+	// Withheld means that Left is not public and Met is as the export states it.
+	Withheld bool `json:"withheld,omitempty"`
 }
 
 // OK reports whether every check that could be made passed. Warnings do not count; a check that a broken file made impossible
@@ -194,7 +198,8 @@ func (v *recount) take(l line) {
 // readHeader reads the first line and makes the checks that it alone allows.
 func (v *recount) readHeader(text []byte) bool {
 	h := &v.head
-	if json.Unmarshal(text, h) != nil || h.Format != format && h.Format != overruled && h.Format != sealed {
+	if json.Unmarshal(text, h) != nil || h.Format != format && h.Format != overruled && !isSealed(h.Format) ||
+		h.AreasWithheld && h.Format != withheld {
 		return false
 	}
 	v.headed = true
@@ -213,7 +218,7 @@ func (v *recount) readHeader(text []byte) bool {
 	v.readKey()
 	v.readRule()
 	v.begin(windowSane, rollWeight, ledgerIndex, ledgerSyntax, ledgerPoll, ballotChoice, closeLast)
-	if h.Format != sealed {
+	if !isSealed(h.Format) {
 		v.begin(rollUnique, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper, ballotWeight, ballotChannel, ballotWindow)
 	}
 	if h.Opens.IsZero() || !h.Opens.Before(h.Closes) {

@@ -99,7 +99,7 @@ func TestEveryCheckFails(t *testing.T) {
 		known func(*world) Known
 	}{
 		{"no question", []string{formatHeader}, header(func(w *world) { delete(w.head, "question") }), nil},
-		{"another format", []string{formatHeader}, header(func(w *world) { w.head["format"] = "gongzhi.vote/4" }), nil},
+		{"another format", []string{formatHeader}, header(func(w *world) { w.head["format"] = "gongzhi.vote/5" }), nil},
 		{"a strange line", []string{formatLines}, tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 4, []byte("{\"other\":1}\n")) }}, nil},
 		{"a field that is not known", []string{formatLines}, tamper{lines: func(w *world) {
 			w.lines = append(w.lines, []byte(`{"checkpoint":{"size":49,"rood":"00"}}`+"\n"))

@@ -113,7 +113,8 @@ func (c consentCase) terms() ballot.Terms {
 	m := c.matter
 	return ballot.Terms{Number: c.filing.Case, District: c.filing.District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
 		Title: m.Title, Question: m.Question, Effect: m.Effect, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
-		Revisable: m.Revisable, Hidden: m.Hidden, Sealed: m.Sealed, Proxies: m.Proxies, Platform: m.Platform, Extension: m.Extension, Meeting: m.Meeting,
+		Revisable: m.Revisable, Hidden: m.Hidden, Sealed: m.Sealed, WithholdAreas: m.WithholdAreas,
+		Proxies: m.Proxies, Platform: m.Platform, Extension: m.Extension, Meeting: m.Meeting,
 		CoolOff: int(c.filing.Figures[consent.CoolOff])}
 }
 
@@ -205,11 +206,11 @@ func (c consentCase) announce() *procedure.Dates {
 	var k *clock
 	if c.since(noticeDated) {
 		d := c.date()
-		paper, err := c.matter.NoticePaper(d)
+		paper, err := c.matter.NoticePaper(d.Dates, d.Disclosure)
 		c.fail(err)
 		c.Show(paper, span, basis)
 		if d.Voting != nil {
-			dates = &d
+			dates = &d.Dates
 		}
 		if !c.over() {
 			k = c.begin("notice", "表决公告", basis, d.Notice, nil)
@@ -230,7 +231,7 @@ func (c consentCase) announce() *procedure.Dates {
 }
 
 // date fixes the days that the notice names.
-func (c consentCase) date() (d procedure.Dates) {
+func (c consentCase) date() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.filing.Figures)
 	c.fail(err)
 	c.writeActivity("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.filing.Case, Published: c.now(c.ctx), Schedule: schedule})

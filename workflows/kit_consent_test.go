@@ -53,13 +53,13 @@ func (p *fakePoll) RollHead(context.Context, string) (procedure.RollHead, error)
 	return procedure.RollHead{Version: 1, Fingerprint: "5f1e", Voters: 87, Total: rules.Weight{Heads: 87, Area: 800000}}, nil
 }
 
-func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (procedure.Dates, error) {
+func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, error) {
 	d, err := r.Schedule.From(calendar.Official(), r.Published)
 	if err != nil || d.Voting == nil {
-		return d, err
+		return ballot.Dated{Dates: d}, err
 	}
 	p.window = [2]time.Time{d.Notice.Due, d.Voting.Due}
-	return d, p.tell("announce")
+	return ballot.Dated{Dates: d, Disclosure: "从面积合计可能算出谁选了什么。"}, p.tell("announce")
 }
 
 func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {
@@ -456,6 +456,7 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	}
 	require.Len(t, shown, 4)
 	require.Contains(t, shown["：表决公告"].Text, "提议人：居委会。")
+	require.Contains(t, shown["：表决公告"].Text, "从面积合计可能算出谁选了什么。")
 	require.Contains(t, shown["：表决公告"].Text, "由居民会议或者居民代表会议决定")
 	require.NotContains(t, shown["：表决结果公告"].Text, "民法典", "that is the remedy of owners")
 	require.Equal(t, "2026-12-03", shown["：表决结果公告"].Until, "15 days from 11-18")

@@ -17,6 +17,12 @@ const (
 	UnitLift  = "UNIT_LIFT"     // 单元加装电梯
 )
 
+// How the area of each choice is published.
+const (
+	AreasExact      = "exact"
+	AreasThresholds = "thresholds" // only whether each threshold is met
+)
+
 // MaxExtension is the longest extension that can be stated on the notice, in days: three months, as 深圳 had it.
 const MaxExtension = 90
 
@@ -41,6 +47,8 @@ type Form struct {
 	Proxy     bool   `json:"proxy,omitempty"`
 	Extension int    `json:"extension,omitempty"`
 	Platform  string `json:"platform,omitempty"`
+	// Areas is how the area of each choice is published. Empty means AreasExact.
+	Areas string `json:"areas,omitempty"`
 	// AffectsAll: the matter concerns all residents, so that after a poll of residents their meeting decides.
 	AffectsAll bool   `json:"affects_all,omitempty"`
 	Proposer   string `json:"proposer"`
@@ -126,6 +134,14 @@ func Check(f Form, c Context) []procedure.Finding {
 	if f.AffectsAll && f.LegalKind != Resident {
 		say(procedure.Block, "consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
 	}
+	switch {
+	case f.Areas != "" && f.Areas != AreasExact && f.Areas != AreasThresholds:
+		say(procedure.Block, "consent.areas", "areas", "请选择各选项的面积怎样公布。")
+	case f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform != "":
+		say(procedure.Warn, "consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
+	case f.Areas == AreasExact && f.Counting == rules.ByOwner:
+		say(procedure.Warn, "consent.areas", "areas", "各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
+	}
 	out = append(out, f.proposed(c.Either)...)
 	rule, err := f.Judged()
 	switch prefixes := map[string]string{Owners278: "cc278.", Resident: "seed75.", UnitLift: "lift."}; {
@@ -164,6 +180,9 @@ type Facts struct {
 	Options   rules.RollOptions `json:"options"`
 	Revisable bool              `json:"revisable"`
 	Hidden    bool              `json:"hidden"`
+	// WithholdAreas: of the area of each choice, only whether the thresholds are met is published. The organiser may
+	// also decide this later, so the poll has the setting in force.
+	WithholdAreas bool `json:"withhold_areas,omitempty"`
 	// Sealed: its ballots are published so that nobody can read one of them. Votes that were filed before this could be have none, and
 	// their notices do not say who reads the ballots.
 	Sealed    bool            `json:"sealed,omitempty"`
@@ -188,6 +207,7 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 		Options:   rules.RollOptions{Counting: f.Counting, BuyerKey: f.BuyerKey, ExcludeParking: f.ExcludeParking},
 		Revisable: f.Revisable, Hidden: f.Hidden == nil || *f.Hidden, Sealed: true, Extension: f.Extension, Platform: f.Platform,
 		Community: by.Unit, Organiser: by.Role, Proposer: f.Proposer, Meeting: f.AffectsAll}
+	facts.WithholdAreas = f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform == ""
 	if f.Proxy {
 		facts.Proxies = proxies
 	}

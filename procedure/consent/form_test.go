@@ -110,8 +110,25 @@ func TestFacts_Open(t *testing.T) {
 		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 		require.NoError(t, err)
 		require.Equal(t, hidden, facts.Hidden)
-		require.Contains(t, facts.readBy(), says)
+		require.Contains(t, facts.readBy("公布票数。"), says)
 		facts.Sealed = false
-		require.Empty(t, facts.readBy(), "a notice of a vote that was filed before stays as it was")
+		require.Empty(t, facts.readBy(""), "a notice of a vote that was filed before stays as it was")
 	}
+}
+
+// A form that does not say how areas are published has the exact totals, and its notice has the roll's warning.
+func TestFacts_Areas(t *testing.T) {
+	t.Parallel()
+	for areas, withheld := range map[string]bool{"": false, AreasExact: false, AreasThresholds: true} {
+		form := good()
+		form.Areas = areas
+		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
+		require.NoError(t, err)
+		require.Equal(t, withheld, facts.WithholdAreas)
+		require.Contains(t, facts.readBy("可能算得出。"), "可能算得出。")
+		require.NotContains(t, facts.readBy("可能算得出。"), "看不出")
+	}
+	form := good()
+	form.Areas = "rounded"
+	require.Contains(t, Check(form, Context{}), procedure.Finding{Level: procedure.Block, Code: "consent.areas", Field: "areas", Message: "请选择各选项的面积怎样公布。"})
 }

@@ -59,8 +59,8 @@ func (f Facts) RollPaper(r procedure.RollHead, until calendar.Date) procedure.Po
 	}
 }
 
-// NoticePaper returns the notice of a vote (表决公告).
-func (f Facts) NoticePaper(d procedure.Dates) (procedure.Posted, error) {
+// NoticePaper returns the notice of a vote (表决公告). reveals tells voters what the published result reveals.
+func (f Facts) NoticePaper(d procedure.Dates, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
@@ -69,7 +69,7 @@ func (f Facts) NoticePaper(d procedure.Dates) (procedure.Posted, error) {
 	if effect == "" {
 		effect = "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。"
 	}
-	after := f.readBy() + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
+	after := f.readBy(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
@@ -125,15 +125,18 @@ func (f Facts) how() string {
 }
 
 // readBy says who can read how somebody voted.
-func (f Facts) readBy() string {
+func (f Facts) readBy(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
-		return ""
+		return reveals
 	}
 	before := "表决截止以前，不公布各选项的票数，组织者和其他工作人员也查不到每户选了什么；纸质票和入户票，只有经手录入的人看得到。"
 	if !f.Hidden {
 		before = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
 	}
-	return before + "截止以后，组织者和审计可以查看每户的选择，用来核对。对外公布的名单和票表，看不出谁选了什么。\n"
+	if reveals == "" {
+		return before + formerReadBy
+	}
+	return before + "截止以后，组织者、街道、监票人和审计可以查看每户的选择，用来核对。\n" + reveals + "\n"
 }
 
 // ProvisionalPaper returns the notice of the count, while one may object to it (初步统计结果).

@@ -9,6 +9,9 @@ import (
 // The notices of votes that were already past the stage when notices got dates and the figures of the roll. A case replays on
 // today's code and its events are compared with the recorded ones, so these texts must not change while such a case may run.
 
+// formerReadBy is in the notices that were published before rolls were analysed. It is only ever replayed.
+const formerReadBy = "截止以后，组织者和审计可以查看每户的选择，用来核对。对外公布的名单和票表，看不出谁选了什么。\n"
+
 // BareRollPaper returns the notice of a roll without its figures.
 func (f Facts) BareRollPaper(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"

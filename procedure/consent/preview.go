@@ -9,7 +9,7 @@ import (
 )
 
 // Paper implements procedure.PollNotices.
-func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs) (*procedure.Posted, procedure.Answer, error) {
+func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
 	f, err := pinned(filed)
 	if err != nil {
 		return nil, "", err
@@ -44,7 +44,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 		if err != nil {
 			return nil, "", err
 		}
-		if posted, err = f.NoticePaper(dates); err != nil {
+		if posted, err = f.NoticePaper(dates, reveals); err != nil {
 			return nil, "", err
 		}
 	case stage == Witnessing.Name && on.Tally != "":

@@ -224,6 +224,8 @@ func pollSamples() map[string]sample {
 		"castAtDoor":      {vote: open, path: n + "/door", by: "director", body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`},
 		"markSigned":      {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
 		"certified":       {vote: pollstest.Elsewhere, path: n + "/certified", by: "director", body: servertest.Certificate},
+		"withholdAreas":   {vote: before, path: n + "/withhold-areas", by: "director", status: 204},
+		"exportFullPoll":  {vote: pollstest.Over, path: n + "/export", by: "auditor"},
 		"resumePoll":      {vote: held, path: n + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
 		"reminders":       {vote: open, path: n + "/reminders", by: "director", body: `{}`},
 		"openVote":        {vote: open, path: "/vote/open", body: code + `}`},

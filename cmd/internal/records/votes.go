@@ -256,12 +256,17 @@ func printCount(out io.Writer, r verify.Report) {
 	for _, t := range r.Tests {
 		fmt.Fprintf(out, "  %s %s\n", marks[met(t)], testLine(t))
 	}
+	if r.AreasWithheld {
+		fmt.Fprintf(out, "公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
+			verify.OutcomeName(r.Outcome))
+		return
+	}
 	fmt.Fprintf(out, "重新计票的结论：%s\n", verify.OutcomeName(r.Outcome))
 }
 
 func met(t verify.Result) verify.State {
 	switch {
-	case !t.Decides:
+	case !t.Decides || t.Withheld:
 		return verify.Skipped
 	case t.Met:
 		return verify.Passed
@@ -279,6 +284,10 @@ func testLine(t verify.Result) string {
 	ratio := fmt.Sprintf("%d/%d 以上", t.Num, t.Den)
 	if t.Strict {
 		ratio = fmt.Sprintf("超过 %d/%d", t.Num, t.Den)
+	}
+	if t.Withheld {
+		said := map[bool]string{true: "达到", false: "未达到"}[t.Met]
+		return fmt.Sprintf("%s%s／%s%s：不公开，须%s；公布为%s", who[t.Part], of, who[t.Whole], of, ratio, said)
 	}
 	return fmt.Sprintf("%s%s／%s%s：%s/%s，须%s", who[t.Part], of, who[t.Whole], of, number(t.Left), number(t.Right), ratio)
 }

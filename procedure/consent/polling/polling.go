@@ -7,7 +7,8 @@ import "gongzhi/procedure"
 // PollNotices is an Intake that previews the notices of its votes, in the same words as the workflow will publish them.
 type PollNotices interface {
 	// Paper returns the notice that the next answer to a stage publishes, and that answer; nil if it publishes nothing, or nothing yet.
-	Paper(f procedure.Filing, stage string, on procedure.NoticeInputs) (*procedure.Posted, procedure.Answer, error)
+	// disclosure tells voters what the published result reveals.
+	Paper(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
 	Schedule(f procedure.Filing) (procedure.Schedule, error)
 }

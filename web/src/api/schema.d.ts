@@ -2602,6 +2602,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/polls/{number}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 下载完整的表决数据
+         * @description 同公开的表决数据；不公布各选项面积的表决，这里有面积，可以完整地重新计票。
+         */
+        get: operations["exportFullPoll"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/polls/{number}/letters": {
         parameters: {
             query?: never;
@@ -2835,6 +2855,26 @@ export interface paths {
         get: operations["voterBallots"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/polls/{number}/withhold-areas": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 不公布各选项的面积
+         * @description 对外只公布各选项的人数，和面积是否达到比例。表决公告发布以前可以改，改了不能改回。
+         */
+        post: operations["withholdAreas"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3184,7 +3224,7 @@ export interface paths {
         };
         /**
          * 下载表决数据
-         * @description 计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。
+         * @description 计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。不公布各选项面积的表决，格式是 gongzhi.vote/4，没有这些面积。
          */
         get: operations["exportPoll"];
         put?: never;
@@ -4362,7 +4402,7 @@ export interface components {
             length: string;
             name: string;
             /** @enum {string} */
-            part: "yes" | "follows" | "no" | "abstain" | "signed" | "silent";
+            part: "yes" | "follows" | "no" | "abstain" | "signed" | "silent" | "cast";
         };
         BarTest: {
             /** @description empty: nothing would have been enough */
@@ -4487,6 +4527,7 @@ export interface components {
             prospects: components["schemas"]["Prospects"];
             /** @description who has seen who is on the roll, newest first, at most 50; empty for whoever may not know it */
             readings: components["schemas"]["Reading"][];
+            secrecy: components["schemas"]["Secrecy"];
             totals?: components["schemas"]["Totals"];
             turnout: components["schemas"]["Turnout"];
             /** @description who else keeps the checkpoints, and what they have */
@@ -8265,6 +8306,7 @@ export interface components {
             unit: string;
             /** Format: int64 */
             voters: number;
+            withhold_areas?: boolean;
         };
         PollHead: {
             /** @description somebody else may vote with a written mandate */
@@ -9140,6 +9182,8 @@ export interface components {
             voters: number;
         };
         Result: {
+            /** @description the area of each choice, and left in each test of the agreeing area, are not public and read 0 */
+            areas_withheld?: boolean;
             /** Format: date-time */
             at: string;
             fingerprint: string;
@@ -9223,6 +9267,10 @@ export interface components {
             notes: components["schemas"]["Note"][];
             /** @description what only a person can tell, answered or not; nothing is imported while one is open. At most 500 */
             questions: components["schemas"]["Question"][];
+            /** @description exact area totals can reveal choices on this roll */
+            reveals?: boolean;
+            /** @description the same in words */
+            risk?: string;
             /** Format: int64 */
             rows: number;
             total: components["schemas"]["Weight"];
@@ -9462,6 +9510,18 @@ export interface components {
         };
         SecondOpinion: {
             reason: string;
+        };
+        Secrecy: {
+            /** @description the caller may still decide that areas are withheld */
+            may_withhold: boolean;
+            /** @description the caller gets only the public result: no totals, forecast or choices by building */
+            restricted: boolean;
+            /** @description exact area totals can reveal choices on this roll */
+            reveals: boolean;
+            /** @description the same in words */
+            risk: string;
+            /** @description what voters are told before they choose */
+            told: string;
         };
         Sent: {
             /**
@@ -15781,6 +15841,35 @@ export interface operations {
             };
         };
     };
+    exportFullPoll: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     letters: {
         parameters: {
             query?: never;
@@ -16364,6 +16453,35 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["PageBallotView"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    withholdAreas: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {

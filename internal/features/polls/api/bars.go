@@ -3,6 +3,7 @@ package api
 import (
 	"fmt"
 
+	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 )
 
@@ -16,7 +17,7 @@ type ResultBar struct {
 
 // BarPart is one segment of a ResultBar.
 type BarPart struct {
-	Part   string `json:"part" enum:"yes,follows,no,abstain,signed,silent"`
+	Part   string `json:"part" enum:"yes,follows,no,abstain,signed,silent,cast"`
 	Name   string `json:"name"`
 	Amount string `json:"amount"`
 	From   string `json:"from"`
@@ -26,6 +27,7 @@ type BarPart struct {
 // fills are colours, and patterns of the page: they tell the parts apart on paper and without colour.
 var fills = map[string]string{
 	"yes": "#12565c", "follows": "url(#follows)", "no": "url(#no)", "abstain": "url(#abstain)", "signed": "url(#signed)", "silent": "#fff",
+	"cast": "#9aa5a8",
 }
 
 // Fill returns the SVG fill of p on the public page.
@@ -37,6 +39,29 @@ type BarTest struct {
 	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
 	Met    bool   `json:"met"`
 	At     string `json:"at,omitempty" doc:"empty: nothing would have been enough"`
+}
+
+// publicBars draws a public result. Where areas are withheld, their bar shows only participation.
+func publicBars(r ballot.Result) []ResultBar {
+	bars := resultBars(r.Verdict)
+	if !r.AreasWithheld || len(bars) < 2 {
+		return bars
+	}
+	area, all := ResultBar{Name: bars[1].Name}, r.Totals.All.Area
+	for _, t := range r.Verdict.Tests {
+		switch {
+		case t.Measure != rules.Area || !t.Decides:
+		case r.Withholds(t):
+			area.Tests = append(area.Tests, BarTest{Words: "同意的面积不公布，须 " + t.Ratio.String(), Met: t.Met})
+		default:
+			area.Tests = append(area.Tests, barTest(t, r.Totals))
+			area.Parts = []BarPart{
+				{"cast", "参与表决", squareMetres(t.Left), along(0, all), along(t.Left, all)},
+				{"silent", "未参与", squareMetres(all - t.Left), along(t.Left, all), along(all-t.Left, all)},
+			}
+		}
+	}
+	return []ResultBar{bars[0], area}
 }
 
 // resultBars are the heads, and the area where the rule asks for it.
@@ -71,14 +96,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		if !test.Quorum() {
 			followers = max(followers, test.Left-m.In(t.Yes))
 		}
-		words := test.Fraction(t.Counting)
-		line := BarTest{Quorum: test.Quorum(), Met: test.Met}
-		if needed := test.Needed(t.Counting); needed != "" {
-			words += "，至少要 " + needed
-			line.At = along(test.Ratio.Least(test.Right), all)
-		}
-		line.Words = words
-		b.Tests = append(b.Tests, line)
+		b.Tests = append(b.Tests, barTest(test, t))
 	}
 	if followers > 0 {
 		add("follows", "未表决，按多数计入同意", followers)
@@ -92,6 +110,15 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		add("silent", "未表决", all-drawn)
 	}
 	return b
+}
+
+func barTest(test rules.TestResult, t rules.Totals) BarTest {
+	line := BarTest{Words: test.Fraction(t.Counting), Quorum: test.Quorum(), Met: test.Met}
+	if needed := test.Needed(t.Counting); needed != "" {
+		line.Words += "，至少要 " + needed
+		line.At = along(test.Ratio.Least(test.Right), test.Measure.In(t.All))
+	}
+	return line
 }
 
 // along is a length on the bar.

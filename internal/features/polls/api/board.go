@@ -29,7 +29,8 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if err != nil {
 		return nil, err
 	}
-	b := Board{Poll: p, Now: h.Clock.Now(), May: m.rights()}
+	m.poll.Opens = p.Opens
+	b := Board{Poll: p, Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
 	if b.Notice, err = p.Rule.Notice(p.Options.Counting); err != nil {
 		return nil, err
 	}
@@ -50,6 +51,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	}
 	b.Turnout.fill(p, totals)
 	stands := standing{p, totals, channels}
+	stands.poll.Hidden = p.Hidden || b.Secrecy.Restricted
 	if b.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
 	}
@@ -82,6 +84,9 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	}
 	if err := h.guide(ctx, m.kase.Kind, &b); err != nil {
 		return nil, err
+	}
+	if b.Secrecy.Restricted {
+		b.restrict()
 	}
 	return rest.Answer(b), nil
 }

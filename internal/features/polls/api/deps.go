@@ -57,6 +57,7 @@ type Store interface {
 	AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error
 
 	AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error)
+	WithholdAreas(ctx context.Context, number string) error
 	EnterSheet(ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time) (ballot.Sheet, *ballot.Receipt, error)
 	MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error
 	AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error)

@@ -104,6 +104,7 @@ func (h *Handlers) pollRow(ctx context.Context, l ballot.Listed) (PollRow, error
 	for _, n := range l.Channels {
 		row.Turnout.Ballots += n
 	}
+	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
 	row.Prospects, err = h.prospects(ctx, standing{p, l.Totals, l.Channels})
 	return row, err
 }

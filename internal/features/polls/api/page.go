@@ -101,7 +101,7 @@ func (h *Handlers) notice(g *gin.Context, number string) {
 		page.QR = &qr
 	}
 	if r := page.Poll.Result; r != nil {
-		page.Rows = noticeRows(r.Totals)
+		page.Rows = noticeRows(*r)
 	}
 	if asked := g.Query("receipt"); asked != "" {
 		if page.Check, err = h.checkReceipt(g, number, asked); err != nil {
@@ -159,13 +159,18 @@ func plainPage(title, text string) string {
 		template.HTMLEscapeString(title) + `</h1><p>` + template.HTMLEscapeString(text) + `</p></body></html>`
 }
 
-func noticeRows(t rules.Totals) []noticeRow {
+func noticeRows(r ballot.Result) []noticeRow {
+	t := r.Totals
 	row := func(name string, w rules.Weight) noticeRow {
 		return noticeRow{Name: name, Heads: grouped(w.Heads), Area: squareMetres(w.Area)}
 	}
-	return []noticeRow{
-		row("清册总数", t.All), row("同意", t.Yes), row("不同意", t.No), row("弃权", t.Abstain), row("已签收未表决", t.Signed),
+	choices := []noticeRow{row("同意", t.Yes), row("不同意", t.No), row("弃权", t.Abstain)}
+	if r.AreasWithheld {
+		for i := range choices {
+			choices[i].Area = "不公布"
+		}
 	}
+	return append(append([]noticeRow{row("清册总数", t.All)}, choices...), row("已签收未表决", t.Signed))
 }
 
 // Window formats the voting period.

@@ -21,7 +21,7 @@ func TestResultComesFirst(t *testing.T) {
 		var out strings.Builder
 		require.NoError(t, noticeTemplate.Execute(&out, noticePage{
 			Poll: PublicPoll{State: ballot.Final, Result: r, Headline: verdict.Headline(), Bars: resultBars(verdict), counting: rules.ByOwner},
-			Rows: noticeRows(totals),
+			Rows: noticeRows(ballot.Result{Totals: totals}),
 		}))
 		_, page, _ := strings.Cut(out.String(), "</h1>")
 		return strings.TrimSpace(page)

@@ -41,10 +41,10 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 		on.Roll = &head
 	}
 	if p.Result != nil {
-		on.Tally = p.Result.Tally().Text
+		on.Tally = p.PublicResult().Tally().Text
 	}
 	for _, t := range tasks {
-		posted, answer, err := papers.Paper(f, t.Stage, on)
+		posted, answer, err := papers.Paper(f, t.Stage, on, p.Disclosure())
 		if err != nil {
 			return nil, err
 		}

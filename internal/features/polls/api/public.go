@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -33,7 +34,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 		return PublicPoll{}, err
 	}
 	v := PublicPoll{LegalKind: p.LegalKind, State: p.State, Extended: p.Extended, Hidden: p.Hidden, Proxies: p.Proxies, Rule: p.Rule, Frozen: p.Frozen,
-		Result: p.Result, Now: h.Clock.Now(), counting: p.Options.Counting, Listed: listed(p)}
+		Result: p.PublicResult(), Now: h.Clock.Now(), counting: p.Options.Counting, Listed: listed(p)}
 	if v.PollHead, err = h.pollHead(ctx, p); err != nil {
 		return v, err
 	}
@@ -59,7 +60,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 		return v, err
 	}
 	if p.Result != nil {
-		v.Headline, v.Bars = p.Result.Verdict.Headline(), resultBars(p.Result.Verdict)
+		v.Headline, v.Bars = v.Result.Headline(), publicBars(*v.Result)
 		v.ResultTitle = "初步统计结果"
 		if p.State == ballot.Final {
 			v.ResultTitle = "结果"
@@ -94,16 +95,23 @@ func tracker(text string) string {
 	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
 }
 
-// Export streams the data for an independent recount. It reads the whole poll, so at most maxExports run at once.
+// Export streams the public data for an independent recount.
 func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, error) {
 	p, err := h.Store.Poll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
+	return h.export(ctx, p, in.Number+".ndjson", ballot.Export)
+}
+
+// export streams what write writes as a file. It reads the whole poll, so at most maxExports run at once.
+func (h *Handlers) export(ctx context.Context, p ballot.Poll, name string,
+	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
+) (*rest.Stream, error) {
 	if !exportable(p) {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
 	}
-	secret, err := h.Secret.Of(ctx, in.Number)
+	secret, err := h.Secret.Of(ctx, p.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -114,13 +122,13 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	}
 	return &rest.Stream{Body: func(hc huma.Context) {
 		defer func() { <-h.exports }()
-		out := &exportWriter{hc: hc, name: in.Number + ".ndjson"}
-		err := ballot.Export(ctx, out, h.Store, secret, in.Number)
+		out := &exportWriter{hc: hc, name: name}
+		err := write(ctx, out, h.Store, secret, p.Number)
 		switch {
 		case err != nil && !out.begun:
 			rest.Explain(ctx, h.Logger, err).Write(humagin.Unwrap(hc).Writer)
 		case err != nil:
-			h.Logger.WarnContext(ctx, "export broke off", "poll", in.Number, "error", err)
+			h.Logger.WarnContext(ctx, "export broke off", "poll", p.Number, "error", err)
 			panic(http.ErrAbortHandler) // half an export must not look like a whole one
 		}
 	}}, nil

@@ -95,6 +95,8 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 		}
 		r.Voters, r.Total, r.Fingerprint = len(voters), total, ballot.Fingerprint(file.Lines)
 		r.Excluded = roll.Reported(excluded)
+		m.poll.Exposure = ballot.VotersExposure(voters)
+		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
 	}
 	return rest.Answer(r), nil
 }
@@ -139,7 +141,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	}
 	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
 		Fingerprint: ballot.Fingerprint(file.Lines), Lines: len(file.Lines), Voters: len(voters), Total: total, Excluded: len(excluded),
-		Why: why, By: m.actor.Title(), At: h.Clock.Now(),
+		Why: why, By: m.actor.Title(), At: h.Clock.Now(), Exposure: ballot.VotersExposure(voters),
 	})
 	if err == nil && v.Version > m.poll.Roll {
 		h.signalRoll(ctx, in.Number)

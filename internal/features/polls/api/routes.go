@@ -41,6 +41,10 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/signed", "markSigned", access.Enters, "登记签收", rest.Once(h.MarkSigned)),
 		rest.Post("/polls/{number}/certified", "certified", access.Organises, "录入官方平台结果", rest.Once(h.SaveCertified)).
 			Described("第二个人再录一次相同的才可采用，file 用第一人上传的那一份。"),
+		rest.Post("/polls/{number}/withhold-areas", "withholdAreas", access.Organises, "不公布各选项的面积", rest.Bind(h.WithholdAreas)).WithoutKey().
+			Described("对外只公布各选项的人数，和面积是否达到比例。表决公告发布以前可以改，改了不能改回。"),
+		rest.Get("/polls/{number}/export", "exportFullPoll", access.SeesVoters, "下载完整的表决数据", rest.Bind(h.FullExport)).
+			Described("同公开的表决数据；不公布各选项面积的表决，这里有面积，可以完整地重新计票。"),
 		rest.Post("/polls/{number}/resume", "resumePoll", access.Administers, "缺少记录的表决继续收票", rest.Once(h.Resume)),
 		rest.Post("/polls/{number}/reminders", "reminders", access.Organises, "提醒未表决的", rest.Bind(h.Remind)).WithoutKey().
 			Described("还有多少户未表决，提醒信在哪里打印；同时告诉本单位的社区主任、党组织书记、业委会主任（told），每栋每天至多一次。"),
@@ -53,6 +57,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/public/polls/{number}/receipts/{tracker}", "receipt", access.Public, "核对回执", rest.Bind(h.Receipt)).
 			Described("回执在账本里的证明，可以离线核对：gongzhi verify receipt。"),
 		rest.Get("/public/polls/{number}/export", "exportPoll", access.Public, "下载表决数据", rest.Bind(h.Export)).
-			Described("计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。"),
+			Described("计票以后的全部数据，逐行 JSON，没有姓名和住址；用 gongzhi verify vote 重新计票。同时至多两份。" +
+				"不公布各选项面积的表决，格式是 gongzhi.vote/4，没有这些面积。"),
 	}
 }

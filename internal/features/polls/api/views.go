@@ -30,6 +30,7 @@ type Board struct {
 	Readings   []roll.Reading      `json:"readings" doc:"who has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
 	Now        time.Time           `json:"now"`
 	May        PollRights          `json:"may"`
+	Secrecy    Secrecy             `json:"secrecy"`
 	Path       []PathStep          `json:"path" doc:"the way of the vote with its days"`
 	Gaps       []GapView           `json:"gaps,omitempty" doc:"what the ledger lacks since an older copy of the data was opened; no ballot is taken while one is not decided"`
 	Next       *NextStep           `json:"next,omitempty" doc:"what the caller has to do next; nothing while it is somebody else's turn"`
@@ -84,6 +85,8 @@ type RollReport struct {
 	Total       rules.Weight     `json:"total"`
 	Excluded    []string         `json:"excluded" doc:"codes that do not count, at most 500"`
 	Fingerprint string           `json:"fingerprint"`
+	Reveals     bool             `json:"reveals,omitempty" doc:"exact area totals can reveal choices on this roll"`
+	Risk        string           `json:"risk,omitempty" doc:"the same in words"`
 }
 
 // VoterView is one household of the door-to-door list. Its choice is omitted while results are hidden.

@@ -76,6 +76,13 @@ type Dating struct {
 	Schedule  procedure.Schedule `json:"schedule"`
 }
 
+// Dated is the result of DatePoll.
+type Dated struct {
+	procedure.Dates
+	// Disclosure is Poll.Disclosure. It is empty in histories that earlier releases recorded.
+	Disclosure string `json:"disclosure,omitempty"`
+}
+
 // Window is when a vote is open.
 type Window struct {
 	Number string    `json:"number"`
@@ -181,17 +188,22 @@ func (c *Activities) RollHead(ctx context.Context, number string) (procedure.Rol
 	return v.Head(), err
 }
 
-// DatePoll computes the dates in a vote's notice and stores the voting window.
-func (c *Activities) DatePoll(ctx context.Context, r Dating) (procedure.Dates, error) {
+// DatePoll computes the dates in a vote's notice and stores the voting window. That fixes how the result is published,
+// so the poll is read afterwards.
+func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	cal, err := c.Calendar(ctx)
 	if err != nil {
-		return procedure.Dates{}, err
+		return Dated{}, err
 	}
 	d, err := r.Schedule.From(cal, r.Published)
-	if err != nil || d.Voting == nil {
-		return d, err
+	if err == nil && d.Voting != nil {
+		err = c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
 	}
-	return d, c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
+	if err != nil {
+		return Dated{}, err
+	}
+	p, err := c.Store.Poll(ctx, r.Number)
+	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
 
 // OpenPoll opens the window.
@@ -243,7 +255,7 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 		return Tally{}, err
 	}
 	if p.Result != nil && p.State != Closed {
-		return p.Result.Tally(), nil
+		return p.PublicResult().Tally(), nil
 	}
 	var t rules.Totals
 	switch {
@@ -274,7 +286,8 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	if len(last) > 0 {
 		r.Root = last[0].Root
 	}
-	return r.Tally(), c.Store.SaveResult(ctx, number, r)
+	p.Result = &r
+	return p.PublicResult().Tally(), c.Store.SaveResult(ctx, number, r)
 }
 
 // recount counts the ballots and makes sure that the running sums, which everybody has looked at, say the same.
@@ -291,20 +304,6 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 		return t, fmt.Errorf("the ballots of %s say %+v, the running sums %+v", number, t, sums)
 	}
 	return t, nil
-}
-
-// Tally returns the result as text: the outcome first, then each test's fraction.
-func (r Result) Tally() Tally {
-	var all, short []string
-	for _, test := range r.Verdict.Tests {
-		text := test.Title + " " + test.Shown
-		all = append(all, text)
-		if !test.Met {
-			short = append(short, text)
-		}
-	}
-	return Tally{Passed: r.Verdict.Outcome == rules.Passed, At: r.At, Text: r.Verdict.Headline() + "。" + strings.Join(all, "；"),
-		Short: strings.Join(short, "；") + "，不足规定的比例"}
 }
 
 // FinishPoll ends 询异 and makes the result final, unless an objection to the result is unanswered.

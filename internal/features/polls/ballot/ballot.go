@@ -39,7 +39,7 @@ const (
 // States lists the states of a vote in their order.
 func States() []PollState { return []PollState{Preparing, Open, Closed, Counted, Final, Void} }
 
-// Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable.
+// Terms are the settings of a vote, chosen at the start and printed on the notice. They are immutable, but see WithholdAreas.
 type Terms struct {
 	Number    string            `json:"number"`         // of the case; a case has one poll
 	District  string            `json:"district"`       // unit codes
@@ -59,9 +59,12 @@ type Terms struct {
 	Revisable bool `json:"revisable"`
 	// Hidden withholds running results from everybody until the close. It cannot be relaxed later.
 	Hidden bool `json:"hidden"`
-	// Sealed means that the published data reveals no voter's choice (see Lists). It is false for votes that began
-	// before sealing existed.
+	// Sealed means that the published data links no ballot to a voter (see Lists); its totals still may (see Exposure).
+	// It is false for votes that began before sealing existed.
 	Sealed bool `json:"sealed,omitempty"`
+	// WithholdAreas means that, of the area of each choice, the public learns only whether the thresholds are met. It
+	// can be switched on until the notice is published, and never off.
+	WithholdAreas bool `json:"withhold_areas,omitempty"`
 	// Proxies is how many other voters one person may represent; 0: voting by proxy is not allowed.
 	Proxies int64 `json:"proxies"`
 	// Extension is by how many days the window is extended once when too few take part; 0: it is not.
@@ -92,6 +95,8 @@ type Poll struct {
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
 	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
+	// Exposure is that of the newest roll; nil if there is none, or if an earlier release stored it.
+	Exposure *Exposure `json:"-"`
 }
 
 // Finished returns the time of the result, from which the cool-off after a failed vote runs.
@@ -111,6 +116,8 @@ type Result struct {
 	Leaves  int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
 	Root    string        `json:"root"`        // hex
 	At      time.Time     `json:"at"`          // case time
+	// AreasWithheld is set by Poll.PublicResult.
+	AreasWithheld bool `json:"areas_withheld,omitempty" doc:"the area of each choice, and left in each test of the agreeing area, are not public and read 0"`
 }
 
 // Certified is a result that an official owners' voting platform has certified, where a province requires it.
@@ -198,6 +205,8 @@ type RollVersion struct {
 	Why         string       `json:"why"` // 导入, 更正：…
 	By          string       `json:"by"`  // name
 	At          time.Time    `json:"at"`  // case time
+	// Exposure is passed to Store.AddRoll and read back from Poll.
+	Exposure *Exposure `json:"-"`
 }
 
 // Voter is one entry of the frozen roll, entitled to one ballot.

@@ -22,11 +22,12 @@ import (
 // ExportFormat is the format name in the first line of Export. overruledFormat is the same format for a vote in which
 // a voter used the personal code to replace a ballot collected at the door: a reader of the first format would take
 // that for a fault, so it must reject the file instead. sealedFormat is the format of a sealed vote: two lists, and
-// only the hashes of the ledger.
+// only the hashes of the ledger. withheldFormat is that of a sealed vote whose closing leaf has no area of a choice.
 const (
 	ExportFormat    = "gongzhi.vote/1"
 	overruledFormat = "gongzhi.vote/2"
 	sealedFormat    = "gongzhi.vote/3"
+	withheldFormat  = "gongzhi.vote/4"
 )
 
 // exportHeader is the first line: everything that a recount needs beside the roll and the ledger. The tests of the rule say
@@ -51,6 +52,8 @@ type exportHeader struct {
 	Origin      string       `json:"origin"`
 	Verifier    string       `json:"verifier"`
 	Result      exportResult `json:"result"`
+	// AreasWithheld marks the public export of a vote that withholds areas.
+	AreasWithheld bool `json:"areas_withheld,omitempty"`
 }
 
 // exportRoll is the frozen roll as it was published. Its fingerprint covers names and numbers that the export masks, and so can only
@@ -102,7 +105,7 @@ type exportLists struct {
 	Ballots     int64  `json:"ballots"`
 	Fingerprint string `json:"fingerprint"`
 	Heads       string `json:"heads"`
-	Area        string `json:"area"`
+	Area        string `json:"area,omitempty"`
 }
 
 // exportCheckpoint has no time of its own: the one that counts is signed in the note.
@@ -112,13 +115,28 @@ type exportCheckpoint struct {
 	Note string `json:"note"`
 }
 
-// Export writes the data for an independent recount as JSON Lines: the header, the masked roll with its fingerprint,
+// Export writes the public data for an independent recount as JSON Lines: the header, the masked roll with its fingerprint,
 // the ledger, the checkpoints, and a signature over all preceding lines. It refuses a poll that is not counted.
 func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string) error {
 	poll, err := r.Poll(ctx, number)
 	if err != nil {
 		return err
 	}
+	poll.Result = poll.PublicResult()
+	return export(ctx, w, r, s, poll)
+}
+
+// FullExport is Export with the areas that a vote withholds from the public.
+func FullExport(ctx context.Context, w io.Writer, r Reader, s Secret, number string) error {
+	poll, err := r.Poll(ctx, number)
+	if err != nil {
+		return err
+	}
+	return export(ctx, w, r, s, poll)
+}
+
+func export(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
+	number := poll.Number
 	switch {
 	case poll.Imported != nil:
 		return refuse(procedure.Conflict, CodeResult, "本次表决的结果由%s认证后导入，本平台没有表决票可以导出", poll.Imported.Platform)
@@ -140,6 +158,7 @@ func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string)
 		return err
 	}
 	e := newExporter(w)
+	e.areasWithheld = header.AreasWithheld
 	e.line(header)
 	voters := e.roll
 	if poll.Sealed {
@@ -158,6 +177,9 @@ func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string)
 }
 
 func formatOf(ctx context.Context, r Reader, p Poll) (string, error) {
+	if p.WithholdAreas {
+		return withheldFormat, nil
+	}
 	if p.Sealed {
 		return sealedFormat, nil
 	}
@@ -189,7 +211,7 @@ func newHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 		Rule: p.Rule, Options: p.Options, Revisable: p.Revisable, Proxies: p.Proxies,
 		Roll:  exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
 		Opens: p.Opens.UTC(), Closes: p.Closes.UTC(), Leaves: p.Leaves, Checkpoints: checkpoints,
-		Origin: Origin(p.Number), Verifier: verifier, Result: result,
+		Origin: Origin(p.Number), Verifier: verifier, Result: result, AreasWithheld: r.AreasWithheld,
 	}, nil
 }
 
@@ -199,6 +221,8 @@ type exporter struct {
 	sum hash.Hash // of everything written
 	enc *json.Encoder
 	err error
+
+	areasWithheld bool
 }
 
 func newExporter(w io.Writer) *exporter {
@@ -256,6 +280,9 @@ func (e *exporter) lists(ctx context.Context, r Reader, number string, signed bo
 		})
 	if err != nil {
 		return fmt.Errorf("lists of %s: %w", number, err)
+	}
+	if e.areasWithheld {
+		l.Area = "" // with it, guessed areas could be tested against the commitments
 	}
 	for _, b := range l.Ballots {
 		e.line(map[string]ListedBallot{"ballot": b})

@@ -20,6 +20,7 @@ const (
 	leafSalted = "gongzhi ballot 2" // of a sealed vote: ends with a salt, without which nobody can guess the text from its hash
 	leafClose  = "gongzhi close 1"
 	leafLists  = "gongzhi close 2" // of a sealed vote: ends with the fingerprint of the two lists that are published
+	leafHeads  = "gongzhi close 3" // of a vote that withholds areas: like leafLists, without the area of each choice
 )
 
 // leafTime is the time in a leaf: UTC, always with six digits of a second, so that one moment has one text.
@@ -103,6 +104,14 @@ func CloseText(number string, t rules.Totals, ballots int64, at time.Time) strin
 // CloseLists returns the closing leaf of a sealed vote, which adds the fingerprint of the published lists.
 func CloseLists(text, fingerprint string) string {
 	return leafLists + strings.TrimPrefix(text, leafClose) + "lists " + fingerprint + "\n"
+}
+
+// CloseHeads returns the closing leaf of a vote that withholds areas. The areas are left out rather than hashed, since
+// a hash of so few possible values can be searched. The commitments in the lists fix them.
+func CloseHeads(number string, t rules.Totals, ballots int64, at time.Time, fingerprint string) string {
+	return fmt.Sprintf("%s\npoll %s\nat %s\nballots %d\nall %d %d\nyes %d\nno %d\nabstain %d\nsigned %d %d\nlists %s\n",
+		leafHeads, number, at.UTC().Format(leafTime), ballots, t.All.Heads, t.All.Area, t.Yes.Heads, t.No.Heads, t.Abstain.Heads,
+		t.Signed.Heads, t.Signed.Area, fingerprint)
 }
 
 // Tracker returns the short id of a leaf that the voter keeps: the first 80 bits of its RFC 6962 hash, in 16

@@ -64,6 +64,9 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 			return err
 		}
 		text = ballot.CloseLists(text, lists.Fingerprint)
+		if terms.WithholdAreas {
+			text = ballot.CloseHeads(p.Number, totals, p.Ballots, at, lists.Fingerprint)
+		}
 	}
 	leaf := leafRow{
 		Poll: p.Number, Idx: p.Leaves, Kind: leafClose, At: db.Micros(at), Text: text, Tracker: ballot.Tracker(text), Files: "[]",

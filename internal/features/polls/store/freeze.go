@@ -25,6 +25,7 @@ type freezing struct {
 	written *batch
 	check   *rollCheck
 	sums    map[string]*sumRow // by building
+	areas   []int64            // of every voter
 }
 
 // batch is voters who are written together.
@@ -100,6 +101,7 @@ func (f *freezing) add(v ballot.Voter) error {
 	b.persons.Row(f.number, v.No, person)
 	b.size, b.last = b.size+1, v.No
 	f.check.add(v)
+	f.areas = append(f.areas, v.Weight.Area)
 
 	sum := f.sums[v.Building]
 	if sum == nil {

@@ -42,12 +42,15 @@ type pollRow struct {
 	Held      bool
 	Gaps      int
 	Anonymous bool
+	// WithholdAreas is set where that was decided after filing. Terms stay as filed, so PreparePoll can be repeated.
+	WithholdAreas bool
+	Exposure      string
 }
 
 func (pollRow) TableName() string { return "polls" }
 
 func (r pollRow) poll() (ballot.Poll, error) {
-	terms, err := db.Decode[ballot.Terms](r.Terms)
+	terms, err := r.terms()
 	if err != nil {
 		return ballot.Poll{}, err
 	}
@@ -55,6 +58,11 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		Terms: terms, State: ballot.PollState(r.State), Roll: r.Roll, Frozen: r.Frozen,
 		Opens: db.MomentPtr(r.Opens), Closes: db.MomentPtr(r.Closes), Extended: r.Extended,
 		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps, Anonymous: r.Anonymous,
+	}
+	if r.Exposure != "" {
+		if p.Exposure, err = db.Decode[*ballot.Exposure](r.Exposure); err != nil {
+			return p, err
+		}
 	}
 	if r.Result != "" {
 		if p.Result, err = db.Decode[*ballot.Result](r.Result); err != nil {
@@ -138,6 +146,21 @@ func (w *Writer) scriptPoll(ctx context.Context, number string, f func(c *db.Scr
 		if err := tx.Save(&p).Error; err != nil {
 			return fmt.Errorf("save the poll: %w", err)
 		}
+		return nil
+	})
+}
+
+// WithholdAreas makes a poll withhold the area of each choice. It is idempotent, and refused once the poll is announced.
+func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
+	return w.changePoll(ctx, number, func(_ *gorm.DB, row *pollRow) error {
+		p, err := row.poll()
+		if err != nil || p.WithholdAreas {
+			return err
+		}
+		if err := p.CheckWithhold(); err != nil {
+			return err
+		}
+		row.WithholdAreas = true
 		return nil
 	})
 }
@@ -287,7 +310,11 @@ func pollOver() error {
 }
 
 // terms are read again for each transaction: they are pinned, but a process may serve many polls.
-func (r pollRow) terms() (ballot.Terms, error) { return db.Decode[ballot.Terms](r.Terms) }
+func (r pollRow) terms() (ballot.Terms, error) {
+	t, err := db.Decode[ballot.Terms](r.Terms)
+	t.WithholdAreas = t.WithholdAreas || r.WithholdAreas
+	return t, err
+}
 
 // actorText keeps an actor, empty for nobody.
 func actorText(a procedure.Actor) (string, error) {

@@ -76,6 +76,9 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 			return err
 		}
 		p.Roll++
+		if p.Exposure, err = db.Encode(v.Exposure); err != nil {
+			return err
+		}
 		v.Version, v.Lines = p.Roll, len(lines)
 		row := pollRollRow{
 			Poll: number, Version: v.Version, Fingerprint: v.Fingerprint, Lines: v.Lines, Voters: v.Voters, Heads: v.Total.Heads,
@@ -148,7 +151,11 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes it
 		if err != nil {
 			return err
 		}
-		if err := newFreezing(c, people, version).save(codes, voters); err != nil {
+		f := newFreezing(c, people, version)
+		if err := f.save(codes, voters); err != nil {
+			return err
+		}
+		if p.Exposure, err = db.Encode(ballot.ExposureOf(f.areas)); err != nil {
 			return err
 		}
 		p.Frozen = true

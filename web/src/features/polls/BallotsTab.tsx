@@ -20,7 +20,7 @@ export function BallotsTab({ board }: { board: Board }) {
           {may.people && <AwaitingSecondEntry poll={poll} take={take} />}
           <div className="bars">
             <PaperForm poll={poll} ref={paper} />
-            <DoorForm poll={poll} />
+            <DoorForm told={board.secrecy.told} poll={poll} />
           </div>
         </>
       ) : (

@@ -49,15 +49,21 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
         ))}
       </ul>
       {!totals && (
-        <p className="muted">{all === 0 ? "还没有确定的清册。" : covered(board.poll.state)}</p>
+        <p className="muted">{all === 0 ? "还没有确定的清册。" : covered(board)}</p>
       )}
     </section>
   );
 }
 
 /** Why nobody sees how people voted. */
-const covered = (state: Board["poll"]["state"]) =>
-  state === "void" ? "表决在截止前已作废，各选项的票数不再公开。" : "同意的比例在截止前不公开，到期一并公布。";
+function covered({ poll, secrecy }: Board): string {
+  if (secrecy.restricted) {
+    return "本次表决不公布各选项的面积，这里只显示参与情况。";
+  }
+  return poll.state === "void"
+    ? "表决在截止前已作废，各选项的票数不再公开。"
+    : "同意的比例在截止前不公开，到期一并公布。";
+}
 
 type Test = Measure["tests"][number];
 

@@ -9,7 +9,7 @@ import { enterDoor } from "./api";
 import { EntryForm } from "./EntryForm";
 
 /** The form for a door-to-door ballot: a photo of the signed sheet and a witness, who is kept between entries and confirms each. */
-export function DoorForm({ poll }: { poll: Poll }) {
+export function DoorForm({ poll, told }: { poll: Poll; told: string }) {
   const [witness, setWitness] = useState("");
   const [photos, setPhotos] = useState<Attachment[]>([]);
   const [busy, setBusy] = useState(false);
@@ -39,6 +39,7 @@ export function DoorForm({ poll }: { poll: Poll }) {
         };
       }}
     >
+      <p>选择以前，请告诉本人：{told}</p>
       <Field label="见证人">
         {(id) => (
           <AutoComplete<string, Choice>

@@ -9,6 +9,7 @@ import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMe
 import { Bar } from "./Bars";
 import { Certified } from "./Certified";
 import { LetterRuns } from "./LetterRuns";
+import { Secrecy } from "./Secrecy";
 import { Verdict } from "./Verdict";
 
 // The drawing program is large, and only this tab draws.
@@ -23,6 +24,7 @@ export function Overview({ board }: { board: Board }) {
       {!poll.platform && <Ballots board={board} />}
       {!poll.imported && <Certified board={board} />}
       {board.may.people && <AccessLog of={board.readings} />}
+      <Secrecy board={board} />
       <Terms board={board} />
     </div>
   );

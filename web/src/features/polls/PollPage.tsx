@@ -13,6 +13,7 @@ import { Overview } from "./Overview";
 import { PollForecast } from "./PollForecast";
 import { PollSteps } from "./PollSteps";
 import { RollTab } from "./RollTab";
+import { AreaAdvice } from "./Secrecy";
 import { VisitsTab } from "./VisitsTab";
 import "./poll.css";
 
@@ -55,6 +56,7 @@ function BoardView({ board }: { board: Board }) {
         <Printing board={board} />
       </div>
       <Gaps board={board} />
+      <AreaAdvice board={board} />
       <PollSteps board={board} />
       <PollForecast board={board} />
       <Tabs

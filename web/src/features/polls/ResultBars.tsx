@@ -1,6 +1,6 @@
 import type { ResultBar } from "../../api/types";
 
-const colours: Record<string, string> = { yes: "#12565c", silent: "#fff" };
+const colours: Record<string, string> = { yes: "#12565c", silent: "#fff", cast: "#9aa5a8" };
 const fillOf = (part: string) => colours[part] ?? `url(#part-${part})`;
 
 /** Draws a result as SVG bars, because printers omit CSS backgrounds. */

@@ -58,6 +58,12 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
           。
         </p>
       )}
+      {poll.options.counting === "owner" && report.risk && (
+        <p>
+          {report.risk}
+          {poll.withhold_areas && "本次表决已经定为不公布各选项的面积。"}
+        </p>
+      )}
     </ImportReport>
   );
 }

@@ -5,6 +5,7 @@ import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceLabels, formatRatio, grouped, outcomeLabels, squareMetres } from "../../lib/votes";
 import { useBoard } from "./api";
 import { NoticeText } from "./NoticeText";
+import { AreaAdvice } from "./Secrecy";
 import "../../components/notice.css";
 import "./poll.css";
 
@@ -24,6 +25,7 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
   return (
     <>
       {counted.includes(stage) && poll.result && <Figures board={board} result={poll.result} />}
+      {stage === "scheme" && <AreaAdvice board={board} />}
       {paper && (!answer || paper.answer === answer) && (
         <details className="paper-preview" open={stage !== "witness" && stage !== "settle"}>
           <summary>公告将这样张贴</summary>
@@ -93,7 +95,7 @@ function Figures({ board, result }: { board: Board; result: NonNullable<Board["p
             <tr key={k}>
               <th scope="row">{choiceLabels[k]}</th>
               <td className="num">{grouped(t[k].heads)}</td>
-              {area && <td className="num">{squareMetres(t[k].area)}</td>}
+              {area && <td className="num">{result.areas_withheld ? "不公布" : squareMetres(t[k].area)}</td>}
             </tr>
           ))}
         </tbody>

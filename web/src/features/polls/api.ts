@@ -159,6 +159,9 @@ export const markSigned = (number: string, voter: string) =>
 export const resume = (number: string, reason: string) =>
   api.POST("/api/v1/polls/{number}/resume", { params: { path: { number }, header: once() }, body: { reason } });
 
+export const withholdAreas = (number: string) =>
+  api.POST("/api/v1/polls/{number}/withhold-areas", { params: { path: { number } } });
+
 export const remind = (number: string, building: string | undefined) =>
   data(
     api.POST("/api/v1/polls/{number}/reminders", {

@@ -49,7 +49,7 @@ export function Component() {
             {poll.revisable ? "截止前可以更改，以最后一次为准。" : "提交后不能更改。"}
             不方便上网的，可以填写纸质表决票，或者请工作人员上门。
           </p>
-          {poll.read_by && <p className="paper-text">{poll.read_by}</p>}
+          {poll.read_by && <p className="paper-text paper-small">{poll.read_by}</p>}
           <p className="paper-text paper-small">{poll.personal.text}</p>
           <h2>怎样算通过</h2>
           <p className="paper-text paper-small">{poll.notice}</p>

@@ -54,6 +54,7 @@ export function Component() {
           </table>
           <h2>表决事项</h2>
           <p className="paper-text paper-question">{poll.question}</p>
+          {poll.read_by && <p className="paper-small">{poll.read_by}</p>}
           <p>只选一项，在方框内打「√」；多选、不选或者涂改无法辨认的，为无效票。</p>
           <ul className="paper-choices">
             {Object.values(choiceLabels).map((c) => (

@@ -42,7 +42,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
   const { totals: t, verdict } = result;
   const cast = {
     heads: t.yes.heads + t.no.heads + t.abstain.heads,
-    area: t.yes.area + t.no.area + t.abstain.area,
+    area: result.areas_withheld ? board.turnout.cast.area : t.yes.area + t.no.area + t.abstain.area,
   };
   const lines = [
     ["清册总数", t.all],
@@ -50,6 +50,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
     ...(["yes", "no", "abstain"] as const).map((k) => [`其中${choiceLabels[k]}`, t[k]] as const),
     ["签收未交", t.signed],
   ] as const;
+  const withheld = (w: (typeof lines)[number][1]) => result.areas_withheld && [t.yes, t.no, t.abstain].includes(w);
   return (
     <main className="sheet paper tally">
       <h1>计票表</h1>
@@ -83,6 +84,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
           </tr>
         </tbody>
       </table>
+      {poll.withhold_areas && !result.areas_withheld && <p>本表有各选项的面积，只供核对和存档，不要张贴。</p>}
       <h2>票数</h2>
       <table>
         <thead>
@@ -98,10 +100,10 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
             <tr key={title}>
               <th scope="row">{title}</th>
               <td className="num">{grouped(w.heads)}</td>
-              {owner && <td className="num">{squareMetres(w.area)}</td>}
+              {owner && <td className="num">{withheld(w) ? "不公布" : squareMetres(w.area)}</td>}
               <td className="num">
                 {percentFloor(w.heads, t.all.heads)}
-                {owner ? ` / ${percentFloor(w.area, t.all.area)}` : ""}
+                {owner && !withheld(w) ? ` / ${percentFloor(w.area, t.all.area)}` : ""}
               </td>
             </tr>
           ))}

@@ -32,6 +32,7 @@ export function Component() {
                 {board.data?.poll.title} · <span className="num">{number}</span>
                 {board.data?.poll.closes ? ` · ${endMoment(board.data.poll.closes)} 截止` : ""}
               </p>
+              {board.data && <p>选择以前，请告诉本人：{board.data.secrecy.told}</p>}
               <table>
                 <thead>
                   <tr>

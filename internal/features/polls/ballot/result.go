@@ -1,0 +1,61 @@
+package ballot
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// PublicResult returns the result as everybody may read it, or nil before the count.
+func (p Poll) PublicResult() *Result {
+	if p.Result == nil || !p.WithholdAreas {
+		return p.Result
+	}
+	r := *p.Result
+	r.AreasWithheld = true
+	r.Totals.Yes.Area, r.Totals.No.Area, r.Totals.Abstain.Area = 0, 0, 0
+	r.Verdict.Totals = r.Totals
+	r.Verdict.Tests = slices.Clone(r.Verdict.Tests)
+	for i, t := range r.Verdict.Tests {
+		if r.Withholds(t) {
+			r.Verdict.Tests[i].Left, r.Verdict.Tests[i].Shown = 0, "具体面积不公布"
+		}
+	}
+	return &r
+}
+
+// Withholds reports whether r has only the outcome of a test and not its figure. Participation by area is never
+// withheld: it follows from the public list of who voted.
+func (r Result) Withholds(t rules.TestResult) bool {
+	return r.AreasWithheld && t.Measure == rules.Area && !t.Quorum()
+}
+
+// Headline returns the outcome in one line, with the test that decided it.
+func (r Result) Headline() string {
+	v := r.Verdict
+	v.Tests = slices.DeleteFunc(slices.Clone(v.Tests), r.Withholds)
+	line := v.Headline()
+	if r.AreasWithheld && v.Outcome == rules.Rejected && line == v.Outcome.Label() {
+		line += "：同意的面积未达到规定比例"
+	}
+	return line
+}
+
+// Tally returns the result as text: the outcome first, then each test's fraction. The text goes into notices, messages
+// and the case's record, so call it on a PublicResult.
+func (r Result) Tally() Tally {
+	var all, short []string
+	for _, test := range r.Verdict.Tests {
+		text := test.Title + " " + test.Shown
+		if !test.Met {
+			short = append(short, text)
+		}
+		if r.Withholds(test) {
+			text += map[bool]string{true: "，达到规定比例", false: "，未达到规定比例"}[test.Met]
+		}
+		all = append(all, text)
+	}
+	return Tally{Passed: r.Verdict.Outcome == rules.Passed, At: r.At, Text: r.Headline() + "。" + strings.Join(all, "；"),
+		Short: strings.Join(short, "；") + "，不足规定的比例"}
+}

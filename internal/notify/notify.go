@@ -32,7 +32,7 @@ const (
 	TermEnds  Kind = "term_ends" // 届满提醒：街道的几个社区该换届了
 	Owing     Kind = "owing"     // 合同到期提醒：该付款、退还保证金或者验收了
 	Written   Kind = "written"   // 供应商来函：询问或者质疑，等街道登记
-	Mandate   Kind = "mandate"   // 供应商上传了授权委托书，等街道核实
+	Mandate   Kind = "mandate"   // 供应商的授权委托书或者重设密码的申请，等待核实
 	Prepared  Kind = "prepared"  // 代拟稿等着签发
 	Returned  Kind = "returned"  // 代拟稿被退回
 	Review    Kind = "review"    // 规则、三员的修改等第二个人复核

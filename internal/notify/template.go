@@ -88,7 +88,7 @@ var defaults = map[Kind][2]string{
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
 	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」的{{.Task}}到 {{.Day}} 为止，请安排办理。" + onBehalf},
 	Written:   {"供应商来函：{{.Title}}", "{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf},
-	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，要参加 {{.Case}}「{{.Title}}」的供应商上传了授权委托书，请核实。" + onBehalf},
+	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，有供应商的{{.Task}}等您核实，请打开「供应商」办理。" + onBehalf},
 	Prepared:  {"代拟稿等您签发", "{{.Name}}，{{.From}}代拟了" + prepared + "，请到工作台签发或者退回。" + onBehalf},
 	Returned:  {"代拟稿被退回", "{{.Name}}，{{.From}}退回了您代拟的" + prepared + "，请到工作台查看要改什么。"},
 	Review:    {"请复核：{{.Title}}", "{{.Name}}，{{.From}}提出了「{{.Title}}」，复核以后才生效。请到「运行监控」的「待复核的事项」里办理。"},

@@ -34,7 +34,11 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	defer setReadDeadline(g, now.Add(FileWithin))()
 	const overhead = 64 << 10
 	body := g.Request.Body
-	g.Request.Body = http.MaxBytesReader(nil, body, files+overhead)
+	limit := files + overhead
+	if g.Request.ContentLength > limit { // it will be refused: read the fields before the files, and hold no file
+		limit = overhead
+	}
+	g.Request.Body = http.MaxBytesReader(nil, body, limit)
 	if f, err = readForm(g.Request); err == nil {
 		return f, nil
 	}

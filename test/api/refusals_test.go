@@ -175,7 +175,7 @@ func TestWhatIsNotThere(t *testing.T) {
 		{"clerk", get, "/cases/XW-ZR-2026-014/days", nil, 404, "case.unplanned"},
 		{"auditor", get, "/elections/XW-ZR-2026-014/trial?day=2026-12-06", nil, 404, "election.none"},
 		{"auditor", get, "/elections/XW-ZR-2026-014/roll", nil, 404, electorate.CodeNone},
-		{"street", get, "/suppliers/SUPPLIER/mandates/FORMER", nil, 404, bidding.CodeMandate},
+		{"street", get, "/suppliers/SUPPLIER/mandates/FORMER", nil, 404, bidding.CodeSupplier},
 	} {
 		servertest.RefusedWith(t, w.As(c.by).Do(c.method, c.path, c.body), c.status, c.code)
 	}

@@ -435,11 +435,14 @@ func offerSamples() map[string]sample {
 			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("steps", "评审有误").Code)
 			w.Exec("UPDATE supplier_letters SET id = 'LETTER'")
 		}},
-		"suppliers":     {path: "/suppliers", by: "street"},
-		"judgeMandate":  {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
-		"mandateFile":   {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", prepare: purchasestest.Proven},
-		"giveResetCode": {path: "/suppliers/SUPPLIER/reset", by: "street", prepare: purchasestest.Proven},
-		"caseOffers":    {path: path, by: "clerk"},
+		"suppliers":            {path: "/suppliers", by: "street"},
+		"judgeMandate":         {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
+		"mandateFile":          {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", prepare: purchasestest.Proven},
+		"giveResetCode":        {path: "/suppliers/SUPPLIER/reset", by: "street", prepare: purchasestest.Proven},
+		"requestSupplierReset": {path: "/supplier-resets", by: "street", body: `{"code":"` + purchasestest.Sunny + `"}`},
+		"supplierResets":       {path: "/supplier-resets", by: "street"},
+		"decideSupplierReset":  {path: "/supplier-resets/RESET", by: "inspector", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
+		"caseOffers":           {path: path, by: "clerk"},
 		"offerFile": {path: path + "/1/files/1", by: "street", prepare: func(w *servertest.World) {
 			m := purchasestest.Invites(w)
 			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "", "响应.txt:明细").Code)

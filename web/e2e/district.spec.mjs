@@ -63,7 +63,7 @@ describe("a district at work", () => {
         assert.ok((await play.ask(login, "GET", `/${page}`)).items.length > 0, `${login}: ${page}`);
       }
     }
-    assert.equal((await play.ask("jd01.jin", "GET", "/suppliers")).length, 2);
+    assert.equal((await play.ask("jd01.jin", "GET", "/suppliers")).length, 0); // they have only registered
   });
 
   visit("shows a decider the question, its basis and the objection before he answers", async (page) => {

@@ -144,13 +144,6 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("link", { name: /XW-ZY/ }).first().waitFor(); // it became a case when it arrived
         assert.equal(await page.getByText("912,000").count(), 0);
         await shot(page, `suppliers-sealed-${size}`);
-        await page.getByRole("link", { name: "核实供应商" }).click();
-        const own = page.getByRole("listitem").filter({ hasText: name });
-        await own.getByText("等待核实").waitFor();
-        await shot(page, `suppliers-known-${size}`);
-        await own.getByRole("button", { name: "公章、名称和代码相符" }).click();
-        await own.getByText("已核实").waitFor();
-        assert.equal(await overflow(page), 0);
       });
     });
 
@@ -176,6 +169,14 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("912,000.00 元").waitFor();
         await shot(page, `suppliers-opened-${size}`);
         assert.equal(await overflow(page), 0);
+        await page.getByRole("link", { name: "核实供应商" }).click();
+        const own = page.getByRole("listitem").filter({ hasText: name });
+        await own.getByText("等待核实").waitFor();
+        await shot(page, `suppliers-known-${size}`);
+        await own.getByRole("button", { name: "公章、名称和代码相符" }).click();
+        await own.getByText("已核实").waitFor();
+        assert.equal(await overflow(page), 0);
+        await page.goBack();
         await page
           .locator(".actions")
           .getByRole("button", { name: /^办理：/ })

@@ -21,6 +21,7 @@ export const keys = {
     filter === undefined ? (["contracts"] as const) : (["contracts", "list", filter] as const),
   contract: (id: string) => ["contracts", "one", id] as const,
   suppliers: ["suppliers"] as const,
+  supplierResets: ["supplier-resets"] as const,
   procedures: ["procedures"] as const,
   procedure: (kind: string) => ["procedures", kind] as const,
   definitions: ["definitions", "list"] as const,

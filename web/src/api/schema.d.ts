@@ -3791,6 +3791,44 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/supplier-resets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 重设供应商密码的申请 */
+        get: operations["supplierResets"];
+        put?: never;
+        /**
+         * 按信用代码申请重设供应商的密码
+         * @description 不论这个代码有没有注册，回答都一样。
+         */
+        post: operations["requestSupplierReset"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/supplier-resets/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 复核重设供应商密码的申请 */
+        post: operations["decideSupplierReset"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/suppliers": {
         parameters: {
             query?: never;
@@ -3835,7 +3873,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** 给供应商重设码 */
+        /**
+         * 申请重设供应商的密码
+         * @description 只限和本单位往来过的供应商。重设码在第二个人同意以后才能用。
+         */
         post: operations["giveResetCode"];
         delete?: never;
         options?: never;
@@ -4752,6 +4793,8 @@ export interface components {
             former?: components["schemas"]["FormerOffer"][];
             /** @description in the order in which they came */
             offers: components["schemas"]["OpenedOffer"][];
+            /** @description of the passwords of suppliers, before the deadline */
+            resets?: components["schemas"]["OpenedReset"][];
             /**
              * Format: int64
              * @description from 1; 0: suppliers were not invited
@@ -6867,6 +6910,8 @@ export interface components {
             voters: number;
         };
         FormerOffer: {
+            /** @description it was submitted or withdrawn after a reset of the password */
+            after_reset?: boolean;
             /** Format: date-time */
             at: string;
             /** Format: date-time */
@@ -7821,6 +7866,8 @@ export interface components {
             size: number;
         };
         OpenedOffer: {
+            /** @description it was submitted after a reset of the password */
+            after_reset?: boolean;
             /** Format: date-time */
             at: string;
             /** @description 统一社会信用代码 */
@@ -7878,6 +7925,17 @@ export interface components {
             /** @enum {string} */
             state: "preparing" | "open" | "closed" | "counted" | "final" | "void";
             title: string;
+        };
+        OpenedReset: {
+            /** Format: date-time */
+            at: string;
+            /** @description 统一社会信用代码 */
+            code: string;
+            /** @description what the account submitted, replaced or withdrew in this round afterwards */
+            since: string[];
+            supplier: string;
+            /** @description who reset it */
+            what: string;
         };
         OpenedVote: {
             /** @description every version of the voter's ballot, newest first: the first counts; at most 50 */
@@ -9164,6 +9222,10 @@ export interface components {
         };
         ResetCode: {
             code: string;
+            /** @description of the request */
+            id: string;
+            /** @description the code works only after a second person has confirmed the request */
+            pending: boolean;
             /** Format: date-time */
             until: string;
         };
@@ -9748,6 +9810,33 @@ export interface components {
             supplier: string;
             /** @description 询问, or what is challenged */
             title: string;
+        };
+        SupplierReset: {
+            /** Format: date-time */
+            at: string;
+            by: string;
+            /** @description 统一社会信用代码 */
+            code: string;
+            id: string;
+            may_decide: boolean;
+            /** @description of the supplier; withheld from a street that does not deal with it */
+            name?: string;
+            second?: string;
+            /** @enum {string} */
+            state: "pending" | "confirmed" | "declined" | "used" | "expired";
+            unit_name: string;
+            why?: string;
+            /** @description why the session cannot decide a pending request */
+            why_not?: string;
+        };
+        SupplierResetDecision: {
+            confirmed: boolean;
+            /** @description needed where it is not confirmed */
+            why?: string;
+        };
+        SupplierResetRequest: {
+            /** @description 统一社会信用代码 */
+            code: string;
         };
         Swept: {
             /** @description false: it goes on; the list changes when it is done */
@@ -18439,6 +18528,106 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    supplierResets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupplierReset"][];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    requestSupplierReset: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SupplierResetRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ResetCode"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decideSupplierReset: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SupplierResetDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SupplierReset"];
+                };
             };
             /** @description 出错 */
             default: {

@@ -24,6 +24,7 @@ export type EventView = S["EventView"];
 export type Family = S["Family"];
 export type KnownSupplier = S["KnownSupplier"];
 export type SupplierLetter = S["SupplierLetter"];
+export type SupplierReset = S["SupplierReset"];
 export type Finding = S["Finding"];
 export type ItemChange = S["ItemChange"];
 export type ListAnswer = S["ListAnswer"];

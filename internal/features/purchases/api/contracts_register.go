@@ -72,7 +72,8 @@ func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Te
 	return terms.CheckWithoutCase(l, earlier)
 }
 
-// checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages.
+// checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
+// only suppliers with whom the buyer deals: otherwise the refusal would reveal who has registered to bid.
 func (s *Service) checkProviderCode(ctx context.Context, p contracts.Provider) error {
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
 	if procedure.AsError(err) != nil { // nobody has registered it
@@ -81,8 +82,11 @@ func (s *Service) checkProviderCode(ctx context.Context, p contracts.Provider) e
 	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
 		return err
 	}
-	mandate, err := s.Bidding.Store.Mandate(ctx, owner.ID)
-	if trust := mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
+	known, err := s.ownSupplier(ctx, owner.ID)
+	if procedure.AsError(err) != nil {
+		return nil
+	}
+	if trust := known.Mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
 		return err
 	}
 	return rest.Invalid(contracts.CodeTerms, "%s 是%s在供应商网页注册的统一社会信用代码：请对照%s的登记证书填写。是那个账号有误的，请先在「供应商」里对它的授权委托书不予通过。",

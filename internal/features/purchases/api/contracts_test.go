@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -195,6 +196,11 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	}
 	require.Equal(t, 200, register("HT-1", "示例-暖阳服务").Code, "anybody can open an account")
 	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.Now}))
+	m := purchasestest.Invites(w)
+	m.Tender.Rounds[0].From = w.Now.Add(time.Second)
+	require.Equal(t, 200, register("HT-4", "示例-暖阳服务").Code, "a refusal would name a supplier that may be bidding")
+	letter := bidding.Letter{ID: "l", Case: purchasestest.Bought, Supplier: bidding.Supplier{ID: "other"}}
+	require.NoError(t, accounts.AddLetter(ctx, letter, func(at time.Time) time.Time { return at }))
 	require.Contains(t, servertest.RefusedWith(t, register("HT-2", "示例-暖阳服务"), 422, contracts.CodeTerms).Detail, "示例-邻里家政")
 	require.Equal(t, 200, register("HT-2", "示例-邻里家政").Code)
 	_, err := accounts.JudgeMandate(ctx, "other", "m", bidding.Verdict{Why: "冒用", At: w.Now})

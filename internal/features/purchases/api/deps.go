@@ -42,6 +42,7 @@ type Deps struct {
 type Service struct {
 	Deps
 	tenders keptTenders
+	uploads uploads
 	aside   func(func()) // runs something after the answer
 }
 

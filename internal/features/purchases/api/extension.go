@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"strings"
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
@@ -50,6 +51,10 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 			return err
 		}
 		rounds = offers.Body.Rounds
+		for _, r := range offers.Body.Resets {
+			what := strings.Join(append([]string{r.What}, r.Since...), "；")
+			list.Add("响应文件", cases.ArchiveFile{Name: r.Supplier + "的密码重设记录", What: what, At: r.At, Link: cases.CasePage(c.Number, "")})
+		}
 		for i, o := range offers.Body.Offers {
 			list.Add("响应文件", cases.ArchiveFile{Name: o.Supplier + "的报价和说明", What: "核对码 " + o.Print, At: o.At, Link: cases.CasePage(c.Number, "")})
 			for j, f := range o.Files {

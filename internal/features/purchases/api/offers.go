@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
 	"time"
 
 	"gongzhi/internal/access"
@@ -21,6 +22,7 @@ type CaseOffers struct {
 	Round  int           `json:"round" doc:"from 1; 0: suppliers were not invited"`
 	Rounds int           `json:"rounds" doc:"how often suppliers were invited"`
 	Former []FormerOffer `json:"former,omitempty" doc:"those that were replaced or taken back before the opening"`
+	Resets []OpenedReset `json:"resets,omitempty" doc:"of the passwords of suppliers, before the deadline"`
 }
 
 // FormerOffer is an offer that was replaced or withdrawn before the opening. Its content is never disclosed.
@@ -29,6 +31,8 @@ type FormerOffer struct {
 	At       time.Time `json:"at"`
 	Ended    time.Time `json:"ended"`
 	Replaced bool      `json:"replaced" doc:"by another one; otherwise it was taken back"`
+
+	AfterReset bool `json:"after_reset,omitempty" doc:"it was submitted or withdrawn after a reset of the password"`
 }
 
 // OpenedOffer is an offer that was opened. The price is in fen.
@@ -45,7 +49,8 @@ type OpenedOffer struct {
 	Files     []OpenedFile `json:"files"`
 	At        time.Time    `json:"at"`
 
-	Trust bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether the supplier is known to act for his organisation"`
+	Trust      bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether the supplier is known to act for his organisation"`
+	AfterReset bool          `json:"after_reset,omitempty" doc:"it was submitted after a reset of the password"`
 }
 
 // BudgetLine is a line of the budget of a project.
@@ -71,6 +76,9 @@ type openedRounds struct {
 	offers []openedOffer
 	former []bidding.Former // that no longer stood when these were opened
 	last   bidding.Round
+	opened []bidding.Round
+	unit   string // of the buyer
+	tender procedure.Tender
 	count  int    // of all rounds
 	state  string // as in CaseOffers
 }
@@ -94,6 +102,7 @@ func (s *Service) openedOffers(ctx context.Context, number string, no int) (v op
 	if v.count = len(t.Rounds); err != nil || !invites || no > v.count {
 		return v, err
 	}
+	v.unit, v.tender = c.Unit, t
 	first, until := 0, v.count
 	switch {
 	case no > 0:
@@ -117,7 +126,7 @@ func (s *Service) openedOffers(ctx context.Context, number string, no int) (v op
 		if err != nil {
 			return v, err
 		}
-		v.former = append(v.former, former...)
+		v.former, v.opened = append(v.former, former...), append(v.opened, v.last)
 	}
 	switch r := t.Rounds[until-1]; {
 	case r.Opened:
@@ -140,16 +149,34 @@ func (s *Service) caseOffers(ctx context.Context, in *offersInput) (*rest.Reply[
 		return rest.Answer(v), err
 	}
 	v.Until = &opened.last.Until
-	for _, f := range opened.former {
-		v.Former = append(v.Former, FormerOffer{Print: f.Fingerprint, At: f.At, Ended: f.Ended, Replaced: f.Replaced})
+	var afterReset, bidders []string
+	for _, round := range opened.opened {
+		resets, prints, err := s.roundResets(ctx, opened.unit, opened.tender, round)
+		if err != nil {
+			return nil, err
+		}
+		v.Resets, afterReset = append(v.Resets, resets...), append(afterReset, prints...)
 	}
 	for _, o := range opened.offers {
-		m, err := s.Bidding.Store.Mandate(ctx, o.Supplier.ID)
+		bidders = append(bidders, o.Supplier.ID)
+	}
+	var known dealings
+	if len(bidders) > 0 {
+		if known, err = s.unitDealings(ctx, opened.unit, bidders...); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range opened.former {
+		v.Former = append(v.Former, FormerOffer{Print: f.Fingerprint, At: f.At, Ended: f.Ended, Replaced: f.Replaced, AfterReset: slices.Contains(afterReset, f.Fingerprint)})
+	}
+	for _, o := range opened.offers {
+		mandates, err := s.Bidding.Store.Mandates(ctx, o.Supplier.ID)
 		if err != nil {
 			return nil, err
 		}
 		line := OpenedOffer{Print: o.Fingerprint, Supplier: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
-			Fen: o.Price, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: m.Trust()}
+			Fen: o.Price, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: known.mandate(mandates).Trust(),
+			AfterReset: slices.Contains(afterReset, o.Fingerprint)}
 		for _, l := range o.Lines {
 			line.Lines = append(line.Lines, BudgetLine(l))
 		}

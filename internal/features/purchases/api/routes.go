@@ -6,9 +6,11 @@ import (
 )
 
 var (
-	opens  = rest.Policy{Who: rest.SignedIn, Object: rest.OpensOffers}
-	trusts = rest.Policy{Who: rest.InRole, Roles: access.Buyers}
-	buy    = rest.Policy{Who: rest.SignedIn, Object: rest.Buys}
+	opens   = rest.Policy{Who: rest.SignedIn, Object: rest.OpensOffers}
+	trusts  = rest.Policy{Who: rest.InRole, Roles: access.Buyers}
+	reviews = rest.Policy{Who: rest.InRole, Roles: reviewers()}
+	resets  = rest.Policy{Who: rest.InRole, Roles: append(reviewers(), access.Buyers...)}
+	buy     = rest.Policy{Who: rest.SignedIn, Object: rest.Buys}
 )
 
 func (s *Service) routes() []rest.Route {
@@ -20,7 +22,12 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/suppliers", "suppliers", trusts, "供应商", rest.Bind(s.listSuppliers)),
 		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", trusts, "核实供应商的授权委托书", rest.Once(s.judgeMandate)),
 		rest.Get("/suppliers/{id}/mandates/{mandate}", "mandateFile", trusts, "下载供应商的授权委托书", rest.Bind(s.mandateFile)),
-		rest.Post("/suppliers/{id}/reset", "giveResetCode", trusts, "给供应商重设码", rest.Bind(s.giveResetCode)).WithoutKey(),
+		rest.Post("/suppliers/{id}/reset", "giveResetCode", trusts, "申请重设供应商的密码", rest.Bind(s.giveResetCode)).WithoutKey().
+			Described("只限和本单位往来过的供应商。重设码在第二个人同意以后才能用。"),
+		rest.Post("/supplier-resets", "requestSupplierReset", trusts, "按信用代码申请重设供应商的密码", rest.Bind(s.requestResetByCode)).WithoutKey().
+			Described("不论这个代码有没有注册，回答都一样。"),
+		rest.Get("/supplier-resets", "supplierResets", resets, "重设供应商密码的申请", rest.Bind(s.listResets)),
+		rest.Post("/supplier-resets/{id}", "decideSupplierReset", reviews, "复核重设供应商密码的申请", rest.Once(s.decideReset)),
 
 		rest.Get("/contracts", "contracts", access.Sees, "政府购买服务合同", rest.Bind(s.listContracts)).
 			Described("金额一律是分。本单位购买的、为本单位服务的，最近签订的在前。"),

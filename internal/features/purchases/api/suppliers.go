@@ -39,25 +39,27 @@ var suppliersTemplate = template.Must(template.New("suppliers").Parse(suppliersT
 
 // supplierPage is what the template shows.
 type supplierPage struct {
-	Show     string // which page
-	Title    string
-	Who      *bidding.Supplier // nil: nobody has signed in
-	Error    string
-	Done     string    // what has just been done
-	Form     rest.Form // as it was typed, when it was refused
-	Open     []tenderView
-	Mine     []tenderView
-	Rest     []tenderView // under way, and no offers are taken any more
-	Tender   *tenderView
-	Letters  []ownLetter
-	Notices  []record.Notice // about the tender, the newest first
-	Mandate  *mandateView
-	Rounds   []roundView
-	Sends    string          // over which ways codes for a new password are sent; empty: over none
-	Mails    bool            // mail is one of them
-	Personal personal.Notice // what becomes of the data of somebody who registers
-	Today    string
-	next     string // the page to go to instead
+	Show      string // which page
+	Title     string
+	Who       *bidding.Supplier // nil: nobody has signed in
+	Error     string
+	Done      string    // what has just been done
+	Form      rest.Form // as it was typed, when it was refused
+	Open      []tenderView
+	Mine      []tenderView
+	Rest      []tenderView // under way, and no offers are taken any more
+	Tender    *tenderView
+	Letters   []ownLetter
+	Notices   []record.Notice // about the tender, the newest first
+	Mandate   *mandateView
+	Rounds    []roundView
+	Resets    []ownReset
+	LastReset string          // when the password was last reset, or a reset requested; empty if not recently
+	Sends     string          // over which ways codes for a new password are sent; empty: over none
+	Mails     bool            // mail is one of them
+	Personal  personal.Notice // what becomes of the data of somebody who registers
+	Today     string
+	next      string // the page to go to instead
 }
 
 // supplierVisit is a request to a page of suppliers.
@@ -97,7 +99,8 @@ func (s *Service) supplierPages() http.Handler {
 		{post, "/cg/:number/letter", s.sendLetter, true},
 		{get, "/cg/:number/rounds", s.ownRounds, true},
 	} {
-		pages.Handle(r.method, suppliersPath+r.path, s.supplierPage(r.handle, r.known))
+		takesFiles := r.method == post && (r.path == "/unit" || r.path == "/cg/:number/offer")
+		pages.Handle(r.method, suppliersPath+r.path, s.supplierPage(r.handle, r.known, takesFiles))
 	}
 	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.tenderPaper)
 	missing := func(g *gin.Context) {
@@ -110,7 +113,7 @@ func (s *Service) supplierPages() http.Handler {
 
 // supplierPage answers with a page. The time limit of the request begins once its files have arrived: over a slow line they take minutes.
 // Files are read from suppliers who have signed in alone: nobody else can fill the memory.
-func (s *Service) supplierPage(handle supplierHandler, known bool) gin.HandlerFunc {
+func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
 		var page supplierPage
@@ -118,7 +121,12 @@ func (s *Service) supplierPage(handle supplierHandler, known bool) gin.HandlerFu
 		v.who = who
 		if g.Request.Method == http.MethodPost {
 			files := int64(0)
-			if who != nil {
+			if who != nil && takesFiles {
+				end, gone := s.uploads.begin(g.Request.Context(), who.ID)
+				if gone != nil {
+					return
+				}
+				defer end()
 				files = rest.MaxFile
 			}
 			form, unread := rest.ReadForm(g, s.Clock.Wall(), files)
@@ -128,6 +136,10 @@ func (s *Service) supplierPage(handle supplierHandler, known bool) gin.HandlerFu
 		}
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.RequestTimeout)
 		defer cancel()
+		if err == nil && who != nil && takesFiles { // the session may have been ended while the files arrived
+			who, err = s.supplier(ctx)
+			v.who = who
+		}
 		switch {
 		case err != nil:
 		case known && who == nil:
@@ -138,6 +150,9 @@ func (s *Service) supplierPage(handle supplierHandler, known bool) gin.HandlerFu
 		}
 		if page.Who == nil {
 			page.Who = v.who
+		}
+		if err == nil && page.Who != nil && page.next == "" {
+			page.LastReset, err = s.recentReset(ctx, page.Who)
 		}
 		s.showSupplier(ctx, g, page, err)
 	}

@@ -6,7 +6,9 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/personal"
@@ -17,6 +19,9 @@ import (
 
 // maxRegistered is how many suppliers may register from one address within the time of a lock: people of one office share it.
 const maxRegistered = 20
+
+// maxRegisteredDaily is the same for a calendar day.
+const maxRegisteredDaily = 50
 
 func registerPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.Newest(personal.Supplier)}
@@ -82,7 +87,14 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 		return page, err
 	}
 	if !allowed {
-		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里注册的供应商太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+	}
+	today := calendar.DateOf(s.Clock.Engine()).String()
+	if allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour, maxRegisteredDaily); err != nil {
+		return page, err
+	}
+	if !allowed {
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "同一个网络地址每天最多注册 50 次。请换一个网络，或者明天再试。")
 	}
 	hash, err := s.Auth.Hash(ctx, password)
 	if err != nil {

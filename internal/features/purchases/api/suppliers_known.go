@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -45,12 +46,31 @@ func knownSupplier(k bidding.Known) KnownSupplier {
 	return v
 }
 
-// listSuppliers has those first about whom somebody has to decide.
+// listSuppliers lists the suppliers with whom the session deals: those whose mandate waits, then by credit code.
 func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
 	all, err := s.Bidding.Store.Suppliers(ctx)
-	list := make([]KnownSupplier, len(all))
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]string, len(all))
 	for i, k := range all {
-		list[i] = knownSupplier(k)
+		ids[i] = k.ID
+	}
+	d, err := s.ownDealings(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	list := []KnownSupplier{}
+	for _, k := range all {
+		if !d.has(k.ID) {
+			continue
+		}
+		mandates, err := s.Bidding.Store.Mandates(ctx, k.ID)
+		if err != nil {
+			return nil, err
+		}
+		k.Mandate = d.mandate(mandates)
+		list = append(list, knownSupplier(k))
 	}
 	slices.SortStableFunc(list, func(a, b KnownSupplier) int {
 		first := func(v KnownSupplier) int {
@@ -59,7 +79,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 			}
 			return 1
 		}
-		return first(a) - first(b)
+		return cmp.Or(first(a)-first(b), cmp.Compare(a.Code, b.Code))
 	})
 	return rest.Answer(list), err
 }
@@ -83,20 +103,24 @@ type MandateVerdict struct {
 }
 
 func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
-	who, _, err := s.Bidding.Store.SupplierByID(ctx, in.ID)
+	k, err := s.ownSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
+	}
+	if k.Mandate.ID != in.Mandate {
+		return nil, rest.Conflict(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
 	}
 	v := bidding.Verdict{Confirmed: in.Body.Confirmed, Why: in.Body.Why, By: access.From(ctx).Actor().Title(), At: s.Clock.Now()}
 	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)
-	return rest.Answer(knownSupplier(bidding.Known{Supplier: who, Mandate: m})), err
+	return rest.Answer(knownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
 
 func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
-	m, err := s.Bidding.Store.Mandate(ctx, in.ID)
+	k, err := s.ownSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
+	m := k.Mandate
 	if m.ID == "" || m.ID != in.Mandate {
 		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeMandate, "没有这份授权委托书，供应商可能已经换了一份。")
 	}
@@ -105,19 +129,4 @@ func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stre
 		return nil, err
 	}
 	return rest.StoredFile(s.Logger, m.Name, m.Type, m.Size, content), nil
-}
-
-// ResetCode is a code with which a supplier sets a new password. It is shown once.
-type ResetCode struct {
-	Code  string    `json:"code"`
-	Until time.Time `json:"until"`
-}
-
-// giveResetCode is for an official who has looked at the papers of the person before him.
-func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
-	if _, _, err := s.Bidding.Store.SupplierByID(ctx, in.ID); err != nil {
-		return nil, err
-	}
-	secret, err := s.newReset(ctx, in.ID, access.From(ctx).Actor().Title(), givenFor)
-	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: s.Clock.Now().Add(givenFor)}), err
 }

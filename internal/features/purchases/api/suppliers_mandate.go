@@ -27,26 +27,30 @@ func viewMandate(m bidding.Mandate) *mandateView {
 	return v
 }
 
-func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandate, error) {
-	m, err := s.Bidding.Store.Mandate(ctx, v.who.ID)
+func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
+	all, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	form := v.form
 	if form.Values == nil {
 		form = cameFrom(v)
 	}
-	return supplierPage{Show: "mandate", Title: "单位核实", Form: form, Mandate: viewMandate(m)}, m, err
+	page := supplierPage{Show: "mandate", Title: "单位核实", Form: form, Mandate: viewMandate(all.Last())}
+	if err == nil {
+		page.Resets, err = s.ownResets(ctx, v.who, all)
+	}
+	return page, all, err
 }
 
 func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, m, err := s.mandatePage(ctx, v)
-	if v.Query("done") != "" && m.ID != "" {
+	page, all, err := s.mandatePage(ctx, v)
+	if v.Query("done") != "" && len(all) > 0 {
 		page.Done = "授权委托书已经上传。"
 	}
 	return page, err
 }
 
-// sendMandate takes a letter with the seal of the organisation, and tells the buyer from whose purchase the supplier comes.
+// sendMandate takes a letter with the seal of the organisation. Nothing records from which purchase the supplier comes.
 func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page, _, err := s.mandatePage(ctx, v)
+	page, earlier, err := s.mandatePage(ctx, v)
 	if err != nil {
 		return page, err
 	}
@@ -61,22 +65,57 @@ func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPag
 	sum := sha256.Sum256(content)
 	m := bidding.Mandate{ID: rest.NewID(), Supplier: v.who.ID, Name: files[0].Name, Type: files[0].Type, Size: int64(len(content)),
 		SHA256: hex.EncodeToString(sum[:]), At: s.Clock.Now()}
-	if err := s.Cases.Blobs.Put(ctx, m.SHA256, content, m.Type); err != nil {
-		return page, err
-	}
-	if err := s.Bidding.Store.AddMandate(ctx, m); err != nil {
-		return page, err
-	}
-	number := v.form.Line("cg")
-	t, err := s.invited(ctx, number)
-	if procedure.AsError(err) != nil { // he comes from no purchase: whoever buys finds him in the list
-		return supplierPage{next: suppliersPath + "/unit?done=sent"}, nil
-	}
+	differs, err := earlier.Admit(m)
 	if err != nil {
 		return page, err
 	}
-	return supplierPage{next: t.Path}, s.Outbox.Tell(ctx, []notify.Message{{
-		Source: "mandate." + m.ID, Kind: notify.Mandate, At: m.At, Case: number, Title: t.Title, TaskTitle: "授权委托书",
-		To: procedure.Holder{Unit: t.unit, Role: procedure.StreetOffice},
-	}})
+	if differs {
+		if err := s.Cases.Blobs.Put(ctx, m.SHA256, content, m.Type); err != nil {
+			return page, err
+		}
+		if err := s.Bidding.Store.AddMandate(ctx, m); err != nil {
+			return page, err
+		}
+		earlier = append(earlier, m)
+	}
+	if err := s.askForReview(ctx, earlier); err != nil {
+		return page, err
+	}
+	t, err := s.invited(ctx, v.form.Line("cg"))
+	if procedure.AsError(err) != nil {
+		return supplierPage{next: suppliersPath + "/unit?done=sent"}, nil
+	}
+	return supplierPage{next: t.Path}, err
+}
+
+// askForReview tells the streets that may see a supplier's last mandate that it waits. The message is named after the
+// first mandate since the last review, so a street gets it once. It names no purchase.
+func (s *Service) askForReview(ctx context.Context, all bidding.Mandates) error {
+	first := len(all)
+	for first > 0 && all[first-1].Trust() == bidding.Waiting {
+		first--
+	}
+	if first == len(all) {
+		return nil
+	}
+	last := all.Last()
+	tenders, err := s.invitations(ctx, nil)
+	if err != nil {
+		return err
+	}
+	streets, err := s.streetsOf(ctx, tenders, last.Supplier)
+	if err != nil {
+		return err
+	}
+	var list []notify.Message
+	for unit, d := range streets {
+		if d.mandate(all).ID == last.ID {
+			list = append(list, notify.Message{Source: "mandate." + all[first].ID, Kind: notify.Mandate, At: last.At, Title: "授权委托书", TaskTitle: "授权委托书",
+				To: procedure.Holder{Unit: unit, Role: procedure.StreetOffice}})
+		}
+	}
+	if len(list) == 0 {
+		return nil
+	}
+	return s.Outbox.Tell(ctx, list)
 }

@@ -64,17 +64,11 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 		return page, err
 	}
 	o.Files = files
-	if err := o.Check(); err != nil {
-		return page, err
+	contents := make([][]byte, len(files))
+	for i, f := range v.form.Files {
+		contents[i] = f.Content
 	}
-	if s.Clock.Now().Before(round.Until) { // otherwise it is refused below, and its files are not wanted
-		for i, f := range files {
-			if o.Files[i], err = s.Bidding.PutFile(ctx, round, v.who.ID, f.Name, f.Type, v.form.Files[i].Content); err != nil {
-				return page, err
-			}
-		}
-	}
-	if _, err := s.Bidding.Put(ctx, round, o); err != nil {
+	if _, err := s.Bidding.Submit(ctx, round, o, contents); err != nil {
 		return page, err
 	}
 	return supplierPage{next: t.Path + "?done=offer"}, nil

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -110,25 +111,60 @@ func (s *Service) reachSupplier(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
-	way, choice := notify.Channel(""), notify.Choice{}
-	switch {
-	case s.sendsOver(notify.Mail) && who.Mail != "":
-		way, choice.Address = notify.Mail, who.Mail
-	case s.sendsOver(notify.SMS) && mobile(who.Phone) != "":
-		way, choice.Phone = notify.SMS, mobile(who.Phone)
-	default:
+	if way, _ := s.wayTo(who); way == "" {
 		return nil
 	}
 	if allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSent); err != nil || !allowed {
 		return err
 	}
-	secret, err := s.newReset(ctx, who.ID, "", sentFor)
+	secret := newResetCode()
+	hash, err := s.Auth.Hash(ctx, secret)
 	if err != nil {
 		return err
 	}
+	if err := s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentFor)}); err != nil {
+		return err
+	}
+	return s.writeTo(ctx, who, "设置新密码",
+		"重设码 "+spokenCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
+}
+
+// wayTo returns how a supplier is reached. The channel is empty if it cannot be.
+func (s *Service) wayTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
+	switch {
+	case s.sendsOver(notify.Mail) && who.Mail != "":
+		return notify.Mail, notify.Choice{Address: who.Mail}
+	case s.sendsOver(notify.SMS) && mobile(who.Phone) != "":
+		return notify.SMS, notify.Choice{Phone: mobile(who.Phone)}
+	}
+	return "", notify.Choice{}
+}
+
+// writeTo sends a supplier a message, if it can be reached.
+func (s *Service) writeTo(ctx context.Context, who bidding.Supplier, subject, text string) error {
+	way, choice := s.wayTo(who)
+	if way == "" {
+		return nil
+	}
 	return s.Post(ctx, way, notify.Parcel{ID: rest.NewID(), At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
-		Letter: notify.Letter{Subject: "供应商网页：设置新密码",
-			Text: "重设码 " + spokenCode(secret) + "，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。"}})
+		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text}})
+}
+
+// tellSupplier tells the supplier with a credit code, if there is one, what officials did to its account. It does so
+// after the response, whose timing must not reveal whether the account exists.
+func (s *Service) tellSupplier(ctx context.Context, code, subject, text string) {
+	ctx = context.WithoutCancel(ctx)
+	s.aside(func() {
+		ctx, cancel := context.WithTimeout(ctx, rest.RequestTimeout)
+		defer cancel()
+		who, _, err := s.Bidding.Store.Supplier(ctx, code)
+		if err == nil {
+			err = s.writeTo(ctx, who, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
+		}
+		if err != nil && procedure.AsError(err) == nil {
+			s.Logger.WarnContext(ctx, "a supplier was not told of a password reset", "error", err)
+		}
+	})
 }
 
 // mobile is a number that gets text messages; empty: it is none.
@@ -146,17 +182,34 @@ func mobile(phone string) string {
 	return digits
 }
 
-// newReset gives an account a code in place of an earlier one. by is the official who hands it over.
-func (s *Service) newReset(ctx context.Context, supplier, by string, good time.Duration) (string, error) {
-	secret := newResetCode()
-	hash, err := s.Auth.Hash(ctx, secret)
+// matchReset returns the reset whose code was typed: a confirmed request, or a new one for a sent code. Two hashes are
+// compared whatever the account has, so that the time taken does not tell.
+func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
+	now := s.Clock.Engine()
+	sent, given := bidding.Recovery{ID: rest.NewID(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}
+	reset, err := s.Bidding.Store.Reset(ctx, who.ID)
 	if err != nil {
-		return "", err
+		return sent, err
 	}
-	return secret, s.Bidding.Store.SaveReset(ctx, supplier, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(good), By: by})
+	if now.Before(reset.Until) {
+		sent.Secret = reset.Code
+	}
+	all, err := s.Bidding.Store.Recoveries(ctx, code)
+	if err != nil {
+		return sent, err
+	}
+	if i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.State(now) == bidding.Approved }); i >= 0 {
+		given = all[i]
+	}
+	for i, r := range []bidding.Recovery{given, sent} {
+		if ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret); err != nil || ok {
+			return r, err
+		}
+	}
+	return sent, errResetCode
 }
 
-var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期。连续输错 5 次，15 分钟内不能从此处重设。")
+var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
 
 // renewPassword sets a password for a code. Whoever was signed in with the old one is signed out.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
@@ -176,26 +229,16 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
 		return page, err
 	}
-	reset, err := s.Bidding.Store.Reset(ctx, who.ID)
+	reset, err := s.matchReset(ctx, who, code, readResetCode(v.form.Get("reset")))
 	if err != nil {
 		return page, err
 	}
-	given := reset.Code
-	if !s.Clock.Engine().Before(reset.Until) {
-		given = "" // nothing is right
-	}
-	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+code, readResetCode(v.form.Get("reset")), given)
-	if err != nil {
-		return page, err
-	}
-	if !ok {
-		return page, errResetCode
-	}
+	reset.Used = s.Clock.Now()
 	hash, err := s.Auth.Hash(ctx, password)
 	if err != nil {
 		return page, err
 	}
-	if err := s.Bidding.Store.ResetPassword(ctx, who.ID, reset, hash); err != nil {
+	if err := s.Bidding.Store.ResetPassword(ctx, reset, hash); err != nil {
 		return page, err
 	}
 	return backTo(v.form), s.enterSupplier(ctx, who, hash)

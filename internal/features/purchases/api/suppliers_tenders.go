@@ -279,11 +279,12 @@ func (s *Service) aboutTender(ctx context.Context, v supplierVisit) (supplierPag
 	if err != nil || v.who == nil {
 		return page, err
 	}
-	m, err := s.Bidding.Store.Mandate(ctx, v.who.ID)
+	mandates, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	if err != nil {
 		return page, err
 	}
-	page.Mandate = viewMandate(m)
+	page.Mandate = viewMandate(mandates.Last())
+	page.Mandate.Trust = mandates.Last().TrustFor(t.last.From)
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
 	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) < len(t.Rounds) })
 	return page, err

@@ -84,21 +84,7 @@ func TestForgottenPassword(t *testing.T) {
 	require.Len(t, *sent, 2+purchaseapi.MaxSent, "nobody floods a mailbox")
 }
 
-// TestResetCodeByHand: where nothing is sent, an official who has seen the papers gives a code.
-func TestResetCodeByHand(t *testing.T) {
-	t.Parallel()
-	m := newMarket(t)
-	m.Registers(purchasestest.Sunny)
-	all := servertest.Read[[]purchaseapi.KnownSupplier](t, m.As("street").Do(http.MethodGet, "/suppliers", nil))
-	require.Len(t, all, 1)
-	given := servertest.Read[purchaseapi.ResetCode](t, m.As("street").Do(http.MethodPost, "/suppliers/"+all[0].ID+"/reset", nil))
-	b := &purchasestest.Browser{M: m}
-	require.Contains(t, get(b, "/gys/password"), "请联系采购单位")
-	require.Equal(t, http.StatusSeeOther, b.Post("/gys/password/new", renewal(purchasestest.Sunny, given.Code, "Neu-2026-xingwu")).Code)
-}
-
-// TestMandateFromPage: without a mandate nobody bids; with one he does at once, and the buyer is told; a refusal stops new offers and leaves the old
-// one valid.
+// TestMandateFromPage: an offer needs a mandate, which the buyer reviews after the opening. A rejection bars later rounds only.
 func TestMandateFromPage(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -110,8 +96,8 @@ func TestMandateFromPage(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Writes("question", "什么时候开标？").Code, "he may ask all the same")
 	r := b.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, "授权.txt:委托")
 	require.Equal(t, "/gys/cg/"+purchasestest.Bought, r.Header().Get("Location"))
-	require.Equal(t, 1, m.Rows("outbox WHERE source LIKE 'mandate.%' AND unit = 'XW-01'"))
 	require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
+	m.Opens()
 
 	who := servertest.Read[[]purchaseapi.KnownSupplier](t, m.As("street").Do(http.MethodGet, "/suppliers", nil))[0]
 	require.Equal(t, bidding.Waiting, who.Trust)
@@ -119,14 +105,17 @@ func TestMandateFromPage(t *testing.T) {
 	require.Equal(t, "委托", m.As("street").Do(http.MethodGet, path, nil).Body.String())
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":false}`), 422, bidding.CodeMandate)
 	require.Equal(t, bidding.Distrust, servertest.Read[purchaseapi.KnownSupplier](t, m.As("street").Do(http.MethodPost, path, `{"confirmed":false,"why":"公章不清楚"}`)).Trust)
+	require.Equal(t, bidding.Distrust, caseOffers(m, "street").Offers[0].Trust)
+	reopens(m, m.App.Clock.Now().Add(-time.Second))
+	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code, "the round began before the rejection")
+	reopens(m, m.App.Clock.Now().Add(time.Second))
 	refuses(t, b.Offers("4", "服务"), 403, "没有通过核实")
 	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "公章不清楚")
-	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已经收到您的响应文件")
 
+	refuses(t, b.Sends("/gys/unit", nil, "授权.txt:委托"), 409, "没有通过核实的那一份")
 	require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:清楚的委托").Code)
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":true}`), 409, bidding.CodeMandate)
-	m.Opens()
-	require.Equal(t, bidding.Waiting, caseOffers(m, "street").Offers[0].Trust)
+	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code)
 }
 
 // TestEarlierRounds: what was handed in and written before a purchase began anew stays to be read, by the supplier and by the buyer.

@@ -74,6 +74,15 @@ func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	return m, nil
 }
 
+// TrustFor returns the state that counts for a round that began at from. A rejection bars only later rounds, so that one
+// official cannot keep a supplier out of a running one.
+func (m Mandate) TrustFor(from time.Time) Trust {
+	if m.Trust() == Distrust && !m.Last().At.Before(from) {
+		return Waiting
+	}
+	return m.Trust()
+}
+
 // MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough, so
 // that a supplier does not depend on how quickly an official works. Offers already accepted stay valid whatever the
 // review finds.

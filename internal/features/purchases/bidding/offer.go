@@ -37,6 +37,8 @@ type File struct {
 	Type string `json:"type"`
 	Size int    `json:"size"`
 	Key  string `json:"key"` // under which the sealed content is kept
+	// SHA256 is the digest of the plain content, by which a repeated file is recognised. Older offers lack it.
+	SHA256 string `json:"sha256,omitempty"`
 }
 
 // Receipt confirms that an offer arrived, and when. Whoever opens the offers sees the same

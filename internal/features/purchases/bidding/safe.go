@@ -33,6 +33,11 @@ type Safe struct {
 
 // Put encrypts and stores an offer, replacing the supplier's earlier one. The files of a refused offer are deleted.
 func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
+	return s.put(ctx, r, o, Offer{})
+}
+
+// put is Put for an offer that may share files with current, the one it replaces.
+func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
 	}
@@ -53,7 +58,15 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	if err != nil {
 		return Receipt{}, err
 	}
-	kept, err := s.Store.PutOffer(ctx, Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: keep}, s.Clock, func(at time.Time) ([]byte, error) {
+	h := Handover{Round: round, Bidder: bidder, Until: r.Until, Files: files, Keep: keep, Replaces: current.Fingerprint}
+	if h.Unshared, err = common.sealFiles(bidder, without(current.Files, o.Files)); err != nil {
+		return Receipt{}, err
+	}
+	added := without(o.Files, current.Files)
+	for _, f := range added {
+		h.Size += int64(f.Size)
+	}
+	kept, err := s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.sealOffer(r, bidder, o)
 	})
@@ -61,8 +74,8 @@ func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 		return Receipt{}, err // it may be kept all the same
 	}
 	if err != nil {
-		keys := make([]string, len(o.Files))
-		for i, f := range o.Files {
+		keys := make([]string, len(added))
+		for i, f := range added {
 			keys[i] = f.Key
 		}
 		return Receipt{}, errors.Join(err, s.delete(context.WithoutCancel(ctx), keys))

@@ -13,9 +13,15 @@ type Reader interface {
 	SupplierByID(ctx context.Context, id string) (s Supplier, passwordHash string, err error)
 	// Suppliers returns all suppliers, those with the most recent mandate first.
 	Suppliers(ctx context.Context) ([]Known, error)
-	// Mandate returns a supplier's last mandate, or the zero value if there is none.
-	Mandate(ctx context.Context, supplier string) (Mandate, error)
-	// Reset returns a supplier's password reset code, or the zero value if there is none.
+	// Mandates returns a supplier's mandates.
+	Mandates(ctx context.Context, supplier string) (Mandates, error)
+	// Recoveries returns the password resets of a credit code, oldest first; of all suppliers if it is empty.
+	Recoveries(ctx context.Context, code string) ([]Recovery, error)
+	// RoundOffers returns the encrypted offers of a round in order of arrival.
+	RoundOffers(ctx context.Context, round string) ([]Sealed, error)
+	// Usage returns what counts against the quotas of a bidder and its round.
+	Usage(ctx context.Context, round, bidder string) (Usage, error)
+	// Reset returns the reset code that was sent to a supplier, or the zero value if there is none.
 	Reset(ctx context.Context, supplier string) (Reset, error)
 	// FormerOffers returns the former offers of the bidders, and FormerOffersOf those of a round, in the order in
 	// which they ended.
@@ -33,11 +39,10 @@ type Known struct {
 	Mandate Mandate
 }
 
-// Reset is a password reset code.
+// Reset is a password reset code that was sent to a supplier.
 type Reset struct {
 	Code  string // its hash
 	Until time.Time
-	By    string // the official who has given it; empty: it was sent
 }
 
 // Handover identifies an offer to store or withdraw. Files holds the encrypted file keys of a new offer; Keep is the
@@ -48,6 +53,11 @@ type Handover struct {
 	Until  time.Time
 	Files  []byte
 	Keep   time.Duration
+	Size   int64 // bytes of the files that the offer adds
+	// Replaces, if set, is the fingerprint of the offer that must still stand, and Unshared holds the encrypted keys of
+	// those of its files that the new offer does not use.
+	Replaces string
+	Unshared []byte
 }
 
 // Sealed is an encrypted offer as it is stored.
@@ -68,12 +78,17 @@ type Store interface {
 	AddLetter(ctx context.Context, l Letter, clock func(time.Time) time.Time) error
 	// SaveReset stores a supplier's reset code, replacing any earlier one.
 	SaveReset(ctx context.Context, supplier string, r Reset) error
-	// ResetPassword sets a password and consumes the reset code. It returns CodeReset if the code was already used.
-	ResetPassword(ctx context.Context, supplier string, r Reset, passwordHash string) error
-	// AddMandate stores a mandate.
+	// RequestRecovery stores a request to reset a password, and voids the same street's pending ones for that supplier.
+	RequestRecovery(ctx context.Context, r Recovery) error
+	// DecideRecovery applies Recovery.Decide. A confirmation replaces the password by unusableHash and voids the
+	// supplier's other codes.
+	DecideRecovery(ctx context.Context, r Recovery, d Decision, now time.Time, unusableHash string) (Recovery, error)
+	// ResetPassword sets a password, records the reset and voids all the supplier's codes. r.Secret is the code of a
+	// confirmed request, or else the sent one. It returns CodeReset if that is no longer valid.
+	ResetPassword(ctx context.Context, r Recovery, passwordHash string) error
+	// AddMandate stores a mandate if Mandates.Admit finds it new.
 	AddMandate(ctx context.Context, m Mandate) error
-	// JudgeMandate adds a verdict to a supplier's last mandate. It returns CodeMandate if id is not the last, so that
-	// a verdict never applies to a mandate that the official has not seen.
+	// JudgeMandate adds a verdict to one of a supplier's mandates. It returns CodeMandate if there is no such mandate.
 	JudgeMandate(ctx context.Context, supplier, id string, v Verdict) (Mandate, error)
 	// PutOffer stores an offer, replacing the bidder's earlier one, whose record is kept. seal is called with the
 	// time of arrival.

@@ -18,20 +18,28 @@ const (
 	CodeSupplier   = "supplier.not_found"
 	CodeMandate    = "supplier.mandate" // 授权委托书
 	CodeReset      = "supplier.reset"   // a code for a new password
+	CodeMandates   = "supplier.mandate_quota"
+
+	CodeRecovery   = "supplier.recovery" // a request to reset a password cannot be decided so
+	CodeNoRecovery = "supplier.recovery_not_found"
+	CodeSecond     = "supplier.second_person"
+	CodeArea       = "supplier.area" // the street may not reset this supplier's password
 
 	CodeLetter   = "letter.text"
 	CodeLetters  = "letter.too_many"
 	CodeNoLetter = "letter.not_found"
 
-	CodePrice  = "offer.price"
-	CodeText   = "offer.text"
-	CodeLines  = "offer.lines"  // a budget that cannot be read, or does not sum
-	CodeSocial = "offer.social" // the call is for social organisations alone
-	CodeLate   = "offer.late"
-	CodeOver   = "offer.over"   // the purchase has ended before its time
-	CodeSealed = "offer.sealed" // nobody opens it yet
-	CodeNone   = "offer.not_found"
-	CodeBroken = "offer.broken" // it was changed in the database, or the installation has another secret
+	CodePrice   = "offer.price"
+	CodeText    = "offer.text"
+	CodeLines   = "offer.lines"  // a budget that cannot be read, or does not sum
+	CodeSocial  = "offer.social" // the call is for social organisations alone
+	CodeQuota   = "offer.quota"
+	CodeChanged = "offer.changed" // another request replaced the offer meanwhile
+	CodeLate    = "offer.late"
+	CodeOver    = "offer.over"   // the purchase has ended before its time
+	CodeSealed  = "offer.sealed" // nobody opens it yet
+	CodeNone    = "offer.not_found"
+	CodeBroken  = "offer.broken" // it was changed in the database, or the installation has another secret
 )
 
 // Supplier is an account that may submit offers.

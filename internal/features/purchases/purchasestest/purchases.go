@@ -195,13 +195,19 @@ func (b *Browser) Writes(about, points string) *httptest.ResponseRecorder {
 	return b.Post("/gys/cg/"+Bought+"/letter", url.Values{"about": {about}, "points": {points}})
 }
 
-// Proven adds a supplier with a pending mandate, under fixed ids that a test path can use.
+// Proven adds a supplier that has written to the street and has a pending mandate and a pending reset, under fixed ids that a test path can use.
 func Proven(w *servertest.World) {
 	m := bidding.Mandate{ID: "MANDATE", Supplier: "SUPPLIER", Name: "授权.txt", Type: "text/plain", Size: 6, SHA256: "mandate", At: w.Now}
 	who := bidding.Supplier{ID: "SUPPLIER", Code: "SUPPLIER", Name: "示例-暖阳", Contact: "示例-岑联", Phone: "13800000000", At: w.Now}
 	require.NoError(w.T, Store(w).AddSupplier(w.T.Context(), who, "hash"))
 	require.NoError(w.T, Store(w).AddMandate(w.T.Context(), m))
 	w.Blobs["mandate"] = []byte("委托")
+	Invites(w).Tender.Rounds[0].From = w.Now.Add(time.Second)
+	letter := bidding.Letter{ID: "QUESTION", Case: Bought, Supplier: who, About: procedure.AboutQuestion, Points: "几点开标？"}
+	require.NoError(w.T, Store(w).AddLetter(w.T.Context(), letter, func(time.Time) time.Time { return w.Now }))
+	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
+	reset := bidding.Recovery{ID: "RESET", Code: who.Code, Secret: "hash", At: w.Now, Until: w.Now.Add(time.Hour), By: by, UnitName: "梧桐里街道办事处"}
+	require.NoError(w.T, Store(w).RequestRecovery(w.T.Context(), reset))
 }
 
 // With adds purchases to a world.

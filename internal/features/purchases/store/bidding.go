@@ -94,6 +94,7 @@ type offerRow struct {
 	At     int64
 	Body   []byte
 	Files  []byte
+	Size   int64
 }
 
 func (offerRow) TableName() string { return "offers" }
@@ -187,6 +188,13 @@ func (w *Writer) PutOffer(
 		if !now.Before(h.Until) {
 			return late()
 		}
+		used, err := usage(tx, h.Round, h.Bidder)
+		if err != nil {
+			return err
+		}
+		if err := used.Admit(h.Size); err != nil {
+			return err
+		}
 		if _, err := retire(tx, h, now, true); err != nil {
 			return err
 		}
@@ -194,7 +202,7 @@ func (w *Writer) PutOffer(
 		if err != nil {
 			return err
 		}
-		row := offerRow{Bidder: h.Bidder, Round: h.Round, At: db.Micros(now), Body: body, Files: h.Files}
+		row := offerRow{Bidder: h.Bidder, Round: h.Round, At: db.Micros(now), Body: body, Files: h.Files, Size: h.Size}
 		if err := db.Replace(tx, "bidder").Create(&row).Error; err != nil {
 			return fmt.Errorf("keep an offer: %w", err)
 		}

@@ -20,6 +20,7 @@ type formerRow struct {
 	Replaced bool
 	Files    []byte
 	Clears   int64
+	Size     int64
 }
 
 func (formerRow) TableName() string { return "former_offers" }
@@ -34,11 +35,17 @@ func retire(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was 
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
 		return false, fmt.Errorf("read the former offer: %w", err)
 	}
+	if h.Replaces != "" {
+		if len(old) == 0 || bidding.Fingerprint(old[0].Body) != h.Replaces {
+			return false, db.Conflict(bidding.CodeChanged, "贵单位刚刚在别处修改或者撤回过，这一份没有收下。请刷新页面，核对以后重新递交。")
+		}
+		old[0].Files = h.Unshared
+	}
 	if len(old) == 0 {
 		return false, nil
 	}
 	row := formerRow{Print: bidding.Fingerprint(old[0].Body), Bidder: h.Bidder, Round: h.Round, At: old[0].At, Ended: db.Micros(now), Replaced: replaced,
-		Files: old[0].Files, Clears: db.Micros(now.Add(h.Keep))}
+		Files: old[0].Files, Size: old[0].Size, Clears: db.Micros(now.Add(h.Keep))}
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)
 	}

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -47,11 +48,21 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 			return fmt.Errorf("lock a supplier: %w", err)
 		}
 		var before []letterRow
-		if err := tx.Where("case_number = ? AND supplier = ? AND id <> ?", l.Case, who.ID, l.ID).Find(&before).Error; err != nil {
+		if err := tx.Where("case_number = ? AND supplier = ?", l.Case, who.ID).Find(&before).Error; err != nil {
 			return fmt.Errorf("read the letters: %w", err)
+		}
+		if slices.ContainsFunc(before, func(b letterRow) bool { return b.ID == l.ID }) {
+			return nil
 		}
 		if len(before) >= bidding.MaxLetters {
 			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。", len(before))
+		}
+		var all int64
+		if err := tx.Model(&letterRow{}).Where("case_number = ?", l.Case).Count(&all).Error; err != nil {
+			return fmt.Errorf("count the letters: %w", err)
+		}
+		if all >= bidding.CaseLetters && len(before) >= bidding.ReservedLetters {
+			return db.Conflict(bidding.CodeLetters, "这次采购的来函已有 %d 封，每家单位只能发 %d 封。还有问题的，请书面交给采购单位。", bidding.CaseLetters, bidding.ReservedLetters)
 		}
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {

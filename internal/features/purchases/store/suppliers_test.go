@@ -83,34 +83,55 @@ func testSupplierPassword(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Empty(t, none.Code)
 	for _, code := range []string{"first", "second"} {
-		require.NoError(t, b.SaveReset(ctx, who.ID, bidding.Reset{Code: code, Until: until, By: "示例-周六"}))
+		require.NoError(t, b.SaveReset(ctx, who.ID, bidding.Reset{Code: code, Until: until}))
 	}
 	r, err := b.Reset(ctx, who.ID)
 	require.NoError(t, err)
 	require.Equal(t, "second", r.Code)
 	require.True(t, r.Until.Equal(until))
-	storetest.Refused(t, b.ResetPassword(ctx, who.ID, bidding.Reset{Code: "first"}, "new"), bidding.CodeReset)
-	require.NoError(t, b.ResetPassword(ctx, who.ID, r, "new"))
-	storetest.Refused(t, b.ResetPassword(ctx, who.ID, r, "newer"), bidding.CodeReset)
-	_, hash, err := b.Supplier(ctx, who.Code)
+	sent := func(secret string) bidding.Recovery {
+		return bidding.Recovery{ID: secret, Code: who.Code, Secret: secret, At: storetest.Now, Used: storetest.Now}
+	}
+	password := func() string {
+		_, hash, err := b.Supplier(ctx, who.Code)
+		require.NoError(t, err)
+		return hash
+	}
+	storetest.Refused(t, b.ResetPassword(ctx, sent("first"), "new"), bidding.CodeReset)
+	require.NoError(t, b.ResetPassword(ctx, sent("second"), "new"))
+	storetest.Refused(t, b.ResetPassword(ctx, sent("second"), "newer"), bidding.CodeReset)
+	require.Equal(t, "new", password())
+	require.Empty(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), "no official took part")
+
+	asked := bidding.Recovery{ID: "r1", Code: who.Code, Secret: "given", At: storetest.Now, Until: until, By: procedure.Actor{User: "u1", Name: "示例-周六", Unit: "XW-01"}}
+	require.NoError(t, b.RequestRecovery(ctx, asked))
+	storetest.Refused(t, b.ResetPassword(ctx, asked, "alone"), bidding.CodeReset)
+	yes, inTime := bidding.Decision{At: storetest.Now, Confirmed: true}, until.Add(-time.Second)
+	_, err = b.DecideRecovery(ctx, asked, yes, until, "void")
+	storetest.Refused(t, err, bidding.CodeRecovery)
+	confirmed, err := b.DecideRecovery(ctx, asked, yes, inTime, "void")
 	require.NoError(t, err)
-	require.Equal(t, "new", hash)
-	require.NoError(t, b.SaveReset(ctx, who.ID, bidding.Reset{Code: "sent", Until: until}))
-	gave := "给供应商重设码 " + who.Code
-	require.Equal(t, []string{gave, gave}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), "one that was sent is nobody's deed")
+	require.Equal(t, "void", password())
+	_, err = b.DecideRecovery(ctx, asked, yes, inTime, "void")
+	storetest.Refused(t, err, bidding.CodeRecovery)
+	require.NoError(t, b.ResetPassword(ctx, confirmed, "newest"))
+	storetest.Refused(t, b.ResetPassword(ctx, confirmed, "again"), bidding.CodeReset)
+	require.Equal(t, "newest", password())
+	require.Len(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), 2)
 }
 
-// testMandate: the last mandate of a supplier counts, and of its verdicts the last; nobody judges one that he has not seen.
+// testMandate: the last mandate of a supplier counts, and of its verdicts the last.
 func testMandate(t *testing.T, b bundle) {
 	ctx, who := storetest.Administers(t, storetest.Now), ASupplier(0)
 	require.NoError(t, b.AddSupplier(ctx, who, "hash"))
-	m, err := b.Mandate(ctx, who.ID)
+	none, err := b.Mandates(ctx, who.ID)
 	require.NoError(t, err)
+	m := none.Last()
 	require.Equal(t, bidding.Unproven, m.Trust())
 	for i, id := range []string{"m1", "m2"} {
-		require.NoError(t, b.AddMandate(ctx, bidding.Mandate{ID: id, Supplier: who.ID, Name: "授权.pdf", At: storetest.Now.Add(time.Duration(i) * time.Hour).UTC()}))
+		require.NoError(t, b.AddMandate(ctx, bidding.Mandate{ID: id, Supplier: who.ID, Name: "授权.pdf", SHA256: id, At: storetest.Now.Add(time.Duration(i) * time.Hour).UTC()}))
 	}
-	_, err = b.JudgeMandate(ctx, who.ID, "m1", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})
+	_, err = b.JudgeMandate(ctx, who.ID, "m3", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})
 	storetest.Refused(t, err, bidding.CodeMandate)
 	for range 2 {
 		m, err = b.JudgeMandate(ctx, who.ID, "m2", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})

@@ -15,15 +15,6 @@ import (
 	"gongzhi/store/db"
 )
 
-type resetRow struct {
-	Supplier string `gorm:"primaryKey"`
-	Code     string
-	Until    int64
-	ByName   string
-}
-
-func (resetRow) TableName() string { return "supplier_resets" }
-
 type mandateRow struct {
 	ID       string `gorm:"primaryKey"`
 	Supplier string
@@ -40,20 +31,20 @@ func (r mandateRow) mandate() (bidding.Mandate, error) {
 	return db.Decode[bidding.Mandate](r.Body)
 }
 
-func lastMandate(tx *gorm.DB, supplier string) (row mandateRow, err error) {
-	if err := tx.Where("supplier = ?", supplier).Order("at DESC, id DESC").Limit(1).Find(&row).Error; err != nil {
-		return row, fmt.Errorf("read a mandate: %w", err)
+func mandateRows(tx *gorm.DB, supplier string) (rows []mandateRow, err error) {
+	if err := tx.Where("supplier = ?", supplier).Order("at, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the mandates: %w", err)
 	}
-	return row, nil
+	return rows, nil
 }
 
-// Mandate implements bidding.Reader.
-func (r *Reader) Mandate(ctx context.Context, supplier string) (bidding.Mandate, error) {
-	row, err := lastMandate(r.db.Read(ctx), supplier)
+// Mandates implements bidding.Reader.
+func (r *Reader) Mandates(ctx context.Context, supplier string) (bidding.Mandates, error) {
+	rows, err := mandateRows(r.db.Read(ctx), supplier)
 	if err != nil {
-		return bidding.Mandate{}, err
+		return nil, err
 	}
-	return row.mandate()
+	return db.Convert(rows, mandateRow.mandate)
 }
 
 // Suppliers implements bidding.Reader.
@@ -92,11 +83,24 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 		return err
 	}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		last, err := lastMandate(tx, m.Supplier)
+		if _, err := lockSupplier(tx, "id = ?", m.Supplier); err != nil {
+			return err
+		}
+		rows, err := mandateRows(tx, m.Supplier)
 		if err != nil {
 			return err
 		}
-		row := mandateRow{ID: m.ID, Supplier: m.Supplier, At: max(db.Micros(m.At), last.At+1), Body: body} // the clock of cases may stand
+		earlier, err := db.Convert(rows, mandateRow.mandate)
+		if err != nil {
+			return err
+		}
+		if differs, err := bidding.Mandates(earlier).Admit(m); !differs {
+			return err
+		}
+		row := mandateRow{ID: m.ID, Supplier: m.Supplier, At: db.Micros(m.At), Body: body}
+		if len(rows) > 0 {
+			row.At = max(row.At, rows[len(rows)-1].At+1) // the clock of cases may stand
+		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("keep a mandate: %w", err)
 		}
@@ -110,12 +114,12 @@ func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v biddin
 		return m, err
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := lastMandate(tx.Clauses(clause.Locking{Strength: "UPDATE"}), supplier)
-		if err != nil {
-			return err
+		var row mandateRow
+		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("supplier = ? AND id = ?", supplier, id).Limit(1).Find(&row).Error; err != nil {
+			return fmt.Errorf("lock a mandate: %w", err)
 		}
-		if row.ID != id || id == "" {
-			return db.Conflict(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
+		if row.ID == "" {
+			return db.NotFound(bidding.CodeMandate, "没有这份授权委托书。")
 		}
 		if m, err = row.mandate(); err != nil {
 			return err
@@ -153,44 +157,4 @@ func (w *Writer) noteSupplier(tx *gorm.DB, what, supplier, why string) error {
 		d.Changes = []record.AuditChange{{Name: "理由", After: why}}
 	}
 	return core.Audit(tx, d)
-}
-
-// Reset implements bidding.Reader.
-func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, error) {
-	var row resetRow
-	if err := r.db.Read(ctx).Where("supplier = ?", supplier).Limit(1).Find(&row).Error; err != nil {
-		return bidding.Reset{}, fmt.Errorf("read a code for a new password: %w", err)
-	}
-	return bidding.Reset{Code: row.Code, Until: db.Moment(row.Until), By: row.ByName}, nil
-}
-
-// SaveReset implements bidding.Store.
-func (w *Writer) SaveReset(ctx context.Context, supplier string, r bidding.Reset) error {
-	row := resetRow{Supplier: supplier, Code: r.Code, Until: db.Micros(r.Until), ByName: r.By}
-	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := db.Replace(tx, "supplier").Create(&row).Error; err != nil {
-			return fmt.Errorf("keep a code for a new password: %w", err)
-		}
-		if r.By == "" { // it is sent to the supplier, who has asked for it
-			return nil
-		}
-		return w.noteSupplier(tx, "给供应商重设码", supplier, "")
-	})
-}
-
-// ResetPassword implements bidding.Store.
-func (w *Writer) ResetPassword(ctx context.Context, supplier string, r bidding.Reset, passwordHash string) error {
-	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		used := tx.Where("supplier = ? AND code = ?", supplier, r.Code).Delete(&resetRow{})
-		if used.Error != nil {
-			return fmt.Errorf("use a code for a new password: %w", used.Error)
-		}
-		if used.RowsAffected == 0 {
-			return db.Conflict(bidding.CodeReset, "这个重设码已经用过，请重新获取。")
-		}
-		if err := tx.Model(&supplierRow{}).Where("id = ?", supplier).Update("password", passwordHash).Error; err != nil {
-			return fmt.Errorf("set the password of a supplier: %w", err)
-		}
-		return nil
-	})
 }

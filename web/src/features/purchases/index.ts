@@ -22,7 +22,12 @@ export const purchases: Feature = {
       ? [{ to: contractLink(contract.id), label: "合同" }]
       : [{ to: `/contracts/new?case=${encodeURIComponent(c.number)}`, label: "登记合同" }];
   },
-  messageTarget: ({ contract }) => (contract ? contractLink(contract) : undefined),
+  messageTarget: ({ contract, kind }) => {
+    if (kind === "mandate") {
+      return "/suppliers";
+    }
+    return contract ? contractLink(contract) : undefined;
+  },
   slots: {
     casePanels: {
       when: ({ detail }) => Boolean(detail.procedure.tenders),

@@ -37,7 +37,8 @@ export function Offers({ number, round }: { number: string; round?: number }) {
           <li key={o.print}>
             <p className="row">
               <strong className="grow">
-                {o.supplier} {o.trust !== "confirmed" && <TrustTag of={o.trust} />}
+                {o.supplier} {o.trust !== "confirmed" && <TrustTag of={o.trust} />}{" "}
+                {o.after_reset && <span className="tag tag-yellow">重设密码以后递交</span>}
               </strong>
               <strong className="num">{formatYuan(o.fen)} 元</strong>
             </p>
@@ -75,6 +76,19 @@ export function Offers({ number, round }: { number: string; round?: number }) {
           </li>
         ))}
       </ul>
+      {data.resets && (
+        <div className="offers-note">
+          <strong>截止以前重设过密码的</strong>
+          <ul>
+            {data.resets.map((r) => (
+              <li key={r.code + r.at}>
+                {r.supplier}：{moment(r.at)} {r.what}。
+                {r.since.length > 0 ? `此后：${r.since.join("；")}。` : "此后没有递交或者撤回。"}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
       {data.former && (
         <details className="offers-note">
           <summary>截止以前被代替、撤回的 {data.former.length} 份</summary>
@@ -83,6 +97,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
               <li key={f.print} className="muted">
                 {moment(f.at)} 递交，{moment(f.ended)} {f.replaced ? "由新的一份代替" : "撤回"} · 核对码{" "}
                 <span className="num">{f.print.slice(0, 8)}</span>
+                {f.after_reset && " · 在重设密码以后"}
               </li>
             ))}
           </ul>
@@ -90,7 +105,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
       )}
       {!round && (
         <p className="offers-note">
-          {me.may.buy && <Link to="/suppliers">核实供应商</Link>}
+          {me.may.buy && data.state === "open" && <Link to="/suppliers">核实供应商</Link>}
           {data.rounds > 1 && <Rounds here={here} of={data.rounds} />}
         </p>
       )}

@@ -3,19 +3,20 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../../api/errors";
 import type { KnownSupplier } from "../../../api/types";
+import { useMe } from "../../../app/session";
 import { EmptyState, Loaded } from "../../../components/Loaded";
 import { ReasonForm } from "../../../components/ReasonForm";
 import { SearchField } from "../../../components/SearchField";
 import { moment } from "../../../lib/dates";
-import { mandateLink, useResetCode, useSuppliers, useVerdict } from "./api";
+import { mandateLink, useSuppliers, useVerdict } from "./api";
+import { RequestReset, Resets } from "./Resets";
 import { TrustTag } from "./TrustTag";
 import "./suppliers.css";
 
-/** Lists the registered suppliers, and verifies that each may act for the organisation it names. */
+/** Shows buyers their suppliers, and buyers and reviewers the requests to reset a password. */
 export function Component() {
-  const query = useSuppliers();
+  const { buy } = useMe().may;
   const [text, setText] = useState<string>();
-  const fits = (s: KnownSupplier) => !text || [s.name, s.code, s.contact, s.phone].some((v) => v.includes(text));
   return (
     <div className="page">
       <div className="page-head">
@@ -24,26 +25,41 @@ export function Component() {
             <Link to="/contracts">合同</Link>
           </p>
           <h1>供应商</h1>
-          <p className="muted">在供应商网页上注册的单位。等待核实的在前。</p>
+          {buy && <p className="muted">响应文件已经开启的，和给本单位来过函的。等待核实的在前。</p>}
         </div>
-        <SearchField value={text ?? ""} onSearch={setText} label="找供应商" placeholder="名称、信用代码或联系人" />
+        {buy && (
+          <SearchField value={text ?? ""} onSearch={setText} label="找供应商" placeholder="名称、信用代码或联系人" />
+        )}
+        {buy && <RequestReset />}
       </div>
-      <section className="panel" aria-label="供应商">
-        <Loaded query={query} rows={6}>
-          {(all) =>
-            all.length === 0 ? (
-              <EmptyState title="还没有供应商注册" hint="把供应商网页的地址 /gys 写进采购文件。" />
-            ) : (
-              <ul className="offers">
-                {all.filter(fits).map((s) => (
-                  <Row key={s.id} of={s} />
-                ))}
-              </ul>
-            )
-          }
-        </Loaded>
-      </section>
+      <Resets quiet={buy} />
+      {buy && <Suppliers text={text} />}
     </div>
+  );
+}
+
+function Suppliers({ text }: { text: string | undefined }) {
+  const query = useSuppliers();
+  const fits = (s: KnownSupplier) => !text || [s.name, s.code, s.contact, s.phone].some((v) => v.includes(text));
+  return (
+    <section className="panel" aria-label="供应商">
+      <Loaded query={query} rows={6}>
+        {(all) =>
+          all.length === 0 ? (
+            <EmptyState
+              title="还没有往来过的供应商"
+              hint="响应文件开启以后，递交的单位才列在这里。把供应商网页的地址 /gys 写进采购文件。"
+            />
+          ) : (
+            <ul className="offers">
+              {all.filter(fits).map((s) => (
+                <Row key={s.id} of={s} />
+              ))}
+            </ul>
+          )
+        }
+      </Loaded>
+    </section>
   );
 }
 
@@ -73,7 +89,7 @@ function Row({ of: s }: { of: KnownSupplier }) {
       </div>
       <div className="row">
         {m && <Judge of={s} mandate={m.id} />}
-        <NewPassword of={s} />
+        <RequestReset of={s} />
       </div>
     </li>
   );
@@ -111,45 +127,8 @@ function Judge({ of: s, mandate }: { of: KnownSupplier; mandate: string }) {
           }}
           onCancel={() => setRefusing(false)}
         >
-          <p className="muted">不能再递交新的响应文件；已经收到的仍然有效，由评审时认定。</p>
+          <p className="muted">重新上传以前，不能参加此后开始的征集；已经收到的仍然有效，由评审时认定。</p>
         </ReasonForm>
-      </Modal>
-    </>
-  );
-}
-
-/** For somebody who has forgotten his password and stands before the desk. */
-function NewPassword({ of: s }: { of: KnownSupplier }) {
-  const code = useResetCode(s.id);
-  const [open, setOpen] = useState(false);
-  const close = () => {
-    setOpen(false);
-    code.reset();
-  };
-  return (
-    <>
-      <Button onClick={() => setOpen(true)}>重设密码</Button>
-      <Modal open={open} title={`${s.name}：重设密码`} footer={null} onCancel={close}>
-        {code.data ? (
-          <div className="stack">
-            <p>
-              把重设码交给本人，在供应商网页的「忘记密码」里使用。{moment(code.data.until)} 以前有效，只显示这一次。
-            </p>
-            <p>
-              <strong className="num">{code.data.code}</strong>
-            </p>
-          </div>
-        ) : (
-          <div className="stack">
-            <p>先核对：加盖公章的授权委托书，和本人的身份证件。</p>
-            {code.error && <Alert type="warning" showIcon title={errorMessage(code.error)} />}
-            <div>
-              <Button type="primary" loading={code.isPending} onClick={() => code.mutate()}>
-                已经核对，给出重设码
-              </Button>
-            </div>
-          </div>
-        )}
       </Modal>
     </>
   );

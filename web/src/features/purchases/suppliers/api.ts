@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
 
-/** Loads the registered suppliers, those awaiting verification first. */
+/** Loads the suppliers with whom the buyer deals, those awaiting verification first. */
 export function useSuppliers() {
   return useQuery({ queryKey: keys.suppliers, queryFn: () => data(api.GET("/api/v1/suppliers")) });
 }
@@ -27,10 +27,30 @@ export function useVerdict(id: string, mandate: string) {
   });
 }
 
-/** Creates a password reset code for a supplier. */
-export function useResetCode(id: string) {
+/** Requests a password reset, by a supplier's id or credit code. The code works once a second person confirms. */
+export function useResetCode() {
+  const client = useQueryClient();
   return useMutation({
-    mutationFn: () => data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: { id } } })),
+    mutationFn: (of: { id: string } | { code: string }) =>
+      "id" in of
+        ? data(api.POST("/api/v1/suppliers/{id}/reset", { params: { path: of } }))
+        : data(api.POST("/api/v1/supplier-resets", { body: of })),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.supplierResets }),
+  });
+}
+
+/** Loads the requests to reset a password, newest first. */
+export function useResets() {
+  return useQuery({ queryKey: keys.supplierResets, queryFn: () => data(api.GET("/api/v1/supplier-resets")) });
+}
+
+/** Confirms or declines a request to reset a password. */
+export function useResetDecision(id: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: { confirmed: boolean; why?: string }) =>
+      data(api.POST("/api/v1/supplier-resets/{id}", { params: { path: { id }, header: once() }, body })),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.supplierResets }),
   });
 }
 

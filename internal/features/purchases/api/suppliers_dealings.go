@@ -1,0 +1,140 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/procedure"
+)
+
+// dealings is what one buyer may know of suppliers. A buyer deals with a supplier whose offer it has opened, or who has
+// written to it. Both are the supplier's own acts and already known to the buyer, so the bound can be neither
+// forged by an official nor used to learn of a sealed offer.
+type dealings struct {
+	// with holds the suppliers by id, each with the deadline of its last opened offer; zero if it has only written.
+	with map[string]time.Time
+	// sealed tells whether the buyer has a round that awaits its opening, and since when the oldest one runs.
+	sealed bool
+	since  time.Time
+}
+
+func (d dealings) has(supplier string) bool {
+	_, has := d.with[supplier]
+	return has
+}
+
+// mandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round
+// suggests an offer, so it is withheld until an opening, unless it replaces a rejected one.
+func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
+	for _, m := range all {
+		if d.sealed && !m.At.Before(d.since) && !m.At.Before(d.with[m.Supplier]) && shown.Trust() != bidding.Distrust {
+			break
+		}
+		shown = m
+	}
+	return shown
+}
+
+// dealingsIn returns the dealings, with the given suppliers, of the buyer of some purchases.
+func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
+	d := dealings{with: map[string]time.Time{}}
+	for _, t := range tenders {
+		if t.Running && t.last.Taking && !t.last.Opened && (!d.sealed || t.last.From.Before(d.since)) {
+			d.sealed, d.since = true, t.last.From
+		}
+		letters, err := s.Bidding.Store.Letters(ctx, t.Number)
+		if err != nil {
+			return d, err
+		}
+		for _, l := range letters {
+			if !d.has(l.Supplier.ID) && slices.Contains(suppliers, l.Supplier.ID) {
+				d.with[l.Supplier.ID] = time.Time{}
+			}
+		}
+		for i, r := range t.Rounds {
+			if !r.Opened {
+				continue
+			}
+			bidders, err := s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, i+1), suppliers)
+			if err != nil {
+				return d, err
+			}
+			for _, id := range bidders {
+				if r.Until.After(d.with[id]) {
+					d.with[id] = r.Until
+				}
+			}
+		}
+	}
+	return d, nil
+}
+
+// dealingsOf returns the dealings of the units that buys accepts.
+func (s *Service) dealingsOf(ctx context.Context, buys func(unit string) bool, suppliers ...string) (dealings, error) {
+	all, err := s.invitations(ctx, nil)
+	if err != nil {
+		return dealings{}, err
+	}
+	return s.dealingsIn(ctx, slices.DeleteFunc(all, func(t tenderView) bool { return !buys(t.unit) }), suppliers)
+}
+
+// unitDealings returns the dealings of a street, including those of units merged into it.
+func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...string) (dealings, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return dealings{}, err
+	}
+	return s.dealingsOf(ctx, func(unit string) bool { return within(units, unit, street) }, suppliers...)
+}
+
+// ownDealings returns the dealings of the streets for which the session buys.
+func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return dealings{}, err
+	}
+	seats := access.From(ctx).Seats("")
+	return s.dealingsOf(ctx, func(unit string) bool {
+		_, buys := access.Acting(seats, access.Buyers, unit, units)
+		return buys
+	}, suppliers...)
+}
+
+// ownSupplier returns a supplier with whom the session deals, and its visible mandate. Any other is not found.
+func (s *Service) ownSupplier(ctx context.Context, id string) (k bidding.Known, err error) {
+	d, err := s.ownDealings(ctx, id)
+	if err != nil {
+		return k, err
+	}
+	if !d.has(id) {
+		return k, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这家供应商，或者它还没有和本单位往来过。")
+	}
+	if k.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {
+		return k, err
+	}
+	all, err := s.Bidding.Store.Mandates(ctx, id)
+	k.Mandate = d.mandate(all)
+	return k, err
+}
+
+// streetsOf returns the dealings of each unit that deals with a supplier.
+func (s *Service) streetsOf(ctx context.Context, all []tenderView, supplier string) (map[string]dealings, error) {
+	byUnit := map[string][]tenderView{}
+	for _, t := range all {
+		byUnit[t.unit] = append(byUnit[t.unit], t)
+	}
+	streets := map[string]dealings{}
+	for unit, tenders := range byUnit {
+		d, err := s.dealingsIn(ctx, tenders, []string{supplier})
+		if err != nil {
+			return nil, err
+		}
+		if d.has(supplier) {
+			streets[unit] = d
+		}
+	}
+	return streets, nil
+}

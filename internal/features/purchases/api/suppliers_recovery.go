@@ -1,0 +1,304 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// A reset by an official always needs a second person, whether or not the supplier has a sealed offer: the need for
+// one reveals nothing, and a code cannot be obtained alone in advance of an offer.
+
+// reviewers are the roles that decide a reset: the head of the requesting street, and the district's confirmers.
+func reviewers() []procedure.Role {
+	return append([]procedure.Role{procedure.StreetHead}, access.Confirmers...)
+}
+
+// resetsListed is how many of the latest resets are listed.
+const resetsListed = 100
+
+// ResetCode is a code with which a supplier sets a new password. It is shown once.
+type ResetCode struct {
+	Code    string    `json:"code"`
+	Until   time.Time `json:"until"`
+	ID      string    `json:"id" doc:"of the request"`
+	Pending bool      `json:"pending" doc:"the code works only after a second person has confirmed the request"`
+}
+
+// SupplierResetRequest names a supplier that is not in the buyer's list.
+type SupplierResetRequest struct {
+	Code string `json:"code" maxLength:"40" doc:"统一社会信用代码"`
+}
+
+type resetRequestInput struct{ Body SupplierResetRequest }
+
+// SupplierReset is a request to reset a supplier's password.
+type SupplierReset struct {
+	ID        string                `json:"id"`
+	Code      string                `json:"code" doc:"统一社会信用代码"`
+	Name      string                `json:"name,omitempty" doc:"of the supplier; withheld from a street that does not deal with it"`
+	State     bidding.RecoveryState `json:"state" enum:"pending,confirmed,declined,used,expired"`
+	At        time.Time             `json:"at"`
+	By        string                `json:"by"`
+	UnitName  string                `json:"unit_name"`
+	Second    string                `json:"second,omitempty"`
+	Why       string                `json:"why,omitempty"`
+	MayDecide bool                  `json:"may_decide"`
+	WhyNot    string                `json:"why_not,omitempty" doc:"why the session cannot decide a pending request"`
+}
+
+// SupplierResetDecision is the second person's answer.
+type SupplierResetDecision struct {
+	Confirmed bool   `json:"confirmed"`
+	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed"`
+}
+
+type resetDecisionInput struct {
+	rest.IDPath
+	Body SupplierResetDecision
+}
+
+// within reports whether a unit is another one or lies below it.
+func within(units map[string]record.Unit, unit, above string) bool {
+	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
+}
+
+// giveResetCode requests a reset for a supplier with whom the session deals, in the name of a street that does.
+func (s *Service) giveResetCode(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
+	k, err := s.ownSupplier(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	by := access.From(ctx).Actor()
+	for _, seat := range access.From(ctx).Seats("") {
+		if !slices.Contains(access.Buyers, seat.Post.Role) {
+			continue
+		}
+		d, err := s.unitDealings(ctx, seat.Post.Unit, k.ID)
+		if err != nil {
+			return nil, err
+		}
+		if d.has(k.ID) {
+			by = seat.Actor
+			break
+		}
+	}
+	return s.requestReset(ctx, by, k.Code)
+}
+
+// requestResetByCode gives the same answer whether or not the credit code has an account.
+func (s *Service) requestResetByCode(ctx context.Context, in *resetRequestInput) (*rest.Reply[ResetCode], error) {
+	code, err := bidding.ReadCode(in.Body.Code)
+	if err != nil {
+		return nil, err
+	}
+	return s.requestReset(ctx, access.From(ctx).Actor(), code)
+}
+
+func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code string) (*rest.Reply[ResetCode], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	secret := newResetCode()
+	r := bidding.Recovery{ID: rest.NewID(), Code: code, Until: s.Clock.Engine().Add(givenFor), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
+	if r.Secret, err = s.Auth.Hash(ctx, secret); err != nil {
+		return nil, err
+	}
+	_, known, err := s.resetSubject(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Bidding.Store.RequestRecovery(ctx, r); err != nil {
+		return nil, err
+	}
+	s.tellSupplier(ctx, code, "有人申请重设贵单位的密码", r.UnitName+"的"+by.Name+"申请重设贵单位的密码，正在等待复核。")
+	ask := notify.Message{Source: "reset." + r.ID, Kind: notify.Mandate, At: r.At, Title: "重设密码的申请", TaskTitle: "重设密码的申请"}
+	var asks []notify.Message
+	for _, role := range reviewers() {
+		if ask.To = (procedure.Holder{Unit: units[by.Unit].District, Role: role}); role == procedure.StreetHead {
+			ask.To.Unit = by.Unit
+		}
+		if known == (role == procedure.StreetHead) {
+			asks = append(asks, ask)
+		}
+	}
+	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.Outbox.Tell(ctx, asks)
+}
+
+// resetSubject returns the supplier of a request, or the zero value if there is no such account, and whether the
+// requesting street deals with it.
+func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
+	if who, _, err = s.Bidding.Store.Supplier(ctx, r.Code); err != nil && procedure.AsError(err) == nil {
+		return who, false, err
+	}
+	d, err := s.unitDealings(ctx, r.By.Unit, who.ID)
+	return who, d.has(who.ID), err
+}
+
+// resetSeat returns the context in the session's post that is concerned with a request, the strongest first.
+func resetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
+	for _, roles := range [][]procedure.Role{access.Confirmers, {procedure.StreetHead}, access.Buyers} {
+		match := func(p record.Post) bool {
+			area := p.Unit
+			if slices.Contains(access.Confirmers, p.Role) {
+				area = cmp.Or(units[p.Unit].District, p.Unit)
+			}
+			return slices.Contains(roles, p.Role) && within(units, r.By.Unit, area)
+		}
+		if in := access.Prefer(ctx, match); match(access.From(in).Active) {
+			return in, true
+		}
+	}
+	return ctx, false
+}
+
+// mayDecideReset returns why the user, in the post of resetSeat, is not the second person of a request, or nil.
+func mayDecideReset(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
+	who := access.From(ctx)
+	switch {
+	case slices.Contains(access.Confirmers, who.Active.Role) && who.User.ID != r.By.User:
+		return nil
+	case !known:
+		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond, "这家单位还没有和本街道往来过，要由区里运行监控或者督查岗位的另一位同事复核。")
+	case who.Active.Role != procedure.StreetHead || who.User.ID == r.By.User:
+		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond, "要由申请人以外的街道负责人，或者区里运行监控、督查岗位的同事复核。")
+	}
+	return nil
+}
+
+func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
+	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
+	if v.State != bidding.Requested {
+		return v, nil
+	}
+	who, known, err := s.resetSubject(ctx, r)
+	no := mayDecideReset(ctx, r, known)
+	if v.MayDecide = no == nil; !v.MayDecide {
+		v.WhyNot = no.Message
+	}
+	if known || v.MayDecide {
+		v.Name = who.Name
+	}
+	return v, err
+}
+
+// listResets lists the requests of the session's street or district, newest first.
+func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]SupplierReset], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Bidding.Store.Recoveries(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	list := []SupplierReset{}
+	for _, r := range slices.Backward(all) {
+		if ctx, concerned := resetSeat(ctx, units, r); concerned && len(list) < resetsListed {
+			v, err := s.viewReset(ctx, r)
+			if err != nil {
+				return nil, err
+			}
+			list = append(list, v)
+		}
+	}
+	return rest.Answer(list), nil
+}
+
+// decideReset records the second person's decision. Confirming ends the supplier's password and sessions.
+func (s *Service) decideReset(ctx context.Context, in *resetDecisionInput) (*rest.Reply[SupplierReset], error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Bidding.Store.Recoveries(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	var r bidding.Recovery
+	if i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == in.ID }); i >= 0 {
+		r = all[i]
+	}
+	ctx, concerned := resetSeat(ctx, units, r)
+	if !concerned {
+		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "没有这项申请。")
+	}
+	who, known, err := s.resetSubject(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if no := mayDecideReset(ctx, r, known); no != nil {
+		return nil, no
+	}
+	var unusable string
+	if in.Body.Confirmed {
+		if err := s.mayConfirmReset(ctx, units, r, who, known); err != nil {
+			return nil, err
+		}
+		if unusable, err = s.Auth.Hash(ctx, rand.Text()); err != nil {
+			return nil, err
+		}
+	}
+	d := bidding.Decision{By: access.From(ctx).Actor(), At: s.Clock.Now(), Confirmed: in.Body.Confirmed, Why: in.Body.Why}
+	if r, err = s.Bidding.Store.DecideRecovery(ctx, r, d, s.Clock.Engine(), unusable); err != nil {
+		return nil, err
+	}
+	if r.Confirmed {
+		s.tellSupplier(ctx, r.Code, "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。")
+	}
+	v, err := s.viewReset(ctx, r)
+	return rest.Answer(v), err
+}
+
+// mayConfirmReset makes the checks that only a confirmation needs.
+func (s *Service) mayConfirmReset(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
+	if !known {
+		if err := s.requireNewcomer(ctx, units, r, who); err != nil {
+			return err
+		}
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return err
+	}
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit}, record.Act{User: r.By.User, At: r.At})
+}
+
+// requireNewcomer bounds a reset for a supplier with whom the requesting street does not deal. No other street may
+// deal with it, and if it has submitted offers, one of them must be in the street's district.
+func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
+	if who.ID == "" {
+		return rest.Conflict(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
+	}
+	all, err := s.invitations(ctx, nil)
+	if err != nil {
+		return err
+	}
+	streets, err := s.streetsOf(ctx, all, who.ID)
+	if err != nil {
+		return err
+	}
+	if len(streets) > 0 {
+		unit := slices.Min(slices.Collect(maps.Keys(streets)))
+		return rest.Conflict(bidding.CodeArea, "这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
+	}
+	acts, err := s.offerActs(ctx, all, who.ID)
+	if err != nil {
+		return err
+	}
+	if len(acts) > 0 && !slices.ContainsFunc(acts, func(a offerAct) bool { return units[a.tender.unit].District == units[r.By.Unit].District }) {
+		return rest.Conflict(bidding.CodeArea, "这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
+	}
+	return nil
+}

@@ -1,0 +1,147 @@
+import { Alert, Button, Input, Modal } from "antd";
+import { useState } from "react";
+import { errorMessage } from "../../../api/errors";
+import type { KnownSupplier, SupplierReset } from "../../../api/types";
+import { Loaded } from "../../../components/Loaded";
+import { ReasonForm } from "../../../components/ReasonForm";
+import { moment } from "../../../lib/dates";
+import { useResetCode, useResetDecision, useResets } from "./api";
+
+const states: Record<SupplierReset["state"], [string, string]> = {
+  pending: ["yellow", "等待复核"],
+  confirmed: ["accent", "已同意，等对方设置密码"],
+  declined: ["red", "不同意"],
+  used: ["grey", "已设置新密码"],
+  expired: ["grey", "已失效"],
+};
+
+/** Lists the requests to reset a supplier's password. With `quiet`, an empty list shows nothing. */
+export function Resets({ quiet }: { quiet: boolean }) {
+  const query = useResets();
+  if (quiet && !query.data?.length) {
+    return null;
+  }
+  return (
+    <section className="panel" aria-labelledby="resets">
+      <h2 id="resets">重设密码的申请</h2>
+      <Loaded query={query} rows={2}>
+        {(all) =>
+          all.length === 0 ? (
+            <p className="offers-note">没有申请。</p>
+          ) : (
+            <ul className="offers">
+              {all.map((r) => (
+                <Request key={r.id} of={r} />
+              ))}
+            </ul>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}
+
+function Request({ of: r }: { of: SupplierReset }) {
+  const decision = useResetDecision(r.id);
+  const [declining, setDeclining] = useState(false);
+  const [why, setWhy] = useState("");
+  const [tone, state] = states[r.state];
+  return (
+    <li className="stack">
+      <div>
+        <p className="row">
+          <strong className="grow">
+            {r.name} <span className="num">{r.code}</span>
+          </strong>
+          <span className={`tag tag-${tone}`}>{state}</span>
+        </p>
+        <p className="muted">
+          {r.unit_name} {r.by} {moment(r.at)} 申请{r.second && `；${r.second} 复核`}
+          {r.why && `：${r.why}`}
+        </p>
+        {r.why_not && <p className="muted">{r.why_not}</p>}
+        {r.may_decide && <p>请先向这家单位核实。同意以后，原来的密码立即失效，开启响应文件时会写明这次重设。</p>}
+      </div>
+      {r.may_decide && (
+        <div className="row">
+          <Button type="primary" loading={decision.isPending} onClick={() => decision.mutate({ confirmed: true })}>
+            同意重设
+          </Button>
+          <Button onClick={() => setDeclining(true)}>不同意</Button>
+        </div>
+      )}
+      {decision.error && !declining && <Alert type="warning" showIcon title={errorMessage(decision.error)} />}
+      <Modal open={declining} title="不同意重设密码" footer={null} onCancel={() => setDeclining(false)}>
+        <ReasonForm
+          id={`decline-${r.id}`}
+          className="stack"
+          value={why}
+          onChange={setWhy}
+          placeholder="申请人会看到"
+          missing={why.trim() ? [] : ["请写明理由"]}
+          error={decision.error}
+          pending={decision.isPending}
+          submit="不同意"
+          danger
+          onSend={async () => {
+            await decision.mutateAsync({ confirmed: false, why: why.trim() });
+            setDeclining(false);
+          }}
+          onCancel={() => setDeclining(false)}
+        >
+          <p className="muted">重设码作废，原来的密码不变。</p>
+        </ReasonForm>
+      </Modal>
+    </li>
+  );
+}
+
+/** Requests a reset for a listed supplier or, without one, for a credit code that the user types. */
+export function RequestReset({ of: s }: { of?: KnownSupplier }) {
+  const request = useResetCode();
+  const [open, setOpen] = useState(false);
+  const [code, setCode] = useState("");
+  const close = () => {
+    setOpen(false);
+    setCode("");
+    request.reset();
+  };
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>{s ? "重设密码" : "为其他单位重设密码"}</Button>
+      <Modal open={open} title={s ? `${s.name}：重设密码` : "重设密码"} footer={null} onCancel={close}>
+        {request.data ? (
+          <div className="stack">
+            <p>
+              把重设码交给本人，它只显示这一次。{s ? "街道负责人" : "区里运行监控或者督查岗位的同事"}
+              同意以后，在供应商网页的「忘记密码」里使用，{moment(request.data.until)} 以前有效。
+            </p>
+            <p>
+              <strong className="num">{request.data.code}</strong>
+            </p>
+          </div>
+        ) : (
+          <div className="stack">
+            <p>先核对：加盖公章的授权委托书，和本人的身份证件。申请须经另一位同事复核，供应商也看得到。</p>
+            {!s && (
+              <label>
+                统一社会信用代码
+                <Input value={code} maxLength={40} onChange={(e) => setCode(e.target.value)} />
+              </label>
+            )}
+            {request.error && <Alert type="warning" showIcon title={errorMessage(request.error)} />}
+            <div>
+              <Button
+                type="primary"
+                loading={request.isPending}
+                onClick={() => request.mutate(s ? { id: s.id } : { code })}
+              >
+                已经核对，提出申请
+              </Button>
+            </div>
+          </div>
+        )}
+      </Modal>
+    </>
+  );
+}

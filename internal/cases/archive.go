@@ -28,6 +28,7 @@ type ArchiveFile struct {
 	File bool      `json:"file" doc:"the link is a download"`
 
 	Content func(context.Context) ([]byte, error) `json:"-"` // of a file or a notice
+	Folder  string                                `json:"-"` // of a text in an export; empty: that of notices
 	By      procedure.Actor                       `json:"-"` // whom What names
 }
 

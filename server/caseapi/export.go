@@ -2,6 +2,7 @@ package caseapi
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -185,7 +186,7 @@ func (s *Service) attachmentFiles(ctx context.Context, kase record.Case, checked
 				continue
 			}
 			n++
-			name := fmt.Sprintf("公告/%03d.txt", n)
+			name := fmt.Sprintf("%s/%03d.txt", cmp.Or(p.Folder, "公告"), n)
 			if p.File {
 				name = fmt.Sprintf("%s%03d%s", archive.Papers, n, path.Ext(p.Name))
 			}

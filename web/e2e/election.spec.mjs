@@ -213,7 +213,8 @@ it("has a count sheet entered by two people, and says where they differ", async 
     await shot(page, "election-sheet-phone");
     await type(page, 1500);
     await page.getByText("录入的不一致").waitFor();
-    await page.getByRole("cell", { name: "1499" }).waitFor();
+    await page.getByRole("list", { name: "第一投票站不一致的项" }).getByText("收回选票").waitFor();
+    assert.equal(await page.getByText("1499").count(), 0, "the other's figure is nowhere");
     await shot(page, "election-differ-phone");
   });
   await at.visit("wide", async (page) => {

@@ -1409,7 +1409,7 @@ export interface paths {
         };
         /**
          * 一个社区的换届选举
-         * @description candidates 之外的人当选，也列在 result 里。计票单由两个人各录一次；两人都录完以前，谁也看不到对方录了什么，不一致的列在 differences 里。
+         * @description candidates 之外的人当选，也列在 result 里。计票单由两个人各录一次；两人一致以前，谁也看不到对方的数字，differences 只写哪几项不一致和自己的数字。每一次录入都在 readings 里。
          */
         get: operations["election"];
         put?: never;
@@ -5678,8 +5678,30 @@ export interface components {
         CountInput: {
             count: components["schemas"]["CountSheet"];
             station: string;
+            /** @description enter although two others have, and differ: it joins the entry that it equals, or replaces the older */
+            third?: boolean;
             /** @description who among others than the candidates is a woman */
             women?: string[];
+        };
+        CountReading: {
+            /** Format: date-time */
+            at: string;
+            /**
+             * Format: int64
+             * @description of this person for this station and round, from 1
+             */
+            attempt: number;
+            /** @description for witnesses and auditors; while the station's sheet is open, for nobody who could enter it */
+            figures?: string[];
+            name: string;
+            /** @description how it compared with the other person's entry */
+            outcome: string;
+            /**
+             * Format: int64
+             * @description how often the ballots had been ordered to be counted again
+             */
+            round: number;
+            station: string;
         };
         CountSheet: {
             /** Format: int64 */
@@ -6101,9 +6123,15 @@ export interface components {
             waiting?: number;
         };
         Difference: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description 0 unless the caller made the first entry
+             */
             first: number;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description 0 unless the caller made the second entry
+             */
             second: number;
             what: string;
         };
@@ -6249,6 +6277,10 @@ export interface components {
             day: string;
             /** Format: int64 */
             n: number;
+            /** @description every entry of its count sheets */
+            readings?: components["schemas"]["CountReading"][];
+            /** @description a sentence for everybody who entered one sheet more than twice */
+            repeated?: string[];
             result?: components["schemas"]["CountedView"];
             /** @description one for each polling station */
             sheets: components["schemas"]["CountSheetView"][];
@@ -6457,7 +6489,7 @@ export interface components {
             why: string;
         };
         ExportInput: {
-            /** @description black out those who have acted, mobile telephones and identity numbers, and take out the papers */
+            /** @description black out those who have acted, telephone and identity numbers, and take out the papers */
             black_out?: boolean;
             /** @description to black out as well; any implies black_out */
             words?: string[];

@@ -23,6 +23,8 @@ type Counting interface {
 	count.Reader
 	// LastBallots returns the voting progress of many cases. Cases without a ballot are omitted.
 	LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error)
+	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
+	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
 }
 
@@ -80,6 +82,8 @@ type ElectionBallot struct {
 	Sheets   []CountSheetView       `json:"sheets" doc:"one for each polling station"`
 	Result   *CountedView           `json:"result,omitempty"`
 	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
+	Readings []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
+	Repeated []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
 }
 
 // ContestView is an office on the ballot paper.
@@ -214,6 +218,10 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			return nil, err
 		}
 		view := electionBallot(ballot, sheets, who.User, enters)
+		if view.Readings, err = s.readings(ctx, kase, ballot, sheets); err != nil {
+			return nil, err
+		}
+		view.Repeated = repeated(view.Readings)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
 				return nil, err

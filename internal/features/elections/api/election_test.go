@@ -19,7 +19,7 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// Two people enter what is on the paper. Neither sees the other's numbers before both are done, a third enters nothing, and what they have
+// Two people enter what is on the paper. Neither sees the other's numbers, a third enters nothing, and what they have
 // agreed on stands.
 func TestTwoPeopleEnterACountSheet(t *testing.T) {
 	t.Parallel()
@@ -42,7 +42,7 @@ func TestTwoPeopleEnterACountSheet(t *testing.T) {
 	require.Empty(t, s.Differences)
 
 	second := enter("witness", 76)
-	require.Equal(t, []count.Difference{{What: "收回选票", First: 75, Second: 76}}, second.Differences)
+	require.Equal(t, []count.Difference{{What: "收回选票", Second: 76}}, second.Differences)
 	servertest.RefusedWith(t, w.As("committee").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)), 409, count.CodeSame)
 	require.Empty(t, seen("auditor").Ballots[0].Sheets[0].Differences, "only who counts")
 	require.True(t, enter("street", 76).Agreed)

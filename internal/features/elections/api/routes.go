@@ -20,8 +20,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections.xlsx", "electionsXLSX", access.Sees, "下载换届选举进度和计票", rest.Bind(s.electionsXLSX)).
 			Described("进度一张表，一个社区一行、一个环节一列，只列没有办结的；计票一张表，一人一行，含已经办结的选举。"),
 		rest.Get("/elections/{number}", "election", access.Sees, "一个社区的换届选举", rest.Bind(s.getElection)).
-			Described("candidates 之外的人当选，也列在 result 里。计票单由两个人各录一次；两人都录完以前，谁也看不到对方录了什么，" +
-				"不一致的列在 differences 里。"),
+			Described("candidates 之外的人当选，也列在 result 里。计票单由两个人各录一次；两人一致以前，谁也看不到对方的数字，" +
+				"differences 只写哪几项不一致和自己的数字。每一次录入都在 readings 里。"),
 		rest.Get("/elections/roll-template", "electorateTemplate", access.SignedIn, "选民名单模板", rest.Bind(s.electorateTemplate)),
 		rest.Get("/elections/{number}/roll", "electorate", access.Sees, "选民名单", rest.Bind(s.getElectorate)),
 		rest.Get("/elections/{number}/roll/voters", "rollVoters", access.SeesVoters, "选民", rest.Bind(s.listRollVoters)),

@@ -37,10 +37,10 @@ type CountInput struct {
 	Station string           `json:"station" minLength:"1" maxLength:"30"`
 	Count   rules.CountSheet `json:"count"`
 	Women   []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
+	Third   bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
 }
 
-// CountSheetView is the count sheet of a polling station. Others' entries are hidden until two people have entered
-// it.
+// CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
 type CountSheetView struct {
 	Station     string             `json:"station"`
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
@@ -65,6 +65,11 @@ func electionLink(number string) string { return "/elections/" + url.PathEscape(
 // counter is as whom the session may enter count sheets: in a post that organises or watches the election, at the community or above it.
 func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
 	kind, _ := s.Cases.Procedure(kase.Kind)
+	return s.acting(ctx, kase, access.Enterers(kind))
+}
+
+// acting is as whom the session has one of the roles at the community of an election or above it.
+func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return procedure.Actor{}, false, err
@@ -77,7 +82,7 @@ func (s *Service) counter(ctx context.Context, kase record.Case) (procedure.Acto
 	if !ok {
 		return procedure.Actor{}, false, nil
 	}
-	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), access.Enterers(kind), elector.Electorate(filed.Facts), units)
+	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), roles, elector.Electorate(filed.Facts), units)
 	return by, enters, nil
 }
 
@@ -116,7 +121,7 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		}
 	}
 	if enters {
-		v.Differences = s.Differences()
+		v.Differences = s.DifferencesFor(who)
 	}
 	return v
 }
@@ -143,7 +148,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women}
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third}
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
 		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))

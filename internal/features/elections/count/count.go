@@ -110,6 +110,8 @@ type Entry struct {
 	Count rules.CountSheet `json:"count"`
 	// Women lists the women among the write-in candidates (另选他人).
 	Women []string `json:"women,omitempty"`
+	// Third lets the entry take the place of one of two that differ, for when their authors cannot correct them.
+	Third bool `json:"third,omitempty"`
 }
 
 // Sheet is the count of one polling station, as two people entered it.
@@ -124,7 +126,8 @@ func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter adds one person's entry (double entry). It replaces that person's earlier entry; nobody can make both.
+// Enter adds one person's entry (double entry). It replaces that person's earlier entry; nobody can make both. A third
+// person's entry joins the one that it equals, and otherwise replaces the older.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	switch {
 	case s.Agreed():
@@ -133,8 +136,15 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 		s.First = &e
 	case s.Second == nil || s.Second.By == e.By:
 		s.Second = &e
+	case !e.Third:
+		return s, procedure.Errorf(procedure.Conflict, CodeSame, "%s的计票单已由%s和%s录入，请他们两人核对；他们不能来更正的，请点「作为第三人录入」。",
+			s.Station, s.First.Name, s.Second.Name)
+	case Sheet{First: s.First, Second: &e}.Agreed():
+		s.Second = &e
+	case Sheet{First: &e, Second: s.Second}.Agreed(), !s.First.At.After(s.Second.At):
+		s.First = &e
 	default:
-		return s, procedure.Errorf(procedure.Conflict, CodeSame, "%s的计票单已由%s和%s录入，请他们两人核对。", s.Station, s.First.Name, s.Second.Name)
+		s.Second = &e
 	}
 	return s, nil
 }
@@ -142,8 +152,8 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 // Difference is a number that two people entered differently.
 type Difference struct {
 	What   string `json:"what"` // 主任 张三 赞成
-	First  int64  `json:"first"`
-	Second int64  `json:"second"`
+	First  int64  `json:"first" doc:"0 unless the caller made the first entry"`
+	Second int64  `json:"second" doc:"0 unless the caller made the second entry"`
 }
 
 // Differences returns the numbers on which the two entries differ, or nil while there is only one.

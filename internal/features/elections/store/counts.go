@@ -171,11 +171,16 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 			if sheet, err = db.Decode[count.Sheet](old.Body); err != nil {
 				return err
 			}
+			if err := addVersion(tx, old); err != nil { // an earlier release may have written it
+				return err
+			}
 		}
+		// Also an entry that a third person replaces: a refusal must not tell him which of the two he has matched.
+		earlier := []*count.Entry{sheet.First, sheet.Second}
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
 		}
-		for _, other := range []*count.Entry{sheet.First, sheet.Second} {
+		for _, other := range earlier {
 			if other != nil && other.By != e.By {
 				if err := record.CheckSecond(ctx, record.Act{User: other.By, At: other.At}); err != nil {
 					return err
@@ -188,7 +193,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if err := db.Replace(tx, "case_number", "n", "round", "station").Create(&key).Error; err != nil {
 			return fmt.Errorf("keep the count sheet: %w", err)
 		}
-		return nil
+		return addVersion(tx, key)
 	})
 	return sheet, err
 }

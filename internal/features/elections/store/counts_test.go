@@ -76,6 +76,14 @@ func testCounts(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		require.Len(t, sheets, left)
 	}
+	readings, err := b.CountReadings(ctx, number, 1)
+	require.NoError(t, err)
+	require.Len(t, readings, 3, "those of every round, and none that was refused")
+	_, err = b.Raw(t).ExecContext(ctx, "DELETE FROM count_sheet_versions") // as an earlier release leaves its sheets
+	require.NoError(t, err)
+	former, err := b.CountReadings(ctx, number, 1)
+	require.NoError(t, err)
+	require.Equal(t, readings, former)
 	require.NoError(t, b.OpenBallot(ctx, number, aBallot(2)))
 	all, err := b.ElectionBallots(ctx, number)
 	require.NoError(t, err)

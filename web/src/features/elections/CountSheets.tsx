@@ -11,15 +11,15 @@ interface Props {
 }
 
 /**
- * The count sheets of the polling stations. Two people enter each independently, and see each other's numbers only when
- * both are done.
+ * The count sheets of the polling stations. Two people enter each independently, and learn which lines differ but never
+ * the other's figures.
  */
 export function CountSheets({ number, ballot, may }: Props) {
   const [station, setStation] = useState<string>();
   const open = ballot.sheets.find((s) => s.station === station);
   return (
     <>
-      <p className="muted">每个投票站的计票单由两个人分别录入，一致才能计票；两人都录完以前，互相看不到数字。</p>
+      <p className="muted">每个投票站的计票单由两个人分别录入，一致才能计票；互相看不到对方的数字。</p>
       <ul className="count-sheets">
         {ballot.sheets.map((s) => (
           <li key={s.station} className="count-sheet">
@@ -60,11 +60,17 @@ function Standing({ of: s }: { of: CountSheetView }) {
   );
 }
 
-/** Whoever is neither of the two who have entered a sheet has nothing to add. */
 function Enter({ of: s, onClick }: { of: CountSheetView; onClick: () => void }) {
   const me = useMe();
   if (s.entered.length === 2 && !s.mine) {
-    return <span className="muted">请他们两人对照纸质计票单改正</span>;
+    return (
+      <>
+        <span className="muted">请他们两人对照纸质计票单改正。他们不能来的：</span>
+        <Button size="small" onClick={onClick} aria-label={`${s.station}：作为第三人录入（${me.user.name}）`}>
+          作为第三人录入
+        </Button>
+      </>
+    );
   }
   return (
     <Button
@@ -78,27 +84,14 @@ function Enter({ of: s, onClick }: { of: CountSheetView; onClick: () => void }) 
 }
 
 function Differences({ of: s }: { of: CountSheetView }) {
-  const [first, second] = s.entered;
   return (
-    <div className="table-scroll">
-      <table className="plain-table count-table">
-        <thead>
-          <tr>
-            <th scope="col">不一致的数字</th>
-            <th scope="col">{first?.name}</th>
-            <th scope="col">{second?.name}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {s.differences?.map((d) => (
-            <tr key={d.what}>
-              <th scope="row">{d.what}</th>
-              <td className="num">{d.first}</td>
-              <td className="num">{d.second}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <div>
+      <p className="muted">这几项不一致，请各自对照纸质计票单核对：</p>
+      <ul aria-label={`${s.station}不一致的项`}>
+        {s.differences?.map((d) => (
+          <li key={d.what}>{d.what}</li>
+        ))}
+      </ul>
     </div>
   );
 }

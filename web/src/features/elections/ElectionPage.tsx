@@ -9,6 +9,7 @@ import { shortDay } from "../../lib/dates";
 import { useElection } from "./api";
 import { Attendance } from "./attendance/Attendance";
 import { BallotResult } from "./BallotResult";
+import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
 import { seatedOf, share, votedOn } from "./days";
@@ -162,6 +163,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}
+      <CountReadings ballot={b} />
     </section>
   );
 }

@@ -28,7 +28,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
       setProblem(missing);
       return;
     }
-    const body = inputOf(sheet.station, figures);
+    const body = { ...inputOf(sheet.station, figures), third: sheet.entered.length === 2 && !sheet.mine };
     try {
       await count.mutateAsync({ body, header: header(body) });
       answered();

@@ -1,0 +1,74 @@
+package count
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+)
+
+// Reading is an entry that was made for a station, whether or not it was replaced later.
+type Reading struct {
+	Entry
+	Station string
+	Round   int // of the ballot, when it was entered
+	// Differs names the lines in which it differed from the other person's entry.
+	Differs []string
+	Agreed  bool // it settled the sheet
+}
+
+// Readings returns the entries that led through the versions of one sheet, oldest first.
+func Readings(round int, versions []Sheet) (all []Reading) {
+	var before Sheet
+	for _, s := range versions {
+		if s.First != nil && !reflect.DeepEqual(s.First, before.First) {
+			before.First = s.First
+			all = append(all, before.reading(*s.First, s.Station, round))
+		}
+		if s.Second != nil && !reflect.DeepEqual(s.Second, before.Second) {
+			before.Second = s.Second
+			all = append(all, before.reading(*s.Second, s.Station, round))
+		}
+	}
+	return all
+}
+
+func (s Sheet) reading(e Entry, station string, round int) Reading {
+	r := Reading{Entry: e, Station: station, Round: round, Agreed: s.Agreed()}
+	for _, d := range s.Differences() {
+		r.Differs = append(r.Differs, d.What)
+	}
+	return r
+}
+
+// Figures returns the entry in Chinese: a line for the ballot papers, for each office and for each person.
+func (e Entry) Figures() []string {
+	c := e.Count
+	lines := []string{fmt.Sprintf("发出选票 %d，收回选票 %d", c.Issued, c.Returned)}
+	if c.SignedIn > 0 {
+		lines[0] += fmt.Sprintf("，签到人数 %d", c.SignedIn)
+	}
+	for _, o := range c.Offices {
+		for _, v := range o.Votes {
+			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %d，弃权 %d", o.Office.Label(), v.Name, v.For, v.Against, v.Abstain))
+		}
+		lines = append(lines, fmt.Sprintf("%s：无效票 %d，弃权票 %d", o.Office.Label(), o.Void, o.Blank))
+	}
+	if len(e.Women) > 0 {
+		lines = append(lines, "另选他人中的妇女："+strings.Join(e.Women, "、"))
+	}
+	return lines
+}
+
+// DifferencesFor returns the lines that differ with the figures that a user has entered. Those of anybody else are 0.
+func (s Sheet) DifferencesFor(user string) []Difference {
+	all := s.Differences()
+	for i := range all {
+		if s.First.By != user {
+			all[i].First = 0
+		}
+		if s.Second.By != user {
+			all[i].Second = 0
+		}
+	}
+	return all
+}

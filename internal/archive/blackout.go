@@ -10,10 +10,10 @@ import (
 	"unicode/utf8"
 )
 
-// sensitive matches hashes (against which names could be tested), identity numbers and mobile numbers.
-var sensitive = regexp.MustCompile(`[0-9a-f]{64}|\d{17}[\dXx]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}`)
+// hashes matches digests, against which names could be tested.
+var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 
-// BlackOut redacts the names of those who acted, sensitive numbers and the given words. Attachments cannot be
+// BlackOut redacts the names of those who acted, hashes, identity and telephone numbers, and the given words. Attachments cannot be
 // searched, so all are removed except those in keep. A word that occurs nowhere is an error: it is probably mistyped,
 // and the intended name would remain.
 func (a *Archive) BlackOut(words, keep []string) error {
@@ -22,7 +22,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 			return fmt.Errorf("档案里没有 %s", name)
 		}
 	}
-	patterns := []*regexp.Regexp{sensitive}
+	patterns := []*regexp.Regexp{hashes}
 	people := strings.Split(string(a.Files[People]), "\n")
 	for _, person := range people {
 		if name, _, qualified := strings.Cut(person, "（"); qualified { // a namesake: others mention the name alone
@@ -62,9 +62,14 @@ func (a *Archive) has(p *regexp.Regexp) bool {
 	return false
 }
 
-// blacken looks for each pattern in the text as it was: one name may be a part of another.
+// blacken looks for numbers and for each pattern in the text as it was: one name may be a part of another.
 func blacken(text []byte, patterns []*regexp.Regexp) []rune {
 	after := bytes.Runes(text)
+	for _, at := range numbers(after) {
+		for i := at[0]; i < at[1]; i++ {
+			after[i] = Black
+		}
+	}
 	for _, p := range patterns {
 		letter, end := 0, 0
 		for _, at := range p.FindAllIndex(text, -1) {

@@ -24,7 +24,7 @@ import (
 
 // ExportInput holds the redaction options of a case export.
 type ExportInput struct {
-	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, mobile telephones and identity numbers, and take out the papers"`
+	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, telephone and identity numbers, and take out the papers"`
 	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
 }
 

@@ -57,6 +57,9 @@ type Limits struct {
 	Columns  int
 }
 
+// maxCells limits the cells of a file, empty ones before a filled one too: a row with one cell far to the right costs as much as a full one.
+const maxCells = 4 << 20
+
 // Table is the result of reading a file.
 type Table struct {
 	Rows []Row // in the order of the file; none while a question is open

@@ -10,6 +10,11 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
+const (
+	maxFields = 16384     // of a line, empty ones too: the columns of a spreadsheet
+	maxSample = 256 << 10 // bytes from which the separator is detected
+)
+
 // readText reads a .csv, or a text with tabs.
 func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	text, ok := decode(content)
@@ -23,6 +28,7 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		r.mark = separator(text, known)
 	}
 	var s sheet
+	kept := 0 // cells
 	for {
 		fields, row, ok := r.next()
 		if !ok {
@@ -30,6 +36,9 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		}
 		if r.broken {
 			return nil, spec.refuse("unreadable", "文件第 %d 行的引号不成对，无法读取", row)
+		}
+		if len(fields) > maxFields {
+			return nil, spec.tooWide()
 		}
 		for len(fields) > 0 && fields[len(fields)-1] == "" {
 			fields = fields[:len(fields)-1]
@@ -45,7 +54,7 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		if !slices.ContainsFunc(cells, func(c Cell) bool { return c != Cell{} }) {
 			continue
 		}
-		if len(s.rows) > spec.Limits.Rows+maxBesides {
+		if kept += len(cells); kept > maxCells || len(s.rows) > spec.Limits.Rows+maxBesides {
 			return nil, spec.tooLarge()
 		}
 		s.rows = append(s.rows, line{number: row, cells: cells})
@@ -132,7 +141,7 @@ func declared(text string) (mark rune, rest string, ok bool) {
 func separator(text string, known names) rune {
 	best, most := ',', 0
 	for _, mark := range separators {
-		r := records{text: text, mark: mark}
+		r := records{text: text[:min(len(text), maxSample)], mark: mark}
 		heads, fields := 0, 0
 		for range maxAbove {
 			record, _, ok := r.next()
@@ -160,9 +169,11 @@ type records struct {
 	mark   rune
 	line   int // lines that were read
 	broken bool
+	fields []string // of the last line
 }
 
 // next returns the fields of the next line that is not empty, with its number. After a quote without its pair broken is set.
+// It stops after one field more than maxFields. The fields are valid until the next call.
 func (r *records) next() (fields []string, row int, ok bool) {
 	for strings.HasPrefix(r.text, "\n") || strings.HasPrefix(r.text, "\r") {
 		r.endLine()
@@ -171,17 +182,18 @@ func (r *records) next() (fields []string, row int, ok bool) {
 		return nil, 0, false
 	}
 	row = r.line + 1
-	for {
-		fields = append(fields, r.field())
-		if r.broken {
-			return fields, row, true
+	r.fields = r.fields[:0]
+	for mark := string(r.mark); ; {
+		r.fields = append(r.fields, r.field())
+		if r.broken || len(r.fields) > maxFields {
+			return r.fields, row, true
 		}
-		if rest, more := strings.CutPrefix(r.text, string(r.mark)); more {
+		if rest, more := strings.CutPrefix(r.text, mark); more {
 			r.text = rest
 			continue
 		}
 		r.endLine()
-		return fields, row, true
+		return r.fields, row, true
 	}
 }
 

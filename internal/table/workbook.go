@@ -40,6 +40,7 @@ type workbook struct {
 	styles   []style // of numbers, by the number that a cell names
 	from1904 bool    // day 0 is 1 January 1904
 	rows     int
+	cells    int
 	spread   int // cells that merged ones have filled
 }
 

@@ -100,7 +100,8 @@ func (s *sheetReader) end(open []string) error {
 		return s.endCell()
 	case within(open, "sheetData", "row"):
 		if slices.ContainsFunc(s.cells, func(c Cell) bool { return c != Cell{} }) {
-			if s.book.rows++; s.book.rows > s.book.spec.Limits.Rows+maxBesides {
+			s.book.cells += len(s.cells)
+			if s.book.rows++; s.book.cells > maxCells || s.book.rows > s.book.spec.Limits.Rows+maxBesides {
 				return errSize
 			}
 			s.lines = append(s.lines, line{number: s.row, hidden: s.hidden, cells: slices.Clone(s.cells)})
@@ -180,11 +181,12 @@ func (s *sheetReader) fillMerged() error {
 				}
 				for len(l.cells) <= at {
 					l.cells = append(l.cells, Cell{})
+					s.book.cells++
 				}
 				if l.cells[at] == (Cell{}) {
 					l.cells[at] = v.cell
 				}
-				if s.book.spread++; s.book.spread > maxMergedCells {
+				if s.book.spread++; s.book.spread > maxMergedCells || s.book.cells > maxCells {
 					return errSize
 				}
 			}

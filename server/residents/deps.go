@@ -4,7 +4,6 @@ package residents
 import (
 	"context"
 	"log/slog"
-	"sync"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -30,12 +29,13 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	decoding sync.Mutex // a picture is decoded in memory: one at a time
+	// Pictures are decoded in memory: one ordinary and one large picture at a time, so that neither kind waits for the other.
+	decoding, decodingLarge chan struct{}
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d}
+	return &Service{Deps: d, decoding: make(chan struct{}, 1), decodingLarge: make(chan struct{}, 1)}
 }
 
 // Module returns the service's routes.

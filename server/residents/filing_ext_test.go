@@ -141,3 +141,17 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	}
 	require.NotContains(t, servertest.RefusedWith(t, answer("t3", "satisfied", ""), 409, "resident.not_asked").Detail, "叶运")
 }
+
+func TestAnOversizedReportIsRefusedAsItArrives(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.TakesReports()
+	report := func(form string, size int) *httptest.ResponseRecorder {
+		return w.Client().Reports(servertest.LampKey, "xw-report", form, append(photo(t), make([]byte, size)...))
+	}
+	servertest.RefusedWith(t, report(strings.Repeat(" ", 2<<20), 0), 413, "input.too_large")
+	servertest.RefusedWith(t, report(servertest.LampForm, 6<<20), 422, "picture.large")
+	servertest.RefusedWith(t, report(servertest.LampForm, 21<<20), 413, "file.too_large")
+	require.Empty(t, w.Commands)
+	require.Equal(t, 200, report(servertest.LampForm, 4<<20).Code)
+}

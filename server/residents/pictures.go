@@ -18,9 +18,16 @@ const (
 	maxPictures     = 3
 	maxPictureBytes = 5 << 20
 	maxPixels       = 16 << 20
+
+	// An ordinary picture is one such as the page sends.
+	ordinaryBytes  = 2 << 20
+	ordinaryPixels = 4 << 20
 )
 
-var errPicture = rest.Invalid("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
+var (
+	errPicture      = rest.Invalid("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
+	errPictureLarge = rest.Invalid("picture.large", "一张照片最多 5 MB、1600 万像素。")
+)
 
 // readPictures reads uploaded pictures and checks their format and size without decoding the pixels.
 func readPictures(files []huma.FormFile) (all [][]byte, err error) {
@@ -31,6 +38,9 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 		return nil, rest.Invalid("picture.many", "最多 %d 张照片。", maxPictures)
 	}
 	for _, f := range files {
+		if f.Size > maxPictureBytes {
+			return nil, errPictureLarge
+		}
 		content, err := rest.Upload(f, maxPictureBytes)
 		if err != nil {
 			return nil, err
@@ -39,8 +49,8 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 		switch {
 		case err != nil || format != "jpeg" && format != "png":
 			return nil, errPicture
-		case len(content) > maxPictureBytes || int64(size.Width)*int64(size.Height) > maxPixels:
-			return nil, rest.Invalid("picture.large", "一张照片最多 5 MB、1600 万像素。")
+		case int64(size.Width)*int64(size.Height) > maxPixels:
+			return nil, errPictureLarge
 		}
 		all = append(all, content)
 	}
@@ -50,7 +60,7 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 // storePictures re-encodes and stores pictures. Re-encoding removes metadata, such as the camera's owner and location.
 func (s *Service) storePictures(ctx context.Context, pictures [][]byte) (ids []string, err error) {
 	for i, content := range pictures {
-		if content, err = s.reencode(content); err != nil {
+		if content, err = s.reencode(ctx, content); err != nil {
 			return nil, err
 		}
 		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("照片%d.jpg", i+1), "image/jpeg", content)
@@ -62,9 +72,25 @@ func (s *Service) storePictures(ctx context.Context, pictures [][]byte) (ids []s
 	return ids, nil
 }
 
-func (s *Service) reencode(content []byte) ([]byte, error) {
-	s.decoding.Lock()
-	defer s.decoding.Unlock()
+func (s *Service) reencode(ctx context.Context, content []byte) ([]byte, error) {
+	size, format, err := image.DecodeConfig(bytes.NewReader(content))
+	if err != nil {
+		return nil, errPicture
+	}
+	pixels := int64(size.Width) * int64(size.Height)
+	if format == "png" { // up to eight bytes a pixel, and several times slower
+		pixels *= 4
+	}
+	slot := s.decoding
+	if len(content) > ordinaryBytes || pixels > ordinaryPixels {
+		slot = s.decodingLarge
+	}
+	select {
+	case slot <- struct{}{}:
+		defer func() { <-slot }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 	picture, _, err := image.Decode(bytes.NewReader(content))
 	if err != nil {
 		return nil, errPicture

@@ -81,7 +81,10 @@ func limitUpload(g *gin.Context) error {
 		return ErrFileTooLarge
 	}
 	g.Request.Body = http.MaxBytesReader(g.Writer, g.Request.Body, MaxFile+overhead)
-	if err := g.Request.ParseMultipartForm(1 << 20); err != nil {
+	if err := parseUpload(g.Request); err != nil {
+		if errors.Is(err, errFieldsTooLarge) {
+			return errFieldsTooLarge
+		}
 		var tooLarge *http.MaxBytesError
 		if errors.As(err, &tooLarge) {
 			return ErrFileTooLarge

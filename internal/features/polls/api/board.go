@@ -30,7 +30,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		return nil, err
 	}
 	m.poll.Opens = p.Opens
-	b := Board{Poll: p, Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
+	b := Board{Poll: blindCertified(p, m.who.User.ID), Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
 	if b.Notice, err = p.Rule.Notice(p.Options.Counting); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -47,6 +48,16 @@ func blind(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 		s.Past[i] = *cover(&s.Past[i])
 	}
 	return s
+}
+
+// blindCertified removes the figures of a certified result that another person has entered and nobody has confirmed.
+func blindCertified(p ballot.Poll, user string) ballot.Poll {
+	if c := p.Imported; c != nil && c.Second == "" && c.By != user {
+		covered := *c
+		covered.Totals = rules.Totals{Counting: c.Totals.Counting}
+		p.Imported = &covered
+	}
+	return p
 }
 
 // EnterSheet stores one person's entry of a paper ballot (double entry). The ballot is accepted when a second person

@@ -96,6 +96,8 @@ func TestCertifiedByTwo(t *testing.T) {
 	require.Empty(t, servertest.Read[ballot.Certified](t, director.Do(http.MethodPost, n, servertest.Certificate)).Second)
 	require.Empty(t, servertest.Read[ballot.Certified](t, director.Do(http.MethodPost, n, servertest.Certificate)).Second, "not by the same person")
 	servertest.RefusedWith(t, street.Do(http.MethodPost, n, strings.Replace(theirs, `"heads":9`, `"heads":8`, 1)), 409, ballot.CodeResult)
+	require.NotZero(t, board(w, "director").Poll.Imported.Totals.Yes)
+	require.Zero(t, board(w, "street").Poll.Imported.Totals.Yes, "the second person reads the certificate, not the first entry")
 	c := servertest.Read[ballot.Certified](t, street.Do(http.MethodPost, n, theirs))
 	require.Equal(t, []string{"director", "street", "p1"}, []string{c.By, c.Second, c.File})
 }

@@ -90,8 +90,9 @@ function List({ poll, state, title, hint }: Props) {
 }
 
 /** Who read the paper and when. Nobody learns here what the other has read. */
-function readings({ first, second }: VoteSheet): string {
+function readings({ first, second, past }: VoteSheet): string {
   return [
+    ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（不一致）`),
     first && `${first.name} ${moment(first.at)} 录第一遍`,
     second && `${second.name} ${moment(second.at)} 录第二遍`,
   ]

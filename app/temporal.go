@@ -20,6 +20,9 @@ type TemporalAccess struct {
 	APIKey    string // GONGZHI_TEMPORAL_API_KEY
 }
 
+// SharedCredential is the access to an engine that presents and trusts one certificate, which pem holds with its private key.
+func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
+
 // secured is nil for a connection without TLS.
 func (t TemporalAccess) secured() (*tls.Config, error) {
 	if t == (TemporalAccess{}) {

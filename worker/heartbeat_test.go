@@ -24,7 +24,8 @@ func TestBeating(t *testing.T) {
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace()})
+	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	const heartbeat, longer = time.Second, 3 * time.Second

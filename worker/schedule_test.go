@@ -38,7 +38,8 @@ func TestSchedule(t *testing.T) {
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace()})
+	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	l := &looks{fail: 3}

@@ -35,7 +35,8 @@ func TestRecord(t *testing.T) {
 	require.NoError(t, err)
 	defer func() { require.NoError(t, engine.Stop()) }()
 	c, err := client.Dial(client.Options{HostPort: engine.HostPort(), Namespace: engine.Namespace(),
-		Identity: "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
+		ConnectionOptions: client.ConnectionOptions{TLS: engine.TLS()},
+		Identity:          "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
 	require.NoError(t, err)
 	defer c.Close()
 	for _, s := range scripts() {

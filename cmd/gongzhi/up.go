@@ -160,7 +160,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, "gongzhi.db"), "file://"+files+"?no_tmp_dir=true"
 	cfg.BallotKeyFile = filepath.Join(dir, "ballot.key")
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), u.listen
-	cfg.TemporalAccess, cfg.WorkerVersions = app.TemporalAccess{}, ""
+	cfg.TemporalAccess, cfg.WorkerVersions = app.SharedCredential(eng.Credential()), ""
 	if u.metrics != "" {
 		cfg.MetricsListen = u.metrics
 	}

@@ -99,7 +99,7 @@ const schedulerWorkers = 32
 
 // newEngine builds the engine and binds its listeners. ports has one port for each of the engine's services, the
 // frontend's first.
-func newEngine(store *config.SQL, ports []int, logger log.Logger) (temporal.Server, error) {
+func newEngine(store *config.SQL, ports []int, secured mutualTLS, logger log.Logger) (temporal.Server, error) {
 	frontend := net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
 	off := config.HistoryArchival{State: "disabled"}
 	settings := &config.Config{
@@ -135,7 +135,9 @@ func newEngine(store *config.SQL, ports []int, logger log.Logger) (temporal.Serv
 		temporal.ForServices(temporal.DefaultServices),
 		temporal.WithStaticHosts(hosts),
 		temporal.WithLogger(logger),
-		// Only this process and its machine reach the port; who may do what is decided by the platform's own API.
+		// With static hosts there is no membership port, and without an HTTP port none is opened: every port is one of gRPC.
+		temporal.WithTLSConfigFactory(secured),
+		// Whoever has the credential may do everything; what a person may do is decided by the platform's own API.
 		temporal.WithAuthorizer(authorization.NewNoopAuthorizer()),
 		temporal.WithClaimMapper(func(*config.Config) authorization.ClaimMapper {
 			return authorization.NewNoopClaimMapper()

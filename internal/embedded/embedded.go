@@ -1,5 +1,6 @@
 // Package embedded runs a complete Temporal server (frontend, history, matching, worker) inside this process, on one
-// SQLite file in one folder. It is the engine of `gongzhi up`: no other program, no network beyond the loopback address.
+// SQLite file in one folder. It is the engine of `gongzhi up`: no other program, no network beyond the loopback address,
+// and there only for clients that have its credential.
 //
 // Import rule: only cmd/gongzhi and tests may import this package. It pulls in the whole server, about 180 MB of
 // binary; everything else talks to Temporal through its client and never knows where the engine runs.
@@ -45,6 +46,8 @@ type Options struct {
 	Beside   map[string]time.Duration
 	HostPort string       // of the frontend, on 127.0.0.1 only; default 127.0.0.1:0, any free port
 	Logger   *slog.Logger // receives warnings and errors; default slog.Default()
+	// Credential is for tests whose clients outlive the engine; by default each start makes a new one. See NewCredential.
+	Credential string
 }
 
 // Server is a running engine. Stop it after all workers have stopped and all clients are closed.
@@ -54,6 +57,7 @@ type Server struct {
 	data      dataFile
 	store     *config.SQL
 	engine    temporal.Server
+	tls       mutualTLS
 	logger    engineLogger
 	lock      *folderLock
 	limit     time.Duration // of shutdown
@@ -129,6 +133,11 @@ func (o Options) complete() (Options, int, error) {
 	if o.Logger == nil {
 		o.Logger = slog.Default()
 	}
+	if o.Credential == "" {
+		if o.Credential, err = NewCredential(); err != nil {
+			return o, 0, fail(CodeStart, err, "无法生成引擎的凭据")
+		}
+	}
 	return o, int(port), nil
 }
 
@@ -154,7 +163,12 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	if err := data.prepare(ctx); err != nil {
 		return nil, release(err)
 	}
+	secured, err := newMutualTLS(o.Credential)
+	if err != nil {
+		return nil, release(fail(CodeOptions, err, "引擎的凭据无效"))
+	}
 	s := &Server{
+		tls:       secured,
 		namespace: o.Namespace,
 		data:      data,
 		store:     storeConfig(data.path(), uuid.NewString()),
@@ -194,6 +208,9 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	if err == nil {
 		err = s.waitUntilServing(ctx, o.namespaces())
 	}
+	if err == nil {
+		err = s.writeCredential()
+	}
 	if err != nil {
 		return nil, errors.Join(err, s.stop())
 	}
@@ -208,7 +225,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 		if err != nil {
 			return fail(CodePort, err, "端口 %d 无法使用", port)
 		}
-		engine, err := buildEngine(s.store, ports, s.logger)
+		engine, err := buildEngine(s.store, ports, s.tls, s.logger)
 		if err == nil {
 			s.engine = engine
 			s.hostPort = net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
@@ -228,7 +245,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 }
 
 // buildEngine turns the panic of a fatal log line into an error. The listeners are bound in this goroutine.
-func buildEngine(store *config.SQL, ports []int, logger engineLogger) (engine temporal.Server, err error) {
+func buildEngine(store *config.SQL, ports []int, secured mutualTLS, logger engineLogger) (engine temporal.Server, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			fatal, ok := r.(*fatalError)
@@ -238,7 +255,7 @@ func buildEngine(store *config.SQL, ports []int, logger engineLogger) (engine te
 			err = fatal
 		}
 	}()
-	return newEngine(store, ports, logger)
+	return newEngine(store, ports, secured, logger)
 }
 
 func (s *Server) shutdown() error {
@@ -249,7 +266,7 @@ func (s *Server) shutdown() error {
 	defer timer.Stop()
 	select {
 	case err := <-done:
-		if err = errors.Join(err, s.data.settle(context.Background())); err != nil {
+		if err = errors.Join(err, s.removeCredential(), s.data.settle(context.Background())); err != nil {
 			err = fail(CodeStop, err, "引擎停止时出错")
 		}
 		return errors.Join(err, s.lock.release())

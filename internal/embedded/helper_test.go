@@ -80,6 +80,7 @@ func startRun(t *testing.T, o Options) run {
 func connect(s *Server) (c client.Client, stop func(), err error) {
 	c, err = client.Dial(client.Options{
 		HostPort: s.HostPort(), Namespace: s.Namespace(), Logger: sdklog.NewStructuredLogger(quiet()),
+		ConnectionOptions: client.ConnectionOptions{TLS: s.TLS()},
 	})
 	if err != nil {
 		return nil, nil, err

@@ -11,7 +11,7 @@ import (
 	sqliteschema "go.temporal.io/server/schema/sqlite"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/backoff"
-	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/credentials"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/protobuf/types/known/durationpb"
 )
@@ -36,7 +36,7 @@ func makeNamespace(store *config.SQL, name string, retention time.Duration) erro
 // waitUntilServing returns when the frontend answers for the namespaces, whose retentions it brings to what was asked.
 func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]time.Duration) (err error) {
 	conn, err := grpc.NewClient("passthrough:///"+s.hostPort,
-		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithTransportCredentials(credentials.NewTLS(s.TLS())),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 10 * time.Millisecond, Multiplier: 1.5, MaxDelay: 100 * time.Millisecond},
 			MinConnectTimeout: time.Second,

@@ -28,7 +28,7 @@ type bare struct {
 
 func startBare(s *shape, log slog.Handler) (*bare, error) {
 	c, err := client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}, // as the product's
+		ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS(), GrpcCompression: &client.GrpcCompressionNone{}}, // as the product's
 		Logger:            sdklog.NewStructuredLogger(slog.New(log))})
 	if err != nil {
 		return nil, err

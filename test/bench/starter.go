@@ -46,7 +46,8 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 				return err
 			}
 			f.client, err = client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
-				Logger: sdklog.NewStructuredLogger(slog.New(p.log))})
+				ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()},
+				Logger:            sdklog.NewStructuredLogger(slog.New(p.log))})
 			if err != nil {
 				return err
 			}

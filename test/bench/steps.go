@@ -38,7 +38,8 @@ func steps(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	c, err := client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace()})
+	c, err := client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()}})
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,8 @@ type idle struct {
 }
 
 func startIdle(e *embedded.Server, log slog.Handler) (*idle, error) {
-	c, err := client.Dial(client.Options{HostPort: e.HostPort(), Namespace: e.Namespace(), Logger: sdklog.NewStructuredLogger(slog.New(log))})
+	c, err := client.Dial(client.Options{HostPort: e.HostPort(), Namespace: e.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: e.TLS()}, Logger: sdklog.NewStructuredLogger(slog.New(log))})
 	if err != nil {
 		return nil, err
 	}

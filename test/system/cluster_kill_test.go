@@ -22,11 +22,14 @@ func TestClusterOutlivesWhatItStandsOn(t *testing.T) {
 	r := random(t)
 	pg := pgtest.Private(t)
 	dir, listen := t.TempDir(), freeAddress(t)
+	credential, err := embedded.NewCredential()
+	require.NoError(t, err)
 	engine := func() *program {
-		return launch(t, nil, "engine", dir, listen, app.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+		return launch(t, []string{"ENGINE_CREDENTIAL=" + credential}, "engine", dir, listen, app.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 	}
 	eng := engine()
 	c := clusterOn(t, pg.Schema(t), listen)
+	c.env = append(c.env, engineAccess(credential)...)
 	db := c.open(t)
 	one, _ := c.server(t), c.worker(t)
 	w := newTown(one.url, c.password)

@@ -46,8 +46,13 @@ func newCluster(t *testing.T, beside map[string]time.Duration) *cluster {
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
 	c := clusterOn(t, pgtest.Schema(t), eng.HostPort())
-	c.engine = eng
+	c.engine, c.env = eng, append(c.env, engineAccess(eng.Credential())...)
 	return c
+}
+
+// engineAccess returns the settings with which a program is admitted by an embedded engine.
+func engineAccess(credential string) []string {
+	return []string{"GONGZHI_TEMPORAL_CA=" + credential, "GONGZHI_TEMPORAL_CERT=" + credential, "GONGZHI_TEMPORAL_KEY=" + credential}
 }
 
 // clusterOn migrates the database with the server's own command, and settles the people of 星梧区 in it.
@@ -175,7 +180,8 @@ func (c *cluster) endedUnborn(t *testing.T, clerk *person) result {
 	got := clerk.do(t, request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("还没开始就被结束")), key: crand.Text()})
 	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
 	got.read(t, &promised)
-	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace()})
+	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: c.engine.TLS()}})
 	require.NoError(t, err)
 	defer direct.Close()
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(promised.Number), "", "beside the platform"))

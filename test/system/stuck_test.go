@@ -127,7 +127,8 @@ func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	w := newTown(c.server(t).url, c.password)
 	number := w.file(t, "tjj.sun", admission.Kind, soon("被结束"))
 	w.task(t, number, "formal-review", "office.qian")
-	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace()})
+	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: c.engine.TLS()}})
 	require.NoError(t, err)
 	t.Cleanup(direct.Close)
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(number), "", "beside the platform"))

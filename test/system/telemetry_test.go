@@ -273,7 +273,8 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 	require.NoError(t, store.Migrate(t.Context(), database))
 	spans := tracetest.NewInMemoryExporter()
 	cfg := app.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
-		BlobURL: "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
+		TemporalAccess: app.SharedCredential(eng.Credential()),
+		BlobURL:        "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	play := &app.Demo{Now: moment(t, "2026-09-07 09:00"), Speed: 1, Password: demo.Password,
 		Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
 	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: log, Demo: play,
@@ -346,7 +347,8 @@ func TestOneTrace(t *testing.T) {
 // replays: a history that was made with traces goes on in a program without them, and with them it begins no span a second time.
 func replays(t *testing.T, eng *embedded.Server, number string) {
 	t.Helper()
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace()})
+	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	history := &historypb.History{}

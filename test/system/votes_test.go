@@ -40,7 +40,8 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: dir, Logger: quiet})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, eng.Stop()) }()
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(), Logger: sdklog.NewStructuredLogger(quiet)})
+	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}, Logger: sdklog.NewStructuredLogger(quiet)})
 	require.NoError(t, err)
 	defer c.Close()
 	length := func(number string) (n int) {

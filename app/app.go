@@ -95,6 +95,9 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err != nil {
 		return err
 	}
+	if err := CheckKeys(ctx, cfg, s, false); err != nil { // before either kind of key is noted
+		return err
+	}
 	a.followPublished(s)
 
 	cases, err := a.dial(cfg, cfg.TemporalNamespace)

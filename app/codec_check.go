@@ -5,8 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"slices"
-	"strconv"
 	"strings"
 
 	commonpb "go.temporal.io/api/common/v1"
@@ -19,9 +17,10 @@ const payloadSetting = "payload.key"
 
 var (
 	errNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是加密的，而本程序没有设置 GONGZHI_PAYLOAD_KEY。" +
-		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同（payload.key_missing）")
+		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同。确实丢了的，见命令 key give-up payload（payload.key_missing）")
 	errOtherPayloadKey = errors.New("GONGZHI_PAYLOAD_KEY 不是这个数据库用的那一个：在办的办件读不出来，新的办件别的程序也读不出。" +
-		"请改用原来的密钥再启动；更换过的，新的写在前，用过的都写在逗号后面。server 和 worker 须相同（payload.key_wrong）")
+		"请改用原来的密钥再启动；更换过的，新的写在前，用过的都写在逗号后面。server 和 worker 须相同。" +
+		"确实丢了的，见命令 key give-up payload（payload.key_wrong）")
 )
 
 // fingerprints keeps the fingerprint.
@@ -34,48 +33,34 @@ type fingerprints interface {
 // checkPayloadKey refuses a key that is not the installation's. Where no fingerprint is kept yet, the key has to open what the engine holds
 // of an open case: otherwise a program with a wrong key that starts first would shut out all the others. input gives that, or nil.
 func checkPayloadKey(ctx context.Context, key string, s fingerprints, input func(context.Context) (*commonpb.Payload, error)) error {
-	_, isKnown, err := s.Setting(ctx, payloadSetting)
+	kept, err := readPrints(ctx, s, payloadSetting)
 	if err != nil {
 		return err
 	}
-	if key == "" && isKnown {
+	if key == "" && len(kept.required()) > 0 {
 		return errNoPayloadKey
 	}
-	if !isKnown {
+	if len(kept) == 0 {
 		held, err := input(ctx)
 		if err != nil {
 			return err
 		}
-		if err := opens(key, held); err != nil || key == "" {
+		if err := opens(key, held); err != nil {
 			return err
 		}
 	}
-	var prints []string
-	for one := range strings.SplitSeq(key, ",") {
-		prints = append(prints, fingerprint(one))
+	if key != "" {
+		_, err = hasAllThatWrote(ctx, payloadSetting, payloadPrints(key), s, errOtherPayloadKey)
 	}
-	return hasAllThatWrote(ctx, payloadSetting, prints, s, errOtherPayloadKey)
+	return err
 }
 
-// hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
-func hasAllThatWrote(ctx context.Context, setting string, prints []string, s fingerprints, refusal error) error {
-	noted := false
-	for n, name := 2, setting; ; n, name = n+1, setting+"."+strconv.Itoa(n) {
-		wrote, there, err := s.Setting(ctx, name)
-		if err != nil || !there && noted {
-			return err
-		}
-		if !there {
-			if wrote, err = s.KeepSetting(ctx, name, prints[0]); err != nil {
-				return err
-			}
-		}
-		at := slices.Index(prints, wrote)
-		if at < 0 {
-			return refusal
-		}
-		noted = noted || at == 0
+// payloadPrints returns the fingerprints of keys with commas between them.
+func payloadPrints(keys string) (prints []string) {
+	for one := range strings.FieldsFuncSeq(keys, func(r rune) bool { return r == ',' }) {
+		prints = append(prints, fingerprint(one))
 	}
+	return prints
 }
 
 // opens tells whether a key can read a payload.

@@ -58,7 +58,7 @@ type Config struct {
 	WebhookHosts string // GONGZHI_WEBHOOK_HOSTS: hosts that robots may be at, and inner networks that may be reached
 	SMSFile      string // GONGZHI_SMS_FILE: where text messages are written; empty: none
 
-	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when it is missing and there are no votes.
+	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when the database has never had a key.
 	BallotKeyFile string
 }
 

@@ -18,14 +18,6 @@ import (
 // handed out would be dead, and no checkpoint would fit the ones before.
 const ballotSetting = "ballot.key"
 
-// secrets is what the votes' secret is checked against.
-type secrets interface {
-	fingerprints
-	SaveSetting(ctx context.Context, name, value string) error
-	// HasSealed tells whether the database has what only its own secret opens.
-	HasSealed(ctx context.Context) (bool, error)
-}
-
 // ballotKeys reads keys with commas between them, and gives their public halves too.
 func ballotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 	for one := range strings.SplitSeq(text, ",") {
@@ -43,60 +35,82 @@ func ballotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 }
 
 var errOtherBallotKey = errors.New("表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。" +
-	"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面（ballot.key_wrong）")
+	"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面。" +
+	"确实丢了的，见命令 key give-up ballot（ballot.key_wrong）")
 
-// ballotSecret gives the secrets of the installation, from the setting or from its file, which is created once. A database that has
-// something sealed, or has changed its secret, asks for every one that has written.
-func ballotSecret(ctx context.Context, cfg Config, s secrets) (ring seal.Ring, _ error) {
-	first, isKnown, err := s.Setting(ctx, ballotSetting)
-	if err != nil {
-		return ring, err
-	}
-	_, changed, err := s.Setting(ctx, ballotSetting+".2")
-	if err != nil {
-		return ring, err
-	}
-	sealed, err := s.HasSealed(ctx)
-	if err != nil {
-		return ring, err
-	}
-	text := cfg.BallotKey
-	if text == "" {
-		if text, err = ballotFile(cfg.BallotKeyFile, sealed || changed); err != nil {
-			return ring, err
-		}
-	}
-	keys, publics, err := ballotKeys(text)
-	if err != nil {
-		return ring, err
-	}
-	at := slices.Index(publics, first)
-	if at < 0 {
-		if isKnown && (sealed || changed) {
-			return ring, errOtherBallotKey
-		}
-		if at, err = 0, s.SaveSetting(ctx, ballotSetting, publics[0]); err != nil {
-			return ring, err
-		}
-	}
-	return seal.Ring{Keys: keys, First: keys[at]}, hasAllThatWrote(ctx, ballotSetting, publics, s, errOtherBallotKey)
+func errNoBallotKey(file string) error {
+	return fmt.Errorf("这个数据库用过表决密钥，但是找不到 %s，也没有设置 GONGZHI_BALLOT_KEY。没有它，口令、假名和检查点都不能再用，名单上的人和响应文件打不开。"+
+		"请从备份恢复这个文件再启动；确实丢了的，见命令 key give-up ballot（ballot.key_missing）", file)
 }
 
-// ballotFile reads the file of the secret, or creates it where nothing is sealed yet.
-func ballotFile(name string, sealed bool) (string, error) {
-	b, err := os.ReadFile(name)
+// ballotSecret gives the secrets of the installation, from the setting or from its file, which is created once. It asks for every one that
+// a program has started with and that was not given up.
+func ballotSecret(ctx context.Context, cfg Config, s fingerprints) (ring seal.Ring, _ error) {
+	keys, publics, err := givenBallotKeys(cfg)
+	if err == nil && keys == nil {
+		keys, publics, err = newBallotKey(ctx, cfg.BallotKeyFile, s)
+	}
+	if err != nil {
+		return ring, err
+	}
+	kept, err := hasAllThatWrote(ctx, ballotSetting, publics, s, errOtherBallotKey)
+	return ballotRing(keys, publics, kept), err
+}
+
+// ballotRing arranges keys by the installation's fingerprints. It is empty unless they include the oldest that is required.
+func ballotRing(keys []seal.Key, publics []string, kept keptPrints) seal.Ring {
+	required := kept.required()
+	if len(required) == 0 || !slices.Contains(publics, required[0]) {
+		return seal.Ring{}
+	}
+	oldest := keys[slices.Index(publics, required[0])]
+	if required[0] == kept[0] {
+		return seal.Ring{Keys: keys, First: oldest}
+	}
+	// The first key was given up. No other may take its place, because cases name the others by ids that the first does not have.
+	substitute := oldest.For("gongzhi substitute for the first key 1")
+	return seal.Ring{Keys: append(keys, substitute), First: substitute}
+}
+
+// givenBallotKeys reads the keys of the setting or else of the file. There are none if neither exists.
+func givenBallotKeys(cfg Config) (keys []seal.Key, publics []string, _ error) {
+	if cfg.BallotKey != "" {
+		return ballotKeys(cfg.BallotKey)
+	}
+	text, err := os.ReadFile(cfg.BallotKeyFile)
 	switch {
-	case err == nil:
-		return strings.TrimSpace(string(b)), nil
-	case !errors.Is(err, fs.ErrNotExist):
-		return "", fmt.Errorf("表决密钥：%w", err)
-	case sealed:
-		return "", fmt.Errorf("数据库里已有表决、选民名单或者响应文件，但是找不到表决密钥 %s。没有它，口令、假名和检查点都不能再用，名单上的人和响应文件打不开。请从备份恢复这个文件再启动（ballot.key_missing）", name)
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, nil, nil
+	case err != nil:
+		return nil, nil, fmt.Errorf("表决密钥：%w", err)
+	}
+	if keys, publics, err = ballotKeys(string(text)); err != nil {
+		return nil, nil, fmt.Errorf("%s 已经损坏，请从备份恢复；确实丢了的，把它移走，再看命令 key give-up ballot：%w", cfg.BallotKeyFile, err)
+	}
+	return keys, publics, nil
+}
+
+func ballotPrints(cfg Config) ([]string, error) {
+	_, publics, err := givenBallotKeys(cfg)
+	return publics, err
+}
+
+// newBallotKey creates the file of the secret, unless the database requires one that exists already.
+func newBallotKey(ctx context.Context, file string, s fingerprints) (keys []seal.Key, publics []string, _ error) {
+	kept, err := readPrints(ctx, s, ballotSetting)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(kept.required()) > 0 {
+		return nil, nil, errNoBallotKey(file)
 	}
 	key := make([]byte, len(seal.Key{}))
 	_, _ = rand.Read(key) // never fails
 	text := hex.EncodeToString(key)
-	return text, keep(name, text)
+	if err := keep(file, text); err != nil {
+		return nil, nil, err
+	}
+	return ballotKeys(text)
 }
 
 // keep writes the secret where nobody else reads it. It is there whole or not at all, and on disk before the first code is made with it.

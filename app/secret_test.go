@@ -2,17 +2,20 @@ package app
 
 import (
 	"context"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
 )
 
 type fakeSecrets struct {
 	settings map[string]string
-	sealed   bool
+	audited  []record.AuditEntry
 }
 
 func (f *fakeSecrets) Setting(_ context.Context, name string) (string, bool, error) {
@@ -23,9 +26,12 @@ func (f *fakeSecrets) SaveSetting(_ context.Context, name, value string) error {
 	f.settings[name] = value
 	return nil
 }
-func (f *fakeSecrets) HasSealed(context.Context) (bool, error) { return f.sealed, nil }
+func (f *fakeSecrets) WriteAudit(_ context.Context, e record.AuditEntry) error {
+	f.audited = append(f.audited, e)
+	return nil
+}
 
-// TestBallotSecretInAFolder: the key is made once, is read by nobody else, and is never replaced once something is sealed.
+// TestBallotSecretInAFolder: the key is made once, is read by nobody else, and is never replaced.
 func TestBallotSecretInAFolder(t *testing.T) {
 	t.Parallel()
 	name := filepath.Join(t.TempDir(), "ballot.key")
@@ -40,10 +46,6 @@ func TestBallotSecretInAFolder(t *testing.T) {
 	require.Equal(t, first, again)
 	require.NotContains(t, db.settings[ballotSetting], strings.Repeat("0", 16))
 
-	db.sealed = true
-	again, err = ballotSecret(t.Context(), cfg, db)
-	require.NoError(t, err)
-	require.Equal(t, first, again)
 	kept, err := os.ReadFile(name)
 	require.NoError(t, err)
 	require.NoError(t, os.Remove(name))
@@ -60,18 +62,15 @@ func TestBallotSecretInAFolder(t *testing.T) {
 	require.NoError(t, err, "the one of the backup fits")
 }
 
-// TestBallotSecretOfACluster: a database in which nothing is sealed takes the key it is given; another one only its own.
+// TestBallotSecretOfACluster: a new database takes the key it is given, and from then on no other.
 func TestBallotSecretOfACluster(t *testing.T) {
 	t.Parallel()
 	db := &fakeSecrets{settings: map[string]string{}}
-	for _, digits := range []string{"0a", "0b"} {
-		_, err := ballotSecret(t.Context(), Config{BallotKey: strings.Repeat(digits, 32)}, db)
-		require.NoError(t, err)
-	}
-	db.sealed = true
 	_, err := ballotSecret(t.Context(), Config{BallotKey: strings.Repeat("0b", 32)}, db)
 	require.NoError(t, err)
+	before := maps.Clone(db.settings)
 	_, err = ballotSecret(t.Context(), Config{BallotKey: strings.Repeat("0a", 32)}, db)
+	require.Equal(t, before, db.settings)
 	require.ErrorContains(t, err, "ballot.key_wrong")
 	_, err = ballotSecret(t.Context(), Config{BallotKey: "short"}, db)
 	require.ErrorContains(t, err, "GONGZHI_BALLOT_KEY")
@@ -92,4 +91,37 @@ func TestBallotSecretChanges(t *testing.T) {
 		require.NoError(t, err, i)
 		require.Equal(t, keys[0] == 'a', ring.ID(ring.Keys[0]) == "", i)
 	}
+}
+
+// TestGivingUpAKey: only the lost key is given up, and cases under the others find theirs by the same id.
+func TestGivingUpAKey(t *testing.T) {
+	t.Parallel()
+	ctx, db := t.Context(), &fakeSecrets{settings: map[string]string{}}
+	a, b := strings.Repeat("0a", 32), strings.Repeat("0b", 32)
+	_, err := ballotSecret(ctx, Config{BallotKey: a}, db)
+	require.NoError(t, err)
+	before, err := ballotSecret(ctx, Config{BallotKey: b + "," + a}, db)
+	require.NoError(t, err)
+	_, err = GiveUpKey(ctx, Config{BallotKey: b}, db, "ballot", true)
+	require.NoError(t, err)
+	require.Len(t, db.audited, 1)
+	after, err := ballotSecret(ctx, Config{BallotKey: b}, db)
+	require.NoError(t, err)
+	require.Equal(t, before.ID(before.Keys[0]), after.ID(after.Keys[0]))
+
+	folder := Config{BallotKeyFile: filepath.Join(t.TempDir(), "ballot.key")}
+	_, err = ballotSecret(ctx, folder, db)
+	require.ErrorContains(t, err, "ballot.key_missing")
+	_, err = GiveUpKey(ctx, folder, db, "ballot", true)
+	require.NoError(t, err)
+	_, err = ballotSecret(ctx, folder, db)
+	require.NoError(t, err)
+	require.FileExists(t, folder.BallotKeyFile)
+
+	db.settings[payloadSetting] = fingerprint(a)
+	require.ErrorIs(t, checkPayloadKey(ctx, b, db, nil), errOtherPayloadKey)
+	_, err = GiveUpKey(ctx, Config{PayloadKey: b}, db, "payload", true)
+	require.NoError(t, err)
+	require.NoError(t, checkPayloadKey(ctx, b, db, nil))
+	require.ErrorIs(t, checkPayloadKey(ctx, a, db, nil), errOtherPayloadKey)
 }

@@ -7,9 +7,7 @@ import (
 	"fmt"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"io"
-	"os"
 	"slices"
-	"strings"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/resultcheck"
@@ -77,19 +75,12 @@ func Unlock(ctx context.Context, s *store.Store, cfg Config) (unlocked bool, _ e
 
 // readBallotKeys is ballotSecret for a reader: it creates and notes nothing. Without the installation's keys the ring is empty.
 func readBallotKeys(ctx context.Context, cfg Config, s *store.Store) (seal.Ring, error) {
-	text := cfg.BallotKey
-	if file, err := os.ReadFile(cfg.BallotKeyFile); text == "" && err == nil {
-		text = strings.TrimSpace(string(file))
-	}
-	first, _, err := s.Setting(ctx, ballotSetting)
-	if text == "" || err != nil {
+	keys, publics, err := givenBallotKeys(cfg)
+	if err != nil {
 		return seal.Ring{}, err
 	}
-	keys, publics, err := ballotKeys(text)
-	if at := slices.Index(publics, first); at >= 0 {
-		return seal.Ring{Keys: keys, First: keys[at]}, nil
-	}
-	return seal.Ring{}, err
+	kept, err := readPrints(ctx, s, ballotSetting)
+	return ballotRing(keys, publics, kept), err
 }
 
 // resultReader gathers what resultcheck needs of a case.

@@ -168,15 +168,3 @@ func (s *Store) SealWithRing(ctx context.Context, ring seal.Ring) error {
 
 // WipeFormer removes from the database's files the plain text that SealWith has replaced. If it fails, the next start tries again.
 func (s *Store) WipeFormer(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }
-
-// HasSealed reports whether the database holds rolls, suppliers or private fields, which only the installation's secret decrypts. It names the tables
-// itself, so that a program that lacks a feature cannot replace the secret of that feature's data.
-func (r *Reader) HasSealed(ctx context.Context) (has bool, _ error) {
-	err := r.db.Read(ctx).Raw(`SELECT EXISTS (SELECT 1 FROM polls) OR EXISTS (SELECT 1 FROM electorates) OR EXISTS (SELECT 1 FROM suppliers)
-		OR EXISTS (SELECT 1 FROM private_keys) OR EXISTS (SELECT 1 FROM drafts WHERE form LIKE 'v1.%')
-		OR EXISTS (SELECT 1 FROM preparations WHERE body LIKE 'v1.%')`).Scan(&has).Error
-	if err != nil {
-		return false, fmt.Errorf("look for encrypted data: %w", err)
-	}
-	return has, nil
-}

@@ -24,13 +24,14 @@ import (
 // of --data.
 func Commands(url string) []*cobra.Command {
 	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
-		blackOutCommand()}
+		blackOutCommand(), keyCommand(url)}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.
 type database struct {
 	data, url string // flags
 	known     string // the address in the environment: it may hold a password and is never printed
+	verifies  bool   // the command only checks the record, which an auditor does without the key
 }
 
 func (d *database) flags(c *cobra.Command) *cobra.Command {
@@ -53,7 +54,7 @@ func (d *database) address() (string, error) {
 	return "sqlite:" + filepath.Join(dir, "gongzhi.db"), nil
 }
 
-func (d *database) open(c *cobra.Command) (*store.Store, error) {
+func (d *database) connect(c *cobra.Command) (*store.Store, error) {
 	url, err := d.address()
 	if err != nil {
 		return nil, err
@@ -92,7 +93,7 @@ func rebuildCommand(url string) *cobra.Command {
 }
 
 func verifyCommand(url string) *cobra.Command {
-	d := database{known: url}
+	d := database{known: url, verifies: true}
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
 	verify.AddCommand(d.flags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -124,7 +125,7 @@ func verifyCommand(url string) *cobra.Command {
 
 // VerifyFolder checks that the record and the files of a data folder are whole. A backup of a wrong result is still a good backup.
 func VerifyFolder(c *cobra.Command, dir string) error {
-	return (&database{data: dir}).verifyAll(c, false)
+	return (&database{data: dir, verifies: true}).verifyAll(c, false)
 }
 
 func (d *database) verifyAll(c *cobra.Command, results bool) error {
@@ -138,7 +139,7 @@ func (d *database) verifyAll(c *cobra.Command, results bool) error {
 
 // useUnlocked is use with the installation's keys, where they can be found.
 func (d *database) useUnlocked(c *cobra.Command, use func(*store.Store, app.Config) error) error {
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := d.settings()
 	if err != nil {
 		return err
 	}
@@ -148,7 +149,6 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*store.Store, app.Conf
 			return err
 		}
 		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
-		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
 	}
 	return d.use(c, func(s *store.Store) error {
 		if _, err := app.Unlock(c.Context(), s, cfg); err != nil {

@@ -1,0 +1,154 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/record"
+)
+
+// givenUp begins the fingerprint of a key that the installation has declared lost.
+const givenUp = "given up "
+
+// keptPrints are the fingerprints of all keys of one kind that have written, oldest first.
+type keptPrints []string
+
+// printSetting names the setting of the i-th fingerprint, from 0.
+func printSetting(setting string, i int) string {
+	if i == 0 {
+		return setting
+	}
+	return setting + "." + strconv.Itoa(i+1)
+}
+
+func readPrints(ctx context.Context, s fingerprints, setting string) (all keptPrints, _ error) {
+	for {
+		kept, there, err := s.Setting(ctx, printSetting(setting, len(all)))
+		if err != nil || !there {
+			return all, err
+		}
+		all = append(all, kept)
+	}
+}
+
+// required returns the fingerprints whose keys a program must have.
+func (k keptPrints) required() []string {
+	return slices.DeleteFunc(slices.Clone(k), func(p string) bool { return strings.HasPrefix(p, givenUp) })
+}
+
+// lacking returns the places of the required fingerprints that are not among given.
+func (k keptPrints) lacking(given []string) (at []int) {
+	for i, p := range k {
+		if !strings.HasPrefix(p, givenUp) && !slices.Contains(given, p) {
+			at = append(at, i)
+		}
+	}
+	return at
+}
+
+// hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
+func hasAllThatWrote(ctx context.Context, setting string, prints []string, s fingerprints, refusal error) (keptPrints, error) {
+	for { // again after noting: another program may have been first
+		kept, err := readPrints(ctx, s, setting)
+		switch {
+		case err != nil:
+			return nil, err
+		case kept.lacking(prints) != nil:
+			return nil, refusal
+		case slices.Contains(kept, prints[0]):
+			return kept, nil
+		}
+		if _, err := s.KeepSetting(ctx, printSetting(setting, len(kept)), prints[0]); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// CheckKeys is the check of a start for a command: it writes nothing, and refuses keys that are not the installation's. No command needs the
+// payload key, nor the ballot key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
+func CheckKeys(ctx context.Context, cfg Config, s fingerprints, optional bool) error {
+	for _, kind := range keyKinds() {
+		kept, err := readPrints(ctx, s, kind.setting)
+		if err != nil {
+			return err
+		}
+		given, err := kind.given(cfg)
+		switch {
+		case err != nil:
+			return err
+		case kept.lacking(given) == nil:
+		case given != nil:
+			return kind.wrong
+		case kind.setting == ballotSetting && cfg.BallotKeyFile != "" && !optional:
+			return errNoBallotKey(cfg.BallotKeyFile)
+		}
+	}
+	return nil
+}
+
+// keyKind is one of the installation's two keys.
+type keyKind struct {
+	name, title, setting string
+	loss                 string // what giving it up costs
+	wrong                error
+	given                func(Config) (prints []string, _ error)
+}
+
+func keyKinds() []keyKind {
+	return []keyKind{
+		{"ballot", "表决密钥", ballotSetting, "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
+			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
+			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", errOtherBallotKey, ballotPrints},
+		{"payload", "引擎密钥", payloadSetting, "流程引擎里用它加密的内容再也读不出，在办的办件只能终止后重新发起。已有的办理记录和附件不受影响。",
+			errOtherPayloadKey, func(c Config) ([]string, error) { return payloadPrints(c.PayloadKey), nil }},
+	}
+}
+
+// keyStore keeps fingerprints and the audit log.
+type keyStore interface {
+	fingerprints
+	SaveSetting(ctx context.Context, name, value string) error
+	WriteAudit(ctx context.Context, e record.AuditEntry) error
+}
+
+// GiveUpKey lets programs start without those keys of a kind, ballot or payload, that have written and that cfg lacks. Unless confirmed, it
+// changes nothing and its error says what would be lost.
+func GiveUpKey(ctx context.Context, cfg Config, s keyStore, name string, confirmed bool) (report string, _ error) {
+	kinds := keyKinds()
+	at := slices.IndexFunc(kinds, func(k keyKind) bool { return k.name == name })
+	if at < 0 {
+		return "", errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
+	}
+	kind := kinds[at]
+	kept, err := readPrints(ctx, s, kind.setting)
+	if err != nil {
+		return "", err
+	}
+	given, err := kind.given(cfg)
+	if err != nil {
+		return "", err
+	}
+	lost := kept.lacking(given)
+	if lost == nil {
+		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.title)
+	}
+	if !confirmed {
+		return "", fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
+			len(kept.required()), kind.title, len(lost), kind.loss)
+	}
+	for _, i := range lost { // the audit entry first: no key is given up without one
+		entry := record.AuditEntry{Kind: record.AuditOperation, What: "放弃丢失的密钥", Thing: printSetting(kind.setting, i), Name: kind.title,
+			Changes: []record.AuditChange{{Name: "指纹", Before: kept[i], After: "已放弃"}}}
+		if err := s.WriteAudit(ctx, entry); err != nil {
+			return "", err
+		}
+		if err := s.SaveSetting(ctx, entry.Thing, givenUp+kept[i]); err != nil {
+			return "", err
+		}
+	}
+	return fmt.Sprintf("已放弃 %d 个%s，并写入管理记录。%s", len(lost), kind.title, kind.loss), nil
+}

@@ -1,0 +1,64 @@
+package records
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/app"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+)
+
+// settings returns those of the environment, with the key file of the data folder if the command works on one.
+func (d *database) settings() (app.Config, error) {
+	cfg, err := app.Load(os.Getenv)
+	if d.url+d.known == "" {
+		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
+	}
+	return cfg, err
+}
+
+// open opens the database, unless the keys at hand are not its own.
+func (d *database) open(c *cobra.Command) (*store.Store, error) {
+	cfg, err := d.settings()
+	if err != nil {
+		return nil, err
+	}
+	s, err := d.connect(c)
+	if err != nil {
+		return nil, err
+	}
+	if err := app.CheckKeys(c.Context(), cfg, s, d.verifies); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+func keyCommand(url string) *cobra.Command {
+	d := database{known: url}
+	var yes bool
+	giveUp := d.flags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error {
+			cfg, err := d.settings()
+			if err != nil {
+				return err
+			}
+			s, err := d.connect(c)
+			if err != nil {
+				return err
+			}
+			report, err := app.GiveUpKey(record.WithAuditActor(c.Context(), atTheMachine()), cfg, s, args[0], yes)
+			if err == nil {
+				fmt.Fprintln(c.OutOrStdout(), report)
+			}
+			return errors.Join(err, s.Close())
+		}})
+	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
+	key := &cobra.Command{Use: "key", Short: "密钥"}
+	key.AddCommand(giveUp)
+	return key
+}

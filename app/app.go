@@ -198,7 +198,7 @@ func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
 	}
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
-	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx), s.IndexForms(ctx))
+	return s, errors.Join(s.AddReleasedYears(ctx), s.ReadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx))
 }
 
 // serve listens for the API and the console.

@@ -11,9 +11,14 @@ import (
 // Registered is the payload of RegisterEntered. The recorder adds the values, from the form in force, as the event's Fields.
 type Registered struct {
 	Register string `json:"register"` // its title: 驻区单位
-	// Columns are what is written. The first is the row's key: a unit has one row per name, which later cases update.
+	// Columns are what is written. The first names the row.
 	Columns []Column `json:"columns"`
 	State   string   `json:"state,omitempty"` // of the row from now on: 结对中; empty: as it was
+	// Readers and Key are empty where the definition has chosen none: see WithDefaults.
+	Readers  RegisterReaders `json:"readers,omitempty"`
+	Posts    []Role          `json:"posts,omitempty"` // with ReadersPosts
+	Key      RegisterKey     `json:"key,omitempty"`
+	KeyField string          `json:"key_field,omitempty"` // with KeyField
 }
 
 // Column is a field of a form in a register. Fields of the same title are the same column, whatever the procedure.
@@ -21,6 +26,8 @@ type Column struct {
 	Title string    `json:"title"`
 	Field string    `json:"field"`
 	Type  FieldType `json:"type"`
+	// Private: the value stays in the case. Neither the event nor the register holds it.
+	Private bool `json:"private,omitempty"`
 }
 
 // FieldType is what a field of a form holds.
@@ -42,8 +49,9 @@ const (
 
 // Registers reads what earlier cases have written, so that nobody is asked twice.
 type Registers interface {
-	// Registered returns the row with a name: the unit's own, or else the newest in its district; nil if there is none.
-	Registered(ctx context.Context, district, unit, register, name string) (*KnownRow, error)
+	// Registered returns the row with a name: that of the filer's unit, or else the newest in its district; nil if there is none. It reads
+	// the entries that are merged by name, and either open to the district or from the filer's own cases.
+	Registered(ctx context.Context, district string, by Actor, register, name string) (*KnownRow, error)
 }
 
 // KnownRow is a register row used to prefill a form.

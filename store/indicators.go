@@ -63,7 +63,7 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
 			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except), nil
 	case indicators.Rows, indicators.States:
-		rows := rowsBefore(q.District, src.Register, until, overseen(s, "unit", q.Unit))
+		rows := rowsBefore(record.AllEntries, q.District, src.Register, until, overseen(s, "unit", q.Unit))
 		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
 			FROM (` + rows.sql + `) stood`, append([]any{src.State}, rows.args...)}, nil
 	}
@@ -122,14 +122,14 @@ func (r *Reader) IndicatorItems(
 			return fmt.Errorf("list what an indicator counts: %w", err)
 		}
 		found, page.Next = db.Cut(order, found, limit, func(one lookedAt) (int64, string) { return one.At, one.ID })
-		page.Items, err = itemsOf(tx, src.Way, found)
+		page.Items, err = itemsOf(tx, s, src.Way, found)
 		return err
 	})
 	return page, err
 }
 
 // itemsOf says of each thing what it is, and why it counts or does not.
-func itemsOf(tx *gorm.DB, way indicators.Way, found []lookedAt) ([]indicators.Item, error) {
+func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
 	}
@@ -142,9 +142,11 @@ func itemsOf(tx *gorm.DB, way indicators.Way, found []lookedAt) ([]indicators.It
 	}
 	switch {
 	case way.OfRegister():
-		rows, err := registerRows(tx, ids)
+		rows, err := registerRows(entriesFor(tx, record.RegisterReader{Scope: s}), ids)
 		for i, row := range rows {
-			if json.Unmarshal(row.Name.Value, &items[i].Title) != nil {
+			if row.ID == "" {
+				items[i].Title = "（不在您的查看范围内）"
+			} else if json.Unmarshal(row.Name.Value, &items[i].Title) != nil {
 				items[i].Title = string(row.Name.Value)
 			}
 		}

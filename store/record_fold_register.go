@@ -29,17 +29,26 @@ type registerEntryRow struct {
 	Unit       string
 	RowID      string
 	NameID     string
+	RowKey     string // see rowKey
+	Readers    string // see readersColumn
 	At         int64
 	State      string
 	Name       string
 	Search     string
 	Heads      string // []record.RegisterColumn
-	Body       string // []record.RegisterCell: those that were filled, the name first
+	Body       string // []storedCell: those that were filled or are private, the name first
+}
+
+// storedCell is a cell with its value, or a private one with the field of the case that has the value.
+type storedCell struct {
+	record.RegisterCell
+	Field string `json:"field,omitempty"`
 }
 
 func (registerEntryRow) TableName() string { return entriesTable }
 
-// detailRow gives an event the values of its columns, by their fields, from the application as it is in force at that moment.
+// detailRow gives an event the values of its columns, by their fields, from the application as it is in force at that moment. Private
+// values are left out, and the key is only a digest.
 func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
@@ -67,8 +76,13 @@ func (s *Store) detailRow(tx *gorm.DB, e *procedure.Event, before []procedure.Ev
 	}
 	values := map[string]json.RawMessage{}
 	for _, c := range p.Columns {
-		if v := form[c.Field]; typedValue(v) != "" {
+		if v := form[c.Field]; !c.Private && typedValue(v) != "" {
 			values[c.Field] = v
+		}
+	}
+	if number := documentNumber(form[p.KeyField]); number != "" {
+		if values[keyMember], err = s.keyDigest(tx, p.Register, number); err != nil {
+			return err
 		}
 	}
 	e.Fields, err = json.Marshal(values)
@@ -101,32 +115,46 @@ func registerEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	if name == "" {
 		return nil
 	}
+	// Events of earlier releases do not say which columns a resident has filled in.
+	if p.Readers == "" && f.c.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
+		p.Readers = procedure.ReadersCase
+	}
+	p = p.WithDefaults()
 	var heads []record.RegisterColumn
-	var cells []record.RegisterCell
+	var cells []storedCell
 	var words []string
 	for _, c := range p.Columns {
-		head := record.RegisterColumn{Title: c.Title, Type: c.Type}
+		head := record.RegisterColumn{Title: c.Title, Type: c.Type, Private: c.Private}
 		heads = append(heads, head)
+		if c.Private {
+			cells = append(cells, storedCell{record.RegisterCell{RegisterColumn: head}, c.Field})
+			continue
+		}
 		value, filled := values[c.Field]
 		if !filled {
 			continue
 		}
-		cells = append(cells, record.RegisterCell{RegisterColumn: head, Value: value})
+		cells = append(cells, storedCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
 		if !slices.Contains(coded, c.Type) {
 			words = append(words, typedValue(value))
 		}
 	}
 	row := registerEntryRow{
 		CaseNumber: f.number, Seq: e.Seq, District: f.c.District, Register: p.Register, Unit: f.c.Unit,
-		RowID: registerKey(f.c.District, p.Register, f.c.Unit, name), NameID: registerKey(p.Register, name),
+		RowKey: rowKey(p, f.number, values), Readers: readersColumn(p), NameID: registerKey(p.Register, name),
 		At: db.Micros(e.At), State: p.State, Name: name, Search: strings.Join(append(words, record.Typed(f.number)), "\n"),
 	}
+	row.RowID = row.rowID()
 	if row.Heads, err = db.Encode(heads); err != nil {
 		return err
 	}
 	row.Body, err = db.Encode(cells)
 	f.entries = append(f.entries, row)
 	return err
+}
+
+func (e registerEntryRow) rowID() string {
+	return registerKey(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
 // saveEntries writes entries under the district in which their unit lies today, and those of a merged unit under its successor.
@@ -142,7 +170,7 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	for i := range entries {
 		if e, u := &entries[i], units[entries[i].Unit]; len(u.Former) > 0 {
 			e.District, e.Unit = u.District, cmp.Or(u.MergedInto, u.Code)
-			e.RowID = registerKey(e.District, e.Register, e.Unit, e.Name)
+			e.RowID = e.rowID()
 		}
 	}
 	return upsert(tx, entries, "case_number", "seq")

@@ -21,12 +21,14 @@ var _ procedure.Registers = (*Reader)(nil)
 const inOrder = "at, case_number, seq"
 
 // rowsBefore are the rows of a register as they stood before a moment, of the units that a condition on «unit» chooses:
-// row_id, unit, at (of the last entry), state.
-func rowsBefore(district, register string, moment int64, units condition) condition {
+// row_id, unit, at (of the last entry), state. They are made of the entries that a reader may read.
+func rowsBefore(reader record.RegisterReader, district, register string, moment int64, units condition) condition {
+	stated, chosen := readableEntries(reader, "s"), units.and(readableEntries(reader, "e"))
 	return condition{`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
-			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
-		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND ` + units.sql + ` GROUP BY row_id, unit`,
-		append([]any{moment, district, register, moment}, units.args...)}
+			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND ` + stated.sql + `
+			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
+		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND ` + chosen.sql + ` GROUP BY row_id, unit`,
+		slices.Concat([]any{moment}, stated.args, []any{district, register, moment}, chosen.args)}
 }
 
 // among makes a table of a query, to be filtered and paged.
@@ -34,14 +36,14 @@ func among(tx *gorm.DB, c condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.sql, c.args...))
 }
 
-// Registers returns the registers that a district's cases have written to, oldest first.
-func (r *Reader) Registers(ctx context.Context, district string) ([]record.Register, error) {
+// Registers returns the registers that a district's cases have written to, oldest first, as far as a reader may read them.
+func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error) {
 	var shapes []struct{ Register, Heads, State string }
 	var counts []struct {
 		Register string
 		N        int
 	}
-	entries := func() *gorm.DB { return r.db.Read(ctx).Table(entriesTable).Where("district = ?", district) }
+	entries := func() *gorm.DB { return entriesFor(r.db.Read(ctx), reader).Where("district = ?", district) }
 	err := entries().Select("register, heads, state").Group("register, heads, state").Order("min(at), register, heads, state").Scan(&shapes).Error
 	if err == nil {
 		err = entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error
@@ -82,12 +84,12 @@ func chosenRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	if f.ID != "" {
 		chosen = chosen.and(where("row_id = ?", f.ID))
 	}
-	q := among(tx, rowsBefore(f.District, f.Register, db.Never, chosen))
+	q := among(tx, rowsBefore(f.Reader, f.District, f.Register, db.Never, chosen))
 	if f.State != "" {
 		q = q.Where("state = ?", f.State)
 	}
 	if text := record.Typed(f.Text); text != "" {
-		having := fresh(tx).Table(entriesTable).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
+		having := entriesFor(tx, f.Reader).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
 		q = q.Where("row_id IN (?)", db.Containing(having, "search", text))
 	}
 	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
@@ -107,7 +109,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	}
 	var all []record.RegisterRow
 	for piece := range db.Pieces(ids) {
-		rows, err := registerRows(tx, piece)
+		rows, err := registerRows(entriesFor(tx, f.Reader), piece)
 		if err != nil {
 			return nil, err
 		}
@@ -116,8 +118,8 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	return all, nil
 }
 
-// RegisterRows lists rows, the one that was written last in front, a page at a time. The scope limits no row: it decides of which cases
-// more is said than their number.
+// RegisterRows lists rows, the one that was written last in front, a page at a time. The filter's reader limits the rows; the scope
+// decides of which cases more is said than their number.
 func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error) {
 	var page record.Page[record.RegisterRow]
 	tx := r.db.Read(ctx)
@@ -139,19 +141,19 @@ func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.Regi
 	for i, e := range found {
 		ids[i] = e.RowID
 	}
-	if page.Items, err = registerRows(tx, ids); err != nil {
+	if page.Items, err = registerRows(entriesFor(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
 	return page, nameCases(tx, s, ids, page.Items)
 }
 
-// registerRows puts rows together, in the order of their ids as given.
-func registerRows(tx *gorm.DB, ids []string) ([]record.RegisterRow, error) {
+// registerRows puts rows together from the entries of a query, in the order of their ids as given. One without such entries is zero.
+func registerRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	var entries []registerEntryRow
-	if err := fresh(tx).Where("row_id IN ?", db.Padded(ids)).Order(inOrder).Find(&entries).Error; err != nil {
+	if err := q.Where("row_id IN ?", db.Padded(ids)).Order(inOrder).Find(&entries).Error; err != nil {
 		return nil, fmt.Errorf("read the entries of a register: %w", err)
 	}
 	rows := make([]record.RegisterRow, len(ids))
@@ -165,13 +167,19 @@ func registerRows(tx *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 
 // into brings a row up to date. What an entry leaves open stays as it was: not every procedure asks for every column.
 func (e registerEntryRow) into(row *record.RegisterRow) error {
-	cells, err := db.Decode[[]record.RegisterCell](e.Body)
+	cells, err := db.Decode[[]storedCell](e.Body)
 	if err != nil {
 		return err
 	}
-	row.ID, row.Unit, row.Name = e.RowID, e.Unit, cells[0]
+	row.ID, row.Unit, row.Name = e.RowID, e.Unit, cells[0].RegisterCell
 	entry := record.RegisterEntry{Case: e.CaseNumber, At: db.Moment(e.At), State: e.State}
-	for _, cell := range cells[1:] {
+	for _, stored := range cells[1:] {
+		cell := stored.RegisterCell
+		if cell.Private {
+			row.Private = append(row.Private, record.PrivateCell{RegisterColumn: cell.RegisterColumn, Case: e.CaseNumber, Field: stored.Field})
+			row.Cells = slices.DeleteFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
+			continue
+		}
 		i := slices.IndexFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
 		if i < 0 {
 			row.Cells = append(row.Cells, cell)
@@ -227,13 +235,13 @@ func casesByNumber(q *gorm.DB) (map[string]record.Case, error) {
 const maxNames = 10
 
 // RegisterNames suggests the names of rows that contain a text: each once, those of the unit first, then the one written last.
-func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error) {
+func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error) {
 	if err := db.CheckText(register, text); err != nil {
 		return nil, err
 	}
 	tx := r.db.Read(ctx)
 	var found []registerEntryRow
-	q := tx.Table(entriesTable).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
+	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
 	err := db.Containing(q, "name", record.Typed(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(maxNames).Scan(&found).Error
 	if err != nil {
@@ -241,7 +249,7 @@ func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, te
 	}
 	var names []string
 	for _, one := range found {
-		e, err := newestEntry(tx, district, unit, one.NameID)
+		e, err := newestEntry(tx, reader, district, unit, one.NameID)
 		if err != nil {
 			return nil, err
 		}
@@ -254,11 +262,16 @@ func (r *Reader) RegisterNames(ctx context.Context, district, unit, register, te
 	return names, nil
 }
 
+// namedEntries starts a query of the readable entries whose row is found by its name.
+func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
+	return entriesFor(tx, reader).Where("row_key = ''")
+}
+
 // newestEntry is the last entry under a name: of the unit if it has one, or else of its district. Zero: there is none.
-func newestEntry(tx *gorm.DB, district, unit, nameID string) (registerEntryRow, error) {
+func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (registerEntryRow, error) {
 	var e registerEntryRow
-	err := fresh(tx).Raw(`SELECT * FROM register_entries WHERE name_id = ? AND district = ?
-		ORDER BY CASE WHEN unit = ? THEN 0 ELSE 1 END, at DESC, case_number DESC, seq DESC LIMIT 1`, nameID, district, unit).Scan(&e).Error
+	err := namedEntries(tx, reader).Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).Where("name_id = ? AND district = ?", nameID, district).
+		Order("own DESC, at DESC, case_number DESC, seq DESC").Limit(1).Scan(&e).Error
 	if err != nil {
 		return e, fmt.Errorf("look for a name in a register: %w", err)
 	}
@@ -266,13 +279,14 @@ func newestEntry(tx *gorm.DB, district, unit, nameID string) (registerEntryRow, 
 }
 
 // Registered implements procedure.Registers. The values are as the forms had them, which may be those of other procedures.
-func (r *Reader) Registered(ctx context.Context, district, unit, register, name string) (*procedure.KnownRow, error) {
+func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
+	reader := record.RegisterReader{Scope: record.Scope{{Users: []string{by.User}}}}
 	tx := r.db.Read(ctx)
-	e, err := newestEntry(tx, district, unit, registerKey(register, record.Typed(name)))
+	e, err := newestEntry(tx, reader, district, by.Unit, registerKey(register, record.Typed(name)))
 	if err != nil || e.RowID == "" {
 		return nil, err
 	}
-	rows, err := registerRows(tx, []string{e.RowID})
+	rows, err := registerRows(entriesFor(tx, reader), []string{e.RowID})
 	if err != nil {
 		return nil, err
 	}

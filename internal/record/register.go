@@ -18,8 +18,9 @@ type Register struct {
 
 // RegisterColumn is a column of a register.
 type RegisterColumn struct {
-	Title string              `json:"title"`
-	Type  procedure.FieldType `json:"type"`
+	Title   string              `json:"title"`
+	Type    procedure.FieldType `json:"type"`
+	Private bool                `json:"private,omitempty" doc:"read from the case, by those who may read the field there"`
 }
 
 // RegisterCell is a value with the type that it had in the form from which it came: two procedures may mean different things by one title.
@@ -28,14 +29,36 @@ type RegisterCell struct {
 	Value json.RawMessage `json:"value"`
 }
 
-// RegisterRow merges what the cases of a unit have written under one name.
+// RegisterRow merges what the cases of a unit have written under one key, as far as the reader may read it.
 type RegisterRow struct {
 	ID      string
 	Unit    string
 	Name    RegisterCell   // as it was typed last
 	Cells   []RegisterCell // the newest value of each other column that was ever filled
+	Private []PrivateCell  // the oldest first
 	State   string
 	Entries []RegisterEntry // the oldest first
+}
+
+// PrivateCell says where the value of a private column is kept.
+type PrivateCell struct {
+	RegisterColumn
+	Case, Field string
+}
+
+// RegisterReader is somebody who reads registers. The zero value reads only what is open to the district.
+type RegisterReader struct {
+	Scope Scope
+	Posts []ReadingPost
+}
+
+// AllEntries reads every entry. It is for counts and for the titles of registers, never for their rows.
+var AllEntries = RegisterReader{Scope: Scope{{Everything: true}}}
+
+// ReadingPost reads the entries that name its role, of the units at and below a path.
+type ReadingPost struct {
+	Role procedure.Role
+	Path string
 }
 
 // RegisterEntry is the change that one case made to a row.
@@ -50,6 +73,7 @@ type RegisterEntry struct {
 
 // RegisterFilter selects rows of one register of a district.
 type RegisterFilter struct {
+	Reader   RegisterReader
 	District string
 	Register string
 	Unit     string // subtree of this unit code; empty: all

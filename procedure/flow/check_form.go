@@ -117,13 +117,15 @@ func (c *checker) private(f Field) {
 		c.flaw("form.private", "同意告知须是同时填写的一个勾选栏目")
 	}
 	for _, l := range c.d.Lines() {
-		taken := l.Enter != nil && slices.Contains(l.Enter.Fields, f.Name)
+		taken := false
 		if l.Open != nil {
 			for _, ours := range l.Open.Take {
 				taken = taken || ours == f.Name
 			}
 		}
 		switch {
+		case l.Enter != nil && slices.Contains(l.needs(), f.Name):
+			c.flaw("form.private", "它是保密的，不能作台账里一行的名称。请另选一个栏目作名称，把它放在「还记」里")
 		case taken || slices.Contains(c.d.reads(*l), f.Name):
 			c.flaw("form.private", "它是保密的，%s不能用它", c.d.called(l.Name))
 		case c.d.fills(*l) && !slices.Contains(f.Only, l.Name):

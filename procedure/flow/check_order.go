@@ -158,19 +158,6 @@ func (c *checker) dated(field string) bool {
 	return f != nil && f.Type == procedure.FieldDate
 }
 
-func (c *checker) entry(e Entry) {
-	c.said(e.Register, "台账的名称", 20)
-	c.short(e.State, "台账里的状态", 10)
-	c.short(e.Otherwise, "没有办完时的状态", 10)
-	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
-		c.flaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
-	}
-	missing := slices.ContainsFunc(e.Fields, func(name string) bool { return c.d.Field(name) == nil })
-	if missing || len(e.Fields) == 0 || c.d.Field(e.Fields[0]).Type != procedure.FieldText {
-		c.flaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字")
-	}
-}
-
 // act checks what is done to a clock; aside: there is a stage that has gone aside.
 func (c *checker) act(a Act, in place, aside bool) {
 	switch {

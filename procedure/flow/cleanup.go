@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"reflect"
 	"slices"
 
 	"gongzhi/procedure"
@@ -15,7 +14,12 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 			return later.Register == e.Register && later.Fields[0] == e.Fields[0]
 		})
 		if e.Otherwise != "" && !overwritten {
-			u.Rows = append(u.Rows, d.Row(Entry{Register: e.Register, Fields: e.Fields[:1], State: e.Otherwise}))
+			row := d.Row(e)
+			if whole := row.WithDefaults(); whole.Readers != procedure.ReadersDistrict { // the name alone may not look personal
+				row.Readers = whole.Readers
+			}
+			row.Columns, row.State = row.Columns[:1], e.Otherwise
+			u.Rows = append(u.Rows, row)
 		}
 	}
 	return u
@@ -25,7 +29,10 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 func (d *Definition) Entries(rows []procedure.Registered) (entered []Entry) {
 	lines := d.Lines()
 	for _, row := range rows {
-		if i := slices.IndexFunc(lines, func(l *Line) bool { return l.Enter != nil && reflect.DeepEqual(d.Row(*l.Enter), row) }); i >= 0 {
+		wrote := func(l *Line) bool {
+			return l.Enter != nil && l.Enter.Register == row.Register && l.Enter.State == row.State && slices.Equal(d.Row(*l.Enter).Columns, row.Columns)
+		}
+		if i := slices.IndexFunc(lines, wrote); i >= 0 {
 			entered = append(entered, *lines[i].Enter)
 		}
 	}

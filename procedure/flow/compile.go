@@ -184,10 +184,13 @@ func (d *Definition) later(stage, than string) bool {
 
 // Row returns what an entry writes into its register.
 func (d *Definition) Row(e Entry) procedure.Registered {
-	row := procedure.Registered{Register: e.Register, State: e.State}
+	row := procedure.Registered{Register: e.Register, State: e.State, Readers: e.Readers, Posts: e.Posts, Key: e.Key, KeyField: e.KeyField}
+	if d.entersResidents(e) { // as the privacy notice for residents says
+		row.Readers = procedure.ReadersCase
+	}
 	for _, name := range e.Fields {
 		f := d.Field(name)
-		row.Columns = append(row.Columns, procedure.Column{Title: f.Title, Field: name, Type: f.Type})
+		row.Columns = append(row.Columns, procedure.Column{Title: f.Title, Field: name, Type: f.Type, Private: len(f.Only) > 0})
 	}
 	return row
 }

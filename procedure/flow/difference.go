@@ -130,6 +130,8 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 	case l.Enter != nil:
 		more("!fields", "栏目", joined(l.Enter.Fields, d.fieldWord))
 		more("otherwise", "没有办完时的状态", l.Enter.Otherwise)
+		more("!readers", "查看范围", readersWords[l.Enter.Readers], joined(l.Enter.Posts, procedure.Role.Title))
+		more("!key", "合并办法", keyWords[l.Enter.Key], when(l.Enter.KeyField != "", d.fieldWord(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Open != nil:

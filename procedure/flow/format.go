@@ -237,13 +237,18 @@ const (
 	Extend Verb = "extend"
 )
 
-// Entry writes fields of the form into a register (台账); the first is the row's key.
+// Entry writes fields of the form into a register (台账); the first names the row.
 type Entry struct {
 	Register string   `json:"register"`
 	Fields   []string `json:"fields"`
 	State    string   `json:"state,omitempty"`
 	// Otherwise keeps a project whose case was withdrawn from being 实施中 for ever.
 	Otherwise string `json:"otherwise,omitempty" doc:"the state of the row if the case ends before it writes into this register again"`
+
+	Readers  procedure.RegisterReaders `json:"readers,omitempty" enum:"case,posts,district" doc:"whoever sees the case; these and some posts; the whole district. Absent: case, except in the registers of the templates"`
+	Posts    []procedure.Role          `json:"posts,omitempty" doc:"that read it, with readers: posts"`
+	Key      procedure.RegisterKey     `json:"key,omitempty" enum:"case,field,name" doc:"what the entries of one row share. Absent: name where the first field names a thing, or else case"`
+	KeyField string                    `json:"key_field,omitempty" doc:"the field with an identity number or a credit code, with key: field"`
 }
 
 // Open files a linked case in the name of whoever filed this one, and waits for it. Its answer is completed or rejected. A case that

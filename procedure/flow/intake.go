@@ -290,10 +290,10 @@ func (r *reading) propose(ctx context.Context) (map[string]any, error) {
 	}
 	for _, e := range r.Definition.entries() {
 		name := r.values.Get(e.Fields[0]).Is
-		if name == "" {
+		if name == "" || !r.Definition.mergesByName(e) || r.who.Actor.Role == procedure.Resident {
 			continue
 		}
-		row, err := r.Registered(ctx, r.who.District, r.who.Actor.Unit, e.Register, name)
+		row, err := r.Registered(ctx, r.who.District, r.who.Actor, e.Register, name)
 		if err != nil {
 			return nil, err
 		}

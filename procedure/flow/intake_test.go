@@ -35,7 +35,7 @@ func (district) UnitNames(_ context.Context, codes ...string) (names []string, _
 	return names, nil
 }
 
-func (district) Registered(_ context.Context, _, _, register, name string) (*procedure.KnownRow, error) {
+func (district) Registered(_ context.Context, _ string, _ procedure.Actor, register, name string) (*procedure.KnownRow, error) {
 	if register != "场地" || name != "礼堂" {
 		return nil, nil
 	}
@@ -55,7 +55,7 @@ func lending(t *testing.T) procedure.Intake {
 		Field{Name: "kind", Title: "种类", Type: procedure.FieldChoice, Choices: []Choice{{"会议", "室内"}, {"演出", "室外"}}},
 		Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []Test{{Of: "kind", Is: []string{"室外"}}}},
 		Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community})
-	d.insert("done", Line{Name: "row", Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}}})
+	d.insert("done", Line{Name: "row", Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName}})
 	require.Empty(t, Check(d).Flaws)
 	p, err := Publish(d.Text(), "XW", "xw-own", 3)
 	require.NoError(t, err)

@@ -137,10 +137,15 @@ func (d *Definition) widget(f Field) string {
 	case procedure.FieldUnit, procedure.FieldUnits:
 		return string(f.Type) + ":" + string(f.Level)
 	}
-	if e := first(d.entries(), func(e Entry) bool { return e.Fields[0] == f.Name }); e != nil {
+	if e := first(d.entries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil {
 		return "register:" + e.Register
 	}
 	return ""
+}
+
+// mergesByName reports whether a name finds the row of an entry. Only then does a form suggest names and take values from the row.
+func (d *Definition) mergesByName(e Entry) bool {
+	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }
 
 // entries are all that the order writes into registers.

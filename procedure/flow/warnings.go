@@ -18,6 +18,8 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Ask != nil:
 			c.ownApproval(*l, p)
 			c.rarePost(l.Ask.Who, staff)
+		case l.Enter != nil:
+			c.registerWarnings(*l.Enter)
 		case l.Open != nil && !slices.Contains(d.used(), l.Name):
 			c.warn("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}

@@ -60,7 +60,7 @@ func (s *Service) indicatorSheet(ctx context.Context, in *indicatorSheetPath) (*
 	if v.Sheet, err = s.Indicators.IndicatorSheet(ctx, district.Code); err != nil {
 		return nil, err
 	}
-	if v.Registers, err = s.Registers.Registers(ctx, district.Code); err != nil {
+	if v.Registers, err = s.Registers.Registers(ctx, record.AllEntries, district.Code); err != nil {
 		return nil, err
 	}
 	for _, p := range s.Cases.Catalog() {

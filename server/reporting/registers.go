@@ -14,16 +14,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// 台账: tables that cases fill. Nothing here writes. All officials of a district read all rows, for that is how nobody is asked twice; the
-// cases behind a row stay as closed as they are.
+// 台账: tables that cases fill. Nothing here writes. Every route reads only the entries of which the session is a reader.
 
 // Registers reads what cases have written into the registers of a district.
 type Registers interface {
-	Registers(ctx context.Context, district string) ([]record.Register, error)
+	Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error)
 	// RegisterRows returns a page of rows, and marks which of their cases are within the scope.
 	RegisterRows(ctx context.Context, scope record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error)
 	WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error)
-	RegisterNames(ctx context.Context, district, unit, register, text string) ([]string, error)
+	RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error)
 }
 
 // DistrictChoice selects a district, for users who oversee several.
@@ -121,7 +120,7 @@ func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.
 	if list.District, err = in.among(list.Districts); err != nil {
 		return nil, err
 	}
-	list.Items, err = s.Registers.Registers(ctx, list.District)
+	list.Items, err = s.Registers.Registers(ctx, registerReader(access.From(ctx), units), list.District)
 	return rest.Answer(list), err
 }
 
@@ -130,6 +129,7 @@ func (s *Service) registerFilter(ctx context.Context, in RegisterChoice) (record
 	f := record.RegisterFilter{Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
 	units, err := s.Access.Units(ctx)
 	if err == nil {
+		f.Reader = registerReader(access.From(ctx), units)
 		f.District, err = in.among(districtsOf(access.From(ctx), units))
 	}
 	return f, units, err
@@ -142,6 +142,9 @@ func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*res
 	}
 	f.After, f.Limit = in.After, in.Limit
 	page, err := s.Registers.RegisterRows(ctx, access.From(ctx).Scope, f)
+	if err == nil {
+		err = s.addPrivateCells(ctx, page.Items)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -198,9 +201,13 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 
 // registerNames suggests names while a form is filled in: from the district in which the case would be filed.
 func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
-	all := []string{}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, reader := []string{}, registerReader(access.From(ctx), units)
 	for _, who := range access.From(ctx).InEachPost() {
-		names, err := s.Registers.RegisterNames(ctx, who.District, who.Active.Unit, in.Register, in.Text)
+		names, err := s.Registers.RegisterNames(ctx, reader, who.District, who.Active.Unit, in.Register, in.Text)
 		if err != nil {
 			return nil, err
 		}

@@ -19,13 +19,13 @@ func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.S
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.Registers.Registers(ctx, f.District)
+	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
 	if err != nil {
 		return nil, err
 	}
 	i := slices.IndexFunc(all, func(r record.Register) bool { return r.Title == f.Register })
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "register.not_found", "没有这本台账：还没有办件记入过。")
+		return nil, procedure.Errorf(procedure.NotFound, "register.not_found", "没有这本台账：还没有办件记入过，或者它不在您的查看范围内。")
 	}
 	columns := all[i].Columns
 	out := table.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
@@ -41,6 +41,9 @@ func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.S
 	}
 	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"), append(out.Texts, 20, 10, 12, 40)
 	rows, err := s.Registers.WholeRegister(ctx, f)
+	if err == nil {
+		err = s.addPrivateCells(ctx, rows)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -130,7 +130,7 @@ func testRegisterRows(t *testing.T, b Bundle) {
 	AppendAll(t, b, more.Add(procedure.RegisterEntered, procedure.SystemEngine, "", procedure.Registered{Register: Partners, Columns: []procedure.Column{
 		{Title: "结对单位", Field: "who", Type: procedure.FieldText}, {Title: "床位", Field: "beds", Type: procedure.FieldNumber},
 	}}))
-	list, err := b.Registers(ctx, "XW")
+	list, err := b.Registers(ctx, record.RegisterReader{}, "XW")
 	require.NoError(t, err)
 	require.Equal(t, []record.Register{{Title: Partners, Rows: 3, States: []string{"结对中", "已解除"}, Columns: []record.RegisterColumn{
 		{Title: "单位名称", Type: "text"}, {Title: "联系人", Type: "text"}, {Title: "经费", Type: "money"}, {Title: "床位", Type: "number"},
@@ -192,22 +192,22 @@ func testRegisterKnown(t *testing.T, b Bundle) {
 	enter(t, b, "XW", "0201", 4, "", `{"name":"示例小学","contact":"医院路的示例-钱"}`)
 	enter(t, b, "LH", "LH-CZ", 5, "", `{"name":"示例（东区）医院","contact":"示例-孙"}`)
 
-	row, err := b.Registered(ctx, "XW", "0101", Partners, " 示例 (东区) 医院")
+	row, err := b.Registered(ctx, "XW", procedure.Actor{Unit: "0101"}, Partners, " 示例 (东区) 医院")
 	require.NoError(t, err)
 	require.Equal(t, &procedure.KnownRow{Case: own.Number, Values: map[string]json.RawMessage{
 		"单位名称": json.RawMessage(`"示例（东区）医院"`), "联系人": json.RawMessage(`"示例-李"`), "经费": json.RawMessage(`100`),
 	}}, row)
-	row, err = b.Registered(ctx, "XW", "0102", Partners, "示例（东区）医院")
+	row, err = b.Registered(ctx, "XW", procedure.Actor{Unit: "0102"}, Partners, "示例（东区）医院")
 	require.NoError(t, err)
 	require.Equal(t, newest.Number, row.Case)
 	for _, none := range [][3]string{{"XW", Partners, "示例"}, {"XW", Partners, ""}, {"XW", "资源清单", "示例小学"}, {"LH", Partners, "示例小学"}} {
-		row, err = b.Registered(ctx, none[0], "0101", none[1], none[2])
+		row, err = b.Registered(ctx, none[0], procedure.Actor{Unit: "0101"}, none[1], none[2])
 		require.NoError(t, err)
 		require.Nil(t, row, none)
 	}
 
 	names := func(district, unit, text string) []string {
-		list, err := b.RegisterNames(ctx, district, unit, Partners, text)
+		list, err := b.RegisterNames(ctx, record.RegisterReader{}, district, unit, Partners, text)
 		require.NoError(t, err)
 		return list
 	}

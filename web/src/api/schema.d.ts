@@ -6702,8 +6702,22 @@ export interface components {
         };
         FlowEntry: {
             fields: string[];
+            /**
+             * @description what the entries of one row share. Absent: name where the first field names a thing, or else case
+             * @enum {string}
+             */
+            key?: "case" | "field" | "name";
+            /** @description the field with an identity number or a credit code, with key: field */
+            key_field?: string;
             /** @description the state of the row if the case ends before it writes into this register again */
             otherwise?: string;
+            /** @description that read it, with readers: posts */
+            posts?: string[];
+            /**
+             * @description whoever sees the case; these and some posts; the whole district. Absent: case, except in the registers of the templates
+             * @enum {string}
+             */
+            readers?: "case" | "posts" | "district";
             register: string;
             state?: string;
         };
@@ -9139,6 +9153,8 @@ export interface components {
             title: string;
         };
         RegisterColumn: {
+            /** @description read from the case, by those who may read the field there */
+            private?: boolean;
             title: string;
             type: string;
         };

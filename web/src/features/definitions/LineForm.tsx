@@ -1,7 +1,8 @@
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { CheckField, FormRow, MultiSelectField, NumberField, SelectField, TextField } from "./controls";
+import { CheckField, FormRow, NumberField, SelectField, TextField } from "./controls";
 import { days, ownBasis } from "./create";
+import { EntryForm } from "./EntryForm";
 import { endings, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { OpenForm } from "./OpenForm";
 import { type Placed, putLine, reachOf } from "./order";
@@ -44,7 +45,7 @@ export function LineForm({ at }: { at: Placed }) {
       {ask && <StageForm at={at} value={ask} onChange={(v) => put({ ask: v })} />}
       {show && <NoticeForm at={at} value={show} onChange={(v) => put({ show: v })} />}
       {wait && <WaitForm at={at} value={wait} onChange={(v) => put({ wait: v })} />}
-      {enter && <EntryForm at={at} value={enter} onChange={(v) => put({ enter: v })} />}
+      {enter && <EntryForm value={enter} onChange={(v) => put({ enter: v })} />}
       {every && <EveryForm at={at} value={every} onChange={(v) => put({ every: v })} />}
       {open && <OpenForm value={open} onChange={(v) => put({ open: v })} />}
       {copy && (
@@ -190,52 +191,6 @@ function EveryForm({ value: e, onChange }: Of<"every">) {
         <span>次</span>
       </FormRow>
       <BasisInput value={e.basis} onChange={(basis) => onChange({ ...e, basis })} />
-    </>
-  );
-}
-
-function EntryForm({ value: e, onChange }: Of<"enter">) {
-  const { form } = useEditor().d;
-  const [first = "", ...rest] = e.fields;
-  return (
-    <>
-      <FormRow lead="台账">
-        <TextField label="台账的名称" value={e.register} maxLength={20} onChange={(register) => onChange({ ...e, register })} />
-      </FormRow>
-      <FormRow lead="行的名称">
-        <SelectField
-          label="哪个栏目是这一行的名称"
-          value={first}
-          options={fieldOptions(form.filter((f) => f.type === "text"))}
-          onChange={(name) => onChange({ ...e, fields: [name, ...rest.filter((other) => other !== name)] })}
-        />
-      </FormRow>
-      <FormRow lead="还记">
-        <MultiSelectField
-          label="还记哪些栏目"
-          value={rest}
-          options={fieldOptions(form.filter((f) => f.name !== first))}
-          onChange={(names) => onChange({ ...e, fields: [first, ...names] })}
-        />
-      </FormRow>
-      <FormRow lead="状态">
-        <TextField
-          label="台账里的状态"
-          placeholder="如：进行中；可以不填"
-          value={e.state}
-          maxLength={10}
-          onChange={(state) => onChange({ ...e, state })}
-        />
-      </FormRow>
-      <FormRow lead="没有办完">
-        <TextField
-          label="办件没有再记这本台账就结束时的状态"
-          placeholder="如：已中止；不填就保持原样"
-          value={e.otherwise}
-          maxLength={10}
-          onChange={(otherwise) => onChange({ ...e, otherwise })}
-        />
-      </FormRow>
     </>
   );
 }

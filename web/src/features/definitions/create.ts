@@ -201,7 +201,7 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
     },
     enter: () => {
       const names = needs("text", "名称", (f) => !f.optional && !f.at && !f.when?.length && !f.only?.length);
-      return { enter: { register: `${d.name.slice(0, 18)}台账`, fields: [names] } };
+      return { enter: { register: `${d.name.slice(0, 18)}台账`, fields: [names], readers: "case", key: "case" } };
     },
     open: () => ({ open: { kind: "" } }),
     phase: () => ({ phase: "已批准，开始执行" }),

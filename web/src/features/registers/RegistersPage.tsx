@@ -26,7 +26,7 @@ export function Component() {
       <div className="page-head">
         <div className="grow">
           <h1>台账</h1>
-          <p className="muted">由办件自动记入，不用另外填报；全区共用，填过的下次不再重复填。</p>
+          <p className="muted">由办件自动记入，不用另外填报；只列出您能看的记录。</p>
         </div>
         {districts.length > 1 && (
           <Select
@@ -58,7 +58,7 @@ export function Component() {
           ) : (
             <div className="panel">
               <EmptyState
-                title="还没有台账"
+                title="还没有您能看的台账"
                 hint="结对共建、三个清单对接这类办件办到记入台账的一步，驻区单位、资源、项目就会出现在这里。"
               />
             </div>

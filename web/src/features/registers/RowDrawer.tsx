@@ -30,7 +30,7 @@ export function RowDrawer({ district, of: register, id, onClose }: Props) {
               <Entries of={r} />
             </div>
           ) : (
-            <EmptyState title="这本台账里没有这一条" hint="链接可能不完整。关上以后可以按名称搜索。" />
+            <EmptyState title="这本台账里没有这一条" hint="链接可能不完整，或者它不在您的查看范围内。关上以后可以按名称搜索。" />
           )
         }
       </Loaded>
@@ -61,7 +61,7 @@ function Entries({ of: r }: { of: RegisterRow }) {
           </li>
         ))}
       </ol>
-      <p className="muted">台账不能直接修改。内容有变化的，下一次办件时用同一个名称填写，这一条就会更新。</p>
+      <p className="muted">台账不能直接修改。按名称或证件号码合并的台账，下一次办件时填同一个，这一条就会更新。</p>
     </section>
   );
 }

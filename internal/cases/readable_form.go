@@ -1,0 +1,25 @@
+package cases
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+)
+
+// ReadableForm returns the values of a case's current form that the session may read, and the names of the other fields.
+func (s *Service) ReadableForm(ctx context.Context, number string) (values map[string]json.RawMessage, hidden []string, err error) {
+	if _, hidden, err = s.HiddenFields(ctx, number); err != nil {
+		return nil, nil, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, number)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := json.Unmarshal(filing.Form, &values); err != nil {
+		return nil, nil, fmt.Errorf("the application of %s: %w", number, err)
+	}
+	for _, field := range hidden {
+		delete(values, field)
+	}
+	return values, hidden, nil
+}

@@ -1,0 +1,202 @@
+package reporting_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/reporting"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
+)
+
+const (
+	wangsNumber  = "110101195003070011"
+	othersNumber = "110101196208150022"
+)
+
+// storedCases reads cases from the database, where the registers find them too.
+type storedCases struct{ *servertest.Fake }
+
+func (s storedCases) Case(ctx context.Context, scope record.Scope, number string) (record.Case, error) {
+	return s.Store.Case(ctx, scope, number)
+}
+
+func (s storedCases) CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error) {
+	return s.Store.CaseDesk(ctx, scope, number)
+}
+
+func (s storedCases) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
+	return s.Store.CaseFiling(ctx, number)
+}
+
+func (s storedCases) Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error) {
+	return s.Store.Visible(ctx, scope, numbers)
+}
+
+// payments is a district with a procedure that writes payments to persons into a register.
+type payments struct {
+	*servertest.World
+	row   procedure.Registered
+	cases int
+}
+
+func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
+	w := servertest.New(t, func(c *servertest.Config) { c.Reader = storedCases{c.Reader.(*servertest.Fake)} })
+	d := flow.Template("simple")
+	d.Form = []flow.Field{
+		{Name: "matter", Title: "申请人", Type: procedure.FieldText},
+		{Name: "card", Title: "身份证号码", Type: procedure.FieldText},
+		{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
+	}
+	if private {
+		d.Form[1].Only = []string{"review"}
+	}
+	e.Register, e.Fields = "临时救助", []string{"matter", "card", "sum"}
+	d.Order = append([]flow.Line{{Name: "row", Enter: &e}}, d.Order...)
+	require.Empty(t, flow.Check(d).Flaws)
+	w.Defines("xw-relief", d, true)
+	return &payments{World: w, row: d.Row(e)}
+}
+
+// pay records a case of the community 0101 that pays a sum to somebody called 王伟.
+func (p *payments) pay(card string, yuan int) {
+	p.cases++
+	form := fmt.Sprintf(`{"matter":"示例-王伟","card":%q,"sum":%d}`, card, yuan*100)
+	s := storetest.File(p.T, p.Store, "xw-relief", "XW", "0101", storetest.Now.Add(time.Duration(p.cases)*time.Minute), form)
+	_, err := p.Store.Append(p.T.Context(), s.Number, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", p.row).Events)
+	require.NoError(p.T, err)
+}
+
+var ofRelief = "?register=" + url.QueryEscape("临时救助")
+
+// column lists a column of the rows that somebody reads, the newest first.
+func (p *payments) column(login, title, query string) (values []string) {
+	var page record.Page[reporting.RegisterRowView]
+	shows(p.World, login, "/registers/rows"+ofRelief+query, &page)
+	for _, row := range page.Items {
+		values = append(values, row.Values[title])
+	}
+	return values
+}
+
+// workbook is the exported register as one text; empty if it is not found.
+func (p *payments) workbook(login string) string {
+	got := p.As(login).Do(http.MethodGet, "/registers.xlsx"+ofRelief, nil)
+	if got.Code == http.StatusNotFound {
+		return ""
+	}
+	book, err := excelize.OpenReader(bytes.NewReader(got.Body.Bytes()))
+	require.NoError(p.T, err)
+	rows, err := book.GetRows("台账")
+	require.NoError(p.T, err)
+	require.NoError(p.T, book.Close())
+	return fmt.Sprint(rows)
+}
+
+func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		entry flow.Entry
+		reads map[string]bool
+	}{
+		"case": {flow.Entry{Readers: procedure.ReadersCase}, map[string]bool{"director": true, "street": true, "street2": false, "clerk": false}},
+		"none": {flow.Entry{}, map[string]bool{"street": true, "street2": false, "clerk": false}},
+		"posts": {
+			flow.Entry{Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk, procedure.StreetOffice}},
+			map[string]bool{"street": true, "clerk": true, "street2": false, "member": false},
+		},
+		"district": {flow.Entry{Readers: procedure.ReadersDistrict}, map[string]bool{"street2": true, "member": true, "stranger": false}},
+	} {
+		c.entry.Key = procedure.KeyName
+		p := newPayments(t, c.entry, false)
+		p.pay(wangsNumber, 2000)
+		for login, reads := range c.reads {
+			var list reporting.RegisterList
+			var names []string
+			shows(p.World, login, "/registers", &list)
+			shows(p.World, login, "/registers/names"+ofRelief, &names)
+			require.Equal(t, []bool{reads, reads, reads, reads, reads}, []bool{
+				len(list.Items) > 0, len(names) > 0, p.column(login, "金额", "") != nil, p.column(login, "金额", "&text="+wangsNumber) != nil, p.workbook(login) != "",
+			}, "%s, %s", name, login)
+		}
+		for user, fills := range map[string]bool{"u-0101": true, "street2": name == "district"} {
+			known, err := p.Registered(t.Context(), "XW", procedure.Actor{User: user}, "临时救助", "示例-王伟")
+			require.NoError(t, err)
+			require.Equal(t, fills, known != nil, "%s fills the form of %s", name, user)
+		}
+	}
+}
+
+func TestRowsOfPersonsAreNotMergedByName(t *testing.T) {
+	t.Parallel()
+	each := []string{"5.00 元", "4.00 元", "3.00 元", "2.00 元", "1.00 元"}
+	for key, want := range map[procedure.RegisterKey][]string{
+		"": each, procedure.KeyCase: each, procedure.KeyField: each[:4], procedure.KeyName: each[:1],
+	} {
+		e := flow.Entry{Key: key}
+		if key == procedure.KeyField {
+			e.KeyField = "card"
+		}
+		p := newPayments(t, e, false)
+		for i, card := range []string{wangsNumber, "110101 19500307 ００１１", othersNumber, "110101********0011", "110101********0011"} {
+			p.pay(card, i+1)
+		}
+		require.Equal(t, want, p.column("street", "金额", ""), key)
+	}
+}
+
+func TestRowsOfAnEarlierReleaseAreClosedAndSplit(t *testing.T) {
+	t.Parallel()
+	p := newPayments(t, flow.Entry{}, false)
+	p.pay(wangsNumber, 2000)
+	p.pay(othersNumber, 1500)
+	p.Pairs(9, "结对中", `{"name":"示例医院"}`)
+	p.Pairs(10, "", `{"name":"示例医院"}`)
+	p.Exec("UPDATE register_entries SET readers = '', row_key = '', row_id = name_id")
+	require.Len(t, p.column("street", "金额", ""), 1)
+	require.Empty(t, p.column("street2", "金额", ""))
+
+	require.NoError(t, p.UpgradeRegisters(t.Context()))
+	require.Equal(t, []string{"1,500.00 元", "2,000.00 元"}, p.column("street", "金额", ""))
+	var list reporting.RegisterList
+	shows(p.World, "street2", "/registers", &list)
+	require.Len(t, list.Items, 1)
+	require.Equal(t, []any{storetest.Partners, 1}, []any{list.Items[0].Title, list.Items[0].Rows})
+}
+
+func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
+	t.Parallel()
+	p := newPayments(t, flow.Entry{
+		Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk}, Key: procedure.KeyField, KeyField: "card",
+	}, true)
+	p.pay(wangsNumber, 2000)
+	p.pay(wangsNumber, 1500)
+	for _, login := range []string{"director", "inspector"} {
+		require.Equal(t, []string{wangsNumber}, p.column(login, "身份证号码", ""), login)
+		require.Contains(t, p.workbook(login), wangsNumber)
+	}
+	for _, login := range []string{"street", "clerk"} { // one sees the case and has had no task, the other reads the register only
+		require.Equal(t, []string{"（保密）"}, p.column(login, "身份证号码", ""), login)
+		require.Contains(t, p.workbook(login), "示例-王伟 （保密） 1500")
+		require.Empty(t, p.column(login, "金额", "&text="+wangsNumber))
+	}
+	require.NotContains(t, servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"), wangsNumber)
+	events, err := p.Store.Events(t.Context(), servertest.Ask[string](p.World, "SELECT min(case_number) FROM register_entries"), 0, 0)
+	require.NoError(t, err)
+	recorded, err := json.Marshal(events[1])
+	require.NoError(t, err)
+	require.Contains(t, string(recorded), "示例-王伟")
+	require.NotContains(t, string(recorded), wangsNumber)
+}

@@ -1,0 +1,115 @@
+package store
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's row is made of
+// the entries that he may read.
+
+// readableEntries is the condition on register_entries, under a table name, that leaves what a reader may read.
+func readableEntries(r record.RegisterReader, table string) condition {
+	list := []condition{where(table+".readers = ?", string(procedure.ReadersDistrict))}
+	if len(r.Scope) > 0 {
+		c := seenNamed(r.Scope, casesTable, "number")
+		list = append(list, condition{"EXISTS (SELECT 1 FROM cases WHERE cases.number = " + table + ".case_number AND " + c.sql + ")", c.args})
+	}
+	for _, p := range r.Posts {
+		named := where("replace("+table+".readers, ?, '') <> "+table+".readers", ","+string(p.Role)+",")
+		list = append(list, named.and(where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(maxRune))))
+	}
+	return either(list)
+}
+
+// entriesFor starts a query of the entries that a reader may read.
+func entriesFor(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
+	c := readableEntries(r, entriesTable)
+	return fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
+}
+
+// readersColumn is district, case, or the roles of the named posts, each between commas.
+func readersColumn(p procedure.Registered) string {
+	if p.Readers != procedure.ReadersPosts {
+		return string(p.Readers)
+	}
+	var b strings.Builder
+	for _, role := range p.Posts {
+		b.WriteString("," + string(role))
+	}
+	return b.String() + ","
+}
+
+// keyMember holds the digest of the key among the fields of an event. No field can have this name.
+const keyMember = "#key"
+
+// documentNumber normalises an identity number, a credit code or the number of another document. It is empty for a text that does not
+// identify anybody for certain, such as a masked number or 无.
+func documentNumber(value json.RawMessage) string {
+	var text string
+	if json.Unmarshal(value, &text) != nil {
+		return ""
+	}
+	if code, valid := identity.CreditCode(text); valid {
+		return code
+	}
+	n, _ := identity.ReadNumber(text) // the zero Number if it is none
+	if n.Hidden() == "" && n.Complete() {
+		return n.Shown()
+	}
+	return n.Hidden()
+}
+
+// keyDigest stands for a document number in one register. It uses the installation's first secret, so a rotation does not split rows.
+func (s *Store) keyDigest(tx *gorm.DB, register, number string) (json.RawMessage, error) {
+	secret, err := s.safe.Secret(tx, "")
+	if err != nil {
+		return nil, fmt.Errorf("the key of a register's row: %w", err)
+	}
+	return json.Marshal(hex.EncodeToString(secret.For("gongzhi register key 1").Digest(register + "\x00" + number)))
+}
+
+// rowKey is what an entry shares with the others of its row; empty: its name. An entry whose key field identifies nobody has its own row.
+func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
+	switch {
+	case p.Key == procedure.KeyName:
+		return ""
+	case p.Key == procedure.KeyField && values[keyMember] != nil:
+		return "field " + typedValue(values[keyMember])
+	}
+	return "case " + number + " " + p.Columns[0].Field
+}
+
+// UpgradeRegisters gives readers and keys to the entries that an earlier release recorded. Until then only those who see its case read
+// one. It is safe to repeat, and to run from several processes at once.
+func (s *Store) UpgradeRegisters(ctx context.Context) error {
+	var numbers []string
+	if err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error; err != nil {
+		return fmt.Errorf("look for register entries without readers: %w", err)
+	}
+	for part := range slices.Chunk(numbers, indexBatch) {
+		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+			var w rowset
+			for _, number := range part {
+				if _, err := refold(tx, number, &w); err != nil {
+					return fmt.Errorf("fold %s: %w", number, err)
+				}
+			}
+			return saveEntries(tx, w.entries)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,42 @@
+package storetest
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A restricted entry adds nothing to a shared row for others: no value, no state, no search hit.
+func testRegisterReaders(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	enter(t, b, "XW", "0101", 1, "结对中", `{"name":"示例医院","contact":"示例-王"}`)
+	restricted := partners("已解除")
+	restricted.Readers, restricted.Posts = procedure.ReadersPosts, []procedure.Role{procedure.StreetHead}
+	s := File(t, b.Store, Kind, "XW", "0101", Now.AddDate(0, 0, 2), `{"name":"示例医院","contact":"示例-李"}`)
+	AppendAll(t, b, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", restricted))
+	post := func(role procedure.Role, path string) record.RegisterReader {
+		return record.RegisterReader{Posts: []record.ReadingPost{{Role: role, Path: path}}}
+	}
+	look := func() {
+		for _, r := range []record.RegisterReader{{Scope: record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}}, post(procedure.StreetHead, "/T/XW/XW-01/")} {
+			f := record.RegisterFilter{Reader: r, Text: "李", State: "已解除"}
+			require.Equal(t, []string{`0101 "示例医院" 已解除 联系人="示例-李"`}, rowsOf(t, b, f))
+		}
+		for _, r := range []record.RegisterReader{
+			{Scope: record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}}, post(procedure.StreetHead, "/T/XW/XW-02/"), post(procedure.StreetOffice, "/T/XW/"),
+		} {
+			require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王"`}, rowsOf(t, b, record.RegisterFilter{Reader: r}))
+			require.Empty(t, rowsOf(t, b, record.RegisterFilter{Reader: r, Text: "李"}))
+			require.Empty(t, rowsOf(t, b, record.RegisterFilter{Reader: r, State: "已解除"}))
+		}
+	}
+	look()
+	before := Dump(t, b, "register_entries")
+	_, err := b.Raw(t).ExecContext(t.Context(), "UPDATE register_entries SET readers = ''")
+	require.NoError(t, err)
+	require.NoError(t, b.UpgradeRegisters(t.Context()))
+	SameDump(t, before, Dump(t, b, "register_entries"))
+}

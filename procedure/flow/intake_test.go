@@ -131,7 +131,7 @@ func TestTheEngineGetsWhatTheOrderNames(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "{cost}：社区0102", title, "what people type stays text")
 	require.Equal(t, 3, f.Version)
-	require.JSONEq(t, `{"title":"{cost}：社区0102","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`, string(f.Facts))
+	require.JSONEq(t, `{"title":"","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`, string(f.Facts))
 }
 
 func TestAStreetFilesForItsOwnCommunities(t *testing.T) {

@@ -21,7 +21,12 @@ export function Basics() {
           <TextField label="事项名称" value={d.name} maxLength={20} onChange={(name) => put({ name })} />
         </FormRow>
         <FormRow lead="编号前缀" hint="2 至 4 个字母，用在办件的编号里，不能和别的事项相同。">
-          <TextField label="编号前缀" value={d.prefix} maxLength={4} onChange={(text) => put({ prefix: text.toUpperCase() })} />
+          <TextField
+            label="编号前缀"
+            value={d.prefix}
+            maxLength={4}
+            onChange={(text) => put({ prefix: text.toUpperCase() })}
+          />
         </FormRow>
         <FormRow lead="说明">
           <TextField label="一句话的说明" value={d.summary} maxLength={120} onChange={(summary) => put({ summary })} />

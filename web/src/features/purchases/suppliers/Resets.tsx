@@ -124,9 +124,9 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
           <div className="stack">
             <p>先核对：加盖公章的授权委托书，和本人的身份证件。申请须经另一位同事复核，供应商也看得到。</p>
             {!s && (
-              <label>
+              <label htmlFor="reset-code">
                 统一社会信用代码
-                <Input value={code} maxLength={40} onChange={(e) => setCode(e.target.value)} />
+                <Input id="reset-code" value={code} maxLength={40} onChange={(e) => setCode(e.target.value)} />
               </label>
             )}
             {request.error && <Alert type="warning" showIcon title={errorMessage(request.error)} />}
